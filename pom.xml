@@ -23,12 +23,12 @@
     <module>txn</module>
     <module>planner</module>
     <module>jdbc-driver</module>
-    <module>snapshots</module>
-    <module>snapshots-dynamodb</module>
-    <module>snapshots-interop</module>
-    <module>snapshots-s3</module>
+    <module>extensions/snapshots</module>
+    <module>extensions/snapshots-dynamodb</module>
+    <module>testing/interop</module>
+    <module>extensions/snapshots-s3</module>
     <module>examples</module>
-    <module>benchmarks</module>
+    <module>testing/benchmarks</module>
   </modules>
 
   <properties>
@@ -499,7 +499,7 @@
     <profile>
       <id>fray</id>
       <modules>
-        <module>fray</module>
+        <module>testing/fray</module>
       </modules>
       <build>
         <plugins>
@@ -516,21 +516,21 @@
     <profile>
       <id>lincheck</id>
       <modules>
-        <module>lincheck</module>
+        <module>testing/lincheck</module>
       </modules>
     </profile>
     <!-- Tables as Lance datasets: a library of 188 MB. -->
     <profile>
       <id>lance</id>
       <modules>
-        <module>snapshots-lance</module>
+        <module>extensions/snapshots-lance</module>
       </modules>
     </profile>
     <!-- The long runs: many more random schedules and seeds. -->
     <profile>
       <id>nightly</id>
       <modules>
-        <module>lincheck</module>
+        <module>testing/lincheck</module>
       </modules>
       <properties>
         <test.excluded.groups>mutants | icebird</test.excluded.groups>

@@ -138,7 +138,7 @@ class KeywordTest {
 
     @Test
     void thePageOfKeywordsIsRight() throws IOException {
-        String page = Files.readString(Path.of("../docs/sql-keywords.md"));
+        String page = Files.readString(Path.of("../docs/reference/sql-keywords.md"));
         assertEquals(paragraph(Keywords.reserved()), section(page, "## Reserved"));
         assertEquals(paragraph(Keywords.nonReserved()), section(page, "## Not reserved"));
     }

@@ -350,7 +350,7 @@ class AnomaliesTest {
             expected.add(row.append(" `").append(anomaly.test).append("` |").toString());
             assertNotNull(AnomaliesTest.class.getDeclaredMethod(anomaly.test, Level.class));
         }
-        List<String> documented = Files.readAllLines(Path.of("..", "docs", "transactions.md")).stream()
+        List<String> documented = Files.readAllLines(Path.of("..", "docs", "guide", "transactions.md")).stream()
                 .filter(line -> line.matches("\\| [GOP][^|]* \\|.*(possible|prevented).*"))
                 .map(line -> line.replaceAll("^(\\| [^|]* \\|)[^|]*\\|", "$1"))
                 .toList();

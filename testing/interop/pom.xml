@@ -6,8 +6,9 @@
     <groupId>org.tarndb</groupId>
     <artifactId>tarn</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>tarn-snapshots-interop</artifactId>
+  <artifactId>tarn-interop</artifactId>
   <name>Tarn snapshots, read by others</name>
   <description>Tests alone: other programs read published tables. They bring Hadoop along, so they are a module of their own</description>
   <properties>

@@ -6,6 +6,7 @@
     <groupId>org.tarndb</groupId>
     <artifactId>tarn</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>tarn-snapshots-lance</artifactId>
   <name>Tarn snapshots as Lance datasets</name>
