@@ -1,40 +1,123 @@
 package org.tarndb.storage.error;
 
 import java.io.Serial;
+import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every error that Tarn reports, below JDBC. The message says what happened, to which object, and what to do; the code
- * says the rest.
+ * An error reported by the engine: an {@link ErrorCode}, a primary message, and an optional detail, hint and position.
+ *
+ * <p>The fields follow PostgreSQL's error message style guide. The primary message is a short phrase that starts in
+ * lower case and has no final period. The detail and the hint are complete sentences. {@link #getMessage()} combines
+ * them:
+ *
+ * <pre>
+ * table "ordres" does not exist (line 1, column 15)
+ *   Hint: Did you mean "orders"?
+ * </pre>
+ *
+ * <p>The fields are immutable, so an exception can be passed between threads. The {@code with} methods return copies.
  */
 public final class TarnException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
 
+    /** A location in the statement text. Lines and columns start at 1. */
+    public record Position(int line, int column) implements Serializable {}
+
     private final ErrorCode code;
+    private final String primaryMessage;
+    private final @Nullable String detail;
+    private final @Nullable String hint;
+    private final @Nullable Position position;
 
     public TarnException(ErrorCode code, String message) {
-        super(message);
-        this.code = code;
+        this(code, message, null);
     }
 
     public TarnException(ErrorCode code, String message, @Nullable Throwable cause) {
-        super(message, cause);
-        this.code = code;
+        this(code, message, null, null, null, cause);
     }
 
-    /**
-     * A broken invariant. The operation that meets it stops.
-     *
-     * @param message what was found and what was expected, with the invariant's number where it has one
-     */
+    private TarnException(
+            ErrorCode code,
+            String message,
+            @Nullable String detail,
+            @Nullable String hint,
+            @Nullable Position position,
+            @Nullable Throwable cause) {
+        this.code = code;
+        this.primaryMessage = message;
+        this.detail = detail;
+        this.hint = hint;
+        this.position = position;
+        if (cause != null) {
+            initCause(cause);
+        }
+    }
+
+    /** Creates the error for a violated invariant (SQLSTATE XX000). */
     public static TarnException internal(String message) {
-        return new TarnException(
-                ErrorCode.INTERNAL_ERROR,
-                message + ". This is a defect in Tarn; please report it with the statement that caused it");
+        return new TarnException(ErrorCode.INTERNAL_ERROR, message)
+                .withHint("This is a bug in Tarn. Please report it with the statement that caused it.");
+    }
+
+    /** Returns a copy with a detail: facts that do not fit in the primary message. */
+    public TarnException withDetail(@Nullable String newDetail) {
+        return copy(newDetail, hint, position);
+    }
+
+    /** Returns a copy with a hint: advice on how to fix the problem. */
+    public TarnException withHint(@Nullable String newHint) {
+        return copy(detail, newHint, position);
+    }
+
+    /** Returns a copy with a position in the statement text. Lines and columns start at 1. */
+    public TarnException withPosition(int line, int column) {
+        return copy(detail, hint, new Position(line, column));
+    }
+
+    /** Returns a new error that has this one as its cause and keeps its detail, hint and position. */
+    public TarnException wrap(ErrorCode newCode, String message) {
+        return new TarnException(newCode, message, detail, hint, position, this);
+    }
+
+    private TarnException copy(@Nullable String newDetail, @Nullable String newHint, @Nullable Position newPosition) {
+        TarnException copy = new TarnException(code, primaryMessage, newDetail, newHint, newPosition, getCause());
+        copy.setStackTrace(getStackTrace());
+        for (Throwable suppressed : getSuppressed()) {
+            copy.addSuppressed(suppressed);
+        }
+        return copy;
     }
 
     public ErrorCode code() {
         return code;
+    }
+
+    /** Returns the message without the detail, hint and position. */
+    public String primaryMessage() {
+        return primaryMessage;
+    }
+
+    public @Nullable String detail() {
+        return detail;
+    }
+
+    public @Nullable String hint() {
+        return hint;
+    }
+
+    public @Nullable Position position() {
+        return position;
+    }
+
+    /** Returns the primary message and the position, followed by the detail and the hint on separate lines. */
+    @Override
+    public String getMessage() {
+        return primaryMessage
+                + (position == null ? "" : " (line " + position.line() + ", column " + position.column() + ")")
+                + (detail == null ? "" : "\n  Detail: " + detail)
+                + (hint == null ? "" : "\n  Hint: " + hint);
     }
 }
