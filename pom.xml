@@ -8,7 +8,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Tarn</name>
-  <description>An embedded SQL database for the JVM with online index builds that lose nothing</description>
+  <description>An embedded SQL database for the JVM with online index builds</description>
 
   <licenses>
     <license>
@@ -37,6 +37,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <antlr.version>4.13.2</antlr.version>
+    <caffeine.version>3.2.2</caffeine.version>
     <calcite.version>1.42.0</calcite.version>
     <guava.version>33.4.8-jre</guava.version>
     <hadoop.version>3.4.1</hadoop.version>
@@ -59,15 +60,18 @@
     <junit.version>6.1.3</junit.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
+    <pgjdbc.version>42.7.15</pgjdbc.version>
     <s3proxy.version>4.1.0</s3proxy.version>
     <slf4j.version>2.0.17</slf4j.version>
     <spotless.version>3.11.0</spotless.version>
     <sqlite.version>3.50.3.0</sqlite.version>
     <!-- Extra JVM flags for the forked test JVM of one module. -->
     <test.jvm.args/>
-    <!-- Tags of tests that the default build leaves out; their profiles run them. -->
-    <test.excluded.groups>nightly | mutants | icebird</test.excluded.groups>
+    <!-- JUnit tags that the default build excludes. Each has a profile of the same name. -->
+    <test.excluded.groups>nightly | interop</test.excluded.groups>
     <test.groups/>
+    <!-- The time limit for a test that has no @Timeout. -->
+    <test.timeout>5m</test.timeout>
   </properties>
 
   <dependencyManagement>
@@ -138,7 +142,7 @@
         <version>${antlr.version}</version>
       </dependency>
       <dependency>
-        <!-- Without its REST client, and without codecs of Avro that our manifests don't use. -->
+        <!-- Excludes the REST catalog client and unused Avro codecs. -->
         <groupId>org.apache.iceberg</groupId>
         <artifactId>iceberg-core</artifactId>
         <version>${iceberg.version}</version>
@@ -162,7 +166,7 @@
         </exclusions>
       </dependency>
       <dependency>
-        <!-- Our files are compressed with zstd alone, by a codec of our own. -->
+        <!-- Tarn supplies the zstd codec and uses no other compression. -->
         <groupId>org.apache.parquet</groupId>
         <artifactId>parquet-hadoop</artifactId>
         <version>${parquet.version}</version>
@@ -186,7 +190,7 @@
         </exclusions>
       </dependency>
       <dependency>
-        <!-- Types in the signatures of parquet-hadoop; no class of it is needed when our code runs. -->
+        <!-- Needed only to compile against parquet-hadoop. -->
         <groupId>org.apache.hadoop</groupId>
         <artifactId>hadoop-client-api</artifactId>
         <version>${hadoop.version}</version>
@@ -196,6 +200,16 @@
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.github.ben-manes.caffeine</groupId>
+        <artifactId>caffeine</artifactId>
+        <version>${caffeine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${pgjdbc.version}</version>
       </dependency>
       <dependency>
         <groupId>com.zaxxer</groupId>
@@ -213,7 +227,7 @@
         <version>${tpch.version}</version>
       </dependency>
       <dependency>
-        <!-- The generator of TPC-H asks for an older one than Calcite. -->
+        <!-- The TPC-H generator depends on an older version than Calcite needs. -->
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
@@ -269,7 +283,7 @@
         </exclusions>
       </dependency>
       <dependency>
-        <!-- An S3 server for tests. Without what it needs for the clouds of others, and without its logger. -->
+        <!-- An in-process S3 server for tests, without its cloud back ends and logger. -->
         <groupId>org.gaul</groupId>
         <artifactId>s3proxy</artifactId>
         <version>${s3proxy.version}</version>
@@ -404,11 +418,27 @@
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excluded.groups}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
+            <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
+              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
+          <executions>
+            <execution>
+              <id>default-jar</id>
+              <configuration>
+                <archive>
+                  <manifestEntries>
+                    <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+                  </manifestEntries>
+                </archive>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
@@ -417,6 +447,25 @@
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.8.1</version>
+        </plugin>
+        <plugin>
+          <!-- Mutation testing, run on demand. See CONTRIBUTING.md. -->
+          <groupId>org.pitest</groupId>
+          <artifactId>pitest-maven</artifactId>
+          <version>1.30.2</version>
+          <configuration>
+            <excludedGroups>nightly,interop</excludedGroups>
+            <failWhenNoMutations>false</failWhenNoMutations>
+            <parseSurefireConfig>false</parseSurefireConfig>
+            <additionalClasspathElements>${project.basedir}/src/test/services</additionalClasspathElements>
+          </configuration>
+          <dependencies>
+            <dependency>
+              <groupId>org.pitest</groupId>
+              <artifactId>pitest-junit5-plugin</artifactId>
+              <version>1.2.3</version>
+            </dependency>
+          </dependencies>
         </plugin>
         <plugin>
           <groupId>org.antlr</groupId>
@@ -495,7 +544,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Tests tagged "interleaving", and no others: first on real threads, then under Fray, which needs -Dfray.jdk. -->
+    <!-- Runs only the tests tagged "interleaving": on real threads, then under Fray. Requires -Dfray.jdk. -->
     <profile>
       <id>fray</id>
       <modules>
@@ -512,28 +561,29 @@
         </plugins>
       </build>
     </profile>
-    <!-- Linearizability tests; they bring Kotlin along, so they are a module of their own. -->
+    <!-- Linearizability tests. They are a separate module because Lincheck depends on Kotlin. -->
     <profile>
       <id>lincheck</id>
       <modules>
         <module>testing/lincheck</module>
       </modules>
     </profile>
-    <!-- Tables as Lance datasets: a library of 188 MB. -->
+    <!-- The Lance extension. It is optional because the Lance library is 188 MB. -->
     <profile>
       <id>lance</id>
       <modules>
         <module>extensions/snapshots-lance</module>
       </modules>
     </profile>
-    <!-- The long runs: many more random schedules and seeds. -->
+    <!-- Runs the randomized tests with 100 times as many seeds. -->
     <profile>
       <id>nightly</id>
       <modules>
         <module>testing/lincheck</module>
       </modules>
       <properties>
-        <test.excluded.groups>mutants | icebird</test.excluded.groups>
+        <test.excluded.groups>interop</test.excluded.groups>
+        <test.timeout>8h</test.timeout>
       </properties>
       <build>
         <plugins>
@@ -548,20 +598,12 @@
         </plugins>
       </build>
     </profile>
-    <!-- A reader in JavaScript reads published tables; needs node and npm: org.tarndb.snapshots.interop.IcebirdTest. -->
+    <!-- Runs only the tests tagged "interop". They need the programs that testing/install-programs installs. -->
     <profile>
-      <id>icebird</id>
+      <id>interop</id>
       <properties>
-        <test.excluded.groups/>
-        <test.groups>icebird</test.groups>
-      </properties>
-    </profile>
-    <!-- One rule after another is taken out of the product, and a test must notice: org.tarndb.txn.mutation. -->
-    <profile>
-      <id>mutants</id>
-      <properties>
-        <test.excluded.groups/>
-        <test.groups>mutants</test.groups>
+        <test.excluded.groups>nightly</test.excluded.groups>
+        <test.groups>interop</test.groups>
       </properties>
     </profile>
   </profiles>
