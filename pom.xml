@@ -70,6 +70,7 @@
     <!-- JUnit tags that the default build excludes. Each has a profile of the same name. -->
     <test.excluded.groups>nightly | interop</test.excluded.groups>
     <test.groups/>
+    <test.interop>false</test.interop>
     <!-- The time limit for a test that has no @Timeout. -->
     <test.timeout>5m</test.timeout>
   </properties>
@@ -419,6 +420,7 @@
             <excludedGroups>${test.excluded.groups}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
+              <tarn.test.interop>${test.interop}</tarn.test.interop>
               <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
             </systemPropertyVariables>
@@ -598,12 +600,13 @@
         </plugins>
       </build>
     </profile>
-    <!-- Runs only the tests tagged "interop". They need the programs that testing/install-programs installs. -->
+    <!-- Runs the tests against the real programs that testing/install-programs installs. -->
     <profile>
       <id>interop</id>
       <properties>
         <test.excluded.groups>nightly</test.excluded.groups>
-        <test.groups>interop</test.groups>
+        <test.groups>interop | both-tiers</test.groups>
+        <test.interop>true</test.interop>
       </properties>
     </profile>
   </profiles>

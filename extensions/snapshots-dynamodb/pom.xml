@@ -9,8 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>tarn-snapshots-dynamodb</artifactId>
-  <name>Tarn snapshots, manifests in DynamoDB</name>
-  <description>A manifest store for snapshots: a table of DynamoDB</description>
+  <name>Tarn DynamoDB manifest store</name>
+  <description>Commits table snapshots through Amazon DynamoDB</description>
   <dependencies>
     <dependency>
       <groupId>org.tarndb</groupId>
@@ -23,11 +23,10 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Signs requests, finds credentials and regions, knows the protocol. -->
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>dynamodb</artifactId>
       <exclusions>
-        <!-- For asynchronous clients. -->
+        <!-- Needed only by asynchronous clients. -->
         <exclusion>
           <groupId>software.amazon.awssdk</groupId>
           <artifactId>netty-nio-client</artifactId>
@@ -35,7 +34,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- The HTTP client that the module of S3 has, too. -->
+      <!-- The same HTTP client as in the S3 extension. -->
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>apache5-client</artifactId>
     </dependency>
@@ -57,7 +56,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- What the SDK's default chain finds first; the stand-in of the tests looks whose name is there. -->
+            <!-- Dummy credentials for the test servers. -->
             <aws.accessKeyId>AKIATARNTESTS</aws.accessKeyId>
             <aws.secretAccessKey>test/secret/of/no/value</aws.secretAccessKey>
           </systemPropertyVariables>

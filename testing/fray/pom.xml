@@ -9,14 +9,14 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>tarn-fray</artifactId>
-  <name>Tarn under Fray</name>
-  <description>The interleaving tests of the other modules under Fray's scheduler; a part of the build with -Pfray</description>
+  <name>Tarn Fray tests</name>
+  <description>Runs the interleaving tests under Fray's scheduler; built only with -Pfray</description>
 
   <properties>
     <fray.version>0.9.2</fray.version>
-    <!-- A JDK 25: Fray links a run-time image from it whose locks and threads it controls. -->
+    <!-- The JDK 25 from which Fray builds an instrumented runtime image. -->
     <fray.jdk>${java.home}</fray.jdk>
-    <!-- Native part: linux-x8664 or what else Fray publishes as fray-jvmti-... -->
+    <!-- The platform suffix of the fray-jvmti artifact. -->
     <fray.platform>linux-x8664</fray.platform>
     <fray.directory>${project.build.directory}/fray</fray.directory>
     <fray.image>${fray.directory}/java</fray.image>
@@ -57,7 +57,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Makes the run-time image. -->
+      <!-- Builds the runtime image. -->
       <groupId>org.pastalab.fray.instrumentation</groupId>
       <artifactId>fray-instrumentation-jdk</artifactId>
       <version>${fray.version}</version>
@@ -71,13 +71,13 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>paths-of-jars</id>
+            <id>resolve-jar-paths</id>
             <goals>
               <goal>properties</goal>
             </goals>
           </execution>
           <execution>
-            <id>what-makes-the-image</id>
+            <id>copy-instrumentation</id>
             <phase>generate-test-resources</phase>
             <goals>
               <goal>copy-dependencies</goal>
@@ -89,7 +89,7 @@
             </configuration>
           </execution>
           <execution>
-            <id>native-part</id>
+            <id>unpack-native-agent</id>
             <phase>generate-test-resources</phase>
             <goals>
               <goal>unpack</goal>
@@ -108,7 +108,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Fray's own Maven plugin does the same, but only with a JDK that has a directory jmods. -->
+        <!-- Fray's Maven plugin does the same, but requires a JDK with a jmods directory. -->
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
         <executions>
@@ -128,16 +128,16 @@
                     </not>
                   </condition>
                 </fail>
-                <available property="image.made" file="${fray.image}/bin/java"/>
-                <pathconvert property="image.makers">
+                <available property="image.exists" file="${fray.image}/bin/java"/>
+                <pathconvert property="image.tools">
                   <path>
                     <fileset dir="${fray.directory}/lib" includes="*.jar"/>
                   </path>
                 </pathconvert>
-                <exec unless:set="image.made" executable="${fray.jdk}/bin/jlink" failonerror="true">
+                <exec unless:set="image.exists" executable="${fray.jdk}/bin/jlink" failonerror="true">
                   <arg value="-J-javaagent:${fray.directory}/lib/fray-instrumentation-jdk.jar"/>
-                  <arg value="-J--module-path=${image.makers}"/>
-                  <arg value="-J--class-path=${image.makers}"/>
+                  <arg value="-J--module-path=${image.tools}"/>
+                  <arg value="-J--class-path=${image.tools}"/>
                   <arg value="-J--add-modules=org.pastalab.fray.instrumentation.jdk"/>
                   <arg value="--add-modules=java.se,jdk.jfr,jdk.management,jdk.unsupported,jdk.zipfs"/>
                   <arg value="--fray-instrumentation"/>

@@ -9,13 +9,24 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>tarn-interop</artifactId>
-  <name>Tarn snapshots, read by others</name>
-  <description>Tests alone: other programs read published tables. They bring Hadoop along, so they are a module of their own</description>
+  <name>Tarn interoperability tests</name>
+  <description>Reads published tables with other Iceberg and Parquet implementations</description>
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
   <dependencies>
+    <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-storage</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.tarndb</groupId>
       <artifactId>tarn-snapshots</artifactId>

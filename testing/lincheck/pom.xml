@@ -9,8 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>tarn-lincheck</artifactId>
-  <name>Tarn under Lincheck</name>
-  <description>Linearizability of what threads share without transactions; a part of the build with -Plincheck and -Pnightly</description>
+  <name>Tarn Lincheck tests</name>
+  <description>Linearizability tests of concurrent data structures; built with -Plincheck or -Pnightly</description>
 
   <properties>
     <lincheck.version>3.7</lincheck.version>

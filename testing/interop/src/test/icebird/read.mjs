@@ -1,10 +1,10 @@
-// Reads a published table as icebird does, and prints its rows, one JSON object a line.
+// Reads a published table with icebird and prints each row as one line of JSON.
 // node read.mjs <URL of the table> [<name of a metadata file>]
 import { icebergRead } from 'icebird'
 
 const [tableUrl, metadataFileName] = process.argv.slice(2)
 
-// What JSON has no form for, or not an exact one, becomes text that says what it was.
+// Encodes a value as tagged text, because JSON cannot represent every type exactly.
 function plain(value) {
   if (value === undefined || value === null) return null
   if (typeof value === 'bigint') return `bigint ${value}`

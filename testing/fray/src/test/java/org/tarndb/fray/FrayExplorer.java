@@ -14,13 +14,13 @@ import org.pastalab.fray.core.scheduler.POSScheduler;
 import org.tarndb.storage.testkit.Interleavings;
 
 /**
- * Runs a scenario under Fray, with its partial order sampling (Yuan, Yang, Gu: "Partial Order Aware Concurrency Sampling",
- * CAV 2018). Where all threads wait, or one throws, Fray reports it and leaves a recording in {@code fray.workDir}.
+ * Runs a scenario under Fray with partial order sampling (Yuan, Yang and Gu, "Partial Order Aware Concurrency
+ * Sampling", CAV 2018). On a deadlock or exception, Fray saves the schedule in {@code fray.workDir}.
  */
 public final class FrayExplorer implements Interleavings.Explorer {
     private static final int SCHEDULES = 1_000 * Integer.getInteger("tarn.test.budget", 1);
     private static final int MAX_SECONDS = 120 * Integer.getInteger("tarn.test.budget", 1);
-    /** What a look at the clock takes: time passes only so, and a park with a time limit may end at any moment. */
+    /** The amount by which each read advances the simulated clock. A timed park may return at any time. */
     private static final long CLOCK_TICK_NANOS = 100_000;
 
     @Override

@@ -11,35 +11,35 @@ import org.junit.jupiter.api.Test;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Statement;
 
-/** While nothing is evicted the plan cache is a map of which the first to add a text wins. */
+/** Checks that, without eviction, the plan cache behaves like a map with put-if-absent semantics. */
 @Param(name = "text", gen = IntGen.class, conf = "0:2")
 public class PlanCacheLinearizabilityTest {
     private static final Statement PARSED = new SqlParser().parse("SELECT 1");
 
     private final PlanCache cache = new PlanCache(3);
-    /** Two sessions' statements for each text. */
-    private final ParsedStatement[][] made = new ParsedStatement[3][2];
+    /** The parsed statements, indexed by SQL text and session. */
+    private final ParsedStatement[][] statements = new ParsedStatement[3][2];
 
     public PlanCacheLinearizabilityTest() {
-        for (int text = 0; text < made.length; text++) {
+        for (int text = 0; text < statements.length; text++) {
             for (int session = 0; session < 2; session++) {
-                made[text][session] = new ParsedStatement("SELECT " + text, "PUBLIC", PARSED);
+                statements[text][session] = new ParsedStatement("SELECT " + text, "PUBLIC", PARSED);
             }
         }
     }
 
     private int sessionOf(int text, ParsedStatement statement) {
-        return statement == made[text][0] ? 0 : statement == made[text][1] ? 1 : -1;
+        return statement == statements[text][0] ? 0 : statement == statements[text][1] ? 1 : -1;
     }
 
     @Operation
     public int addByFirst(@Param(name = "text") int text) {
-        return sessionOf(text, cache.add(made[text][0]));
+        return sessionOf(text, cache.add(statements[text][0]));
     }
 
     @Operation
     public int addBySecond(@Param(name = "text") int text) {
-        return sessionOf(text, cache.add(made[text][1]));
+        return sessionOf(text, cache.add(statements[text][1]));
     }
 
     @Operation
@@ -48,8 +48,8 @@ public class PlanCacheLinearizabilityTest {
         return found == null ? -1 : sessionOf(text, found);
     }
 
-    /** What it has to be like, one call after another. */
-    public static final class Plain {
+    /** The sequential specification. */
+    public static final class Model {
         private final Map<Integer, Integer> map = new HashMap<>();
 
         private int add(int text, int session) {
@@ -77,7 +77,7 @@ public class PlanCacheLinearizabilityTest {
                 .actorsPerThread(2)
                 .iterations(15)
                 .invocationsPerIteration(200)
-                .sequentialSpecification(Plain.class)
+                .sequentialSpecification(Model.class)
                 .check(PlanCacheLinearizabilityTest.class);
     }
 }

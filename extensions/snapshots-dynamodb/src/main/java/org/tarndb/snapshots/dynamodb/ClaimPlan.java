@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.snapshots.dynamodb.Transactions.Actions;
 import org.tarndb.snapshots.manifest.ManifestClaim;
 import org.tarndb.snapshots.manifest.ManifestRow;
 import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 
-/** Looks whether claims hold, and adds their rows. Immutable. */
+/** Validates version claims against the stored rows and builds the transaction that inserts them. Immutable. */
 final class ClaimPlan implements Transactions.Plan {
-    /** A row, the counter and the latest row of each. */
+    /** Each table needs three items: the new row, the counter and a check of the latest row. */
     static final int MAX_TABLES = Actions.MOST / 3;
 
     private static final Comparator<ManifestClaim> BY_VERSION =
@@ -21,15 +22,19 @@ final class ClaimPlan implements Transactions.Plan {
 
     private final Reads reads;
     private final Writes writes;
-    /** Of each location, in ascending order: each may follow the one before. */
+    /** The claims by location, in ascending version order so that each can follow the previous one. */
     private final TreeMap<String, List<ManifestClaim>> claims = new TreeMap<>();
 
-    /** @throws IllegalArgumentException when there is no claim, or two of one version */
+    /**
+     * Creates a plan.
+     *
+     * @throws IllegalArgumentException if the list is empty or claims a version twice
+     */
     ClaimPlan(Reads reads, Writes writes, List<ManifestClaim> claims) {
         this.reads = reads;
         this.writes = writes;
         if (claims.isEmpty()) {
-            throw new IllegalArgumentException("there is no claim");
+            throw new IllegalArgumentException("at least one claim is required");
         }
         for (ManifestClaim claim : claims.stream().sorted(BY_VERSION).toList()) {
             add(claim);
@@ -39,70 +44,69 @@ final class ClaimPlan implements Transactions.Plan {
     private void add(ManifestClaim claim) {
         ManifestRow row = claim.row();
         Items.checkFits(row.base());
-        List<ManifestClaim> ofBase = claims.computeIfAbsent(row.base(), base -> new ArrayList<>());
-        if (ofBase.stream().anyMatch(other -> other.row().version() == row.version())) {
-            throw new IllegalArgumentException(
-                    "there are two claims of " + Failures.version(row.base(), row.version()));
+        List<ManifestClaim> locationClaims = claims.computeIfAbsent(row.base(), base -> new ArrayList<>());
+        if (locationClaims.stream().anyMatch(other -> other.row().version() == row.version())) {
+            throw new IllegalArgumentException("duplicate claim for " + Failures.version(row.base(), row.version()));
         }
-        ofBase.add(claim);
+        locationClaims.add(claim);
     }
 
     @Override
     public Optional<Actions> make() throws IOException {
         List<TransactWriteItem> rows = new ArrayList<>();
         List<TransactWriteItem> guards = new ArrayList<>();
-        for (List<ManifestClaim> ofBase : claims.values()) {
-            if (!hold(ofBase, guards)) {
+        for (List<ManifestClaim> locationClaims : claims.values()) {
+            if (!validate(locationClaims, guards)) {
                 return Optional.empty();
             }
-            ofBase.forEach(claim -> rows.add(writes.add(claim.row())));
+            locationClaims.forEach(claim -> rows.add(writes.add(claim.row())));
         }
         Actions actions = new Actions(rows, guards);
         if (actions.all().size() > Actions.MOST) {
-            throw new IOException("a transaction of DynamoDB has no room for " + rows.size()
-                    + " rows at once; publish fewer tables together, " + MAX_TABLES + " at most");
+            throw new IOException("cannot write " + rows.size() + " rows in one DynamoDB transaction; the limit is "
+                    + MAX_TABLES + " tables");
         }
         return Optional.of(actions);
     }
 
-    /** Whether those of one location hold, by what is read now; what must stay so goes to the guards. */
-    private boolean hold(List<ManifestClaim> ofBase, List<TransactWriteItem> guards) throws IOException {
-        String base = ofBase.get(0).row().base();
+    /** Validates the claims of one location, and adds guards that fail if the rows it read have changed. */
+    private boolean validate(List<ManifestClaim> locationClaims, List<TransactWriteItem> guards) throws IOException {
+        String base = locationClaims.get(0).row().base();
         guards.add(writes.count(reads.counter(base)));
-        if (ofBase.stream().noneMatch(ManifestClaim::followsLatest)) {
+        if (locationClaims.stream().noneMatch(ManifestClaim::followsLatest)) {
             return true;
         }
         ManifestRow stored = reads.latest(base).orElse(null);
         if (stored != null) {
-            // A query may see a transaction that is just being applied in part: its counter, not yet its rows.
+            // A query can observe a partly applied transaction: the new counter but not yet the new rows.
             guards.add(writes.check(stored));
         }
         ManifestRow latest = stored;
-        for (ManifestClaim claim : ofBase) {
-            if (!holds(claim, latest)) {
+        for (ManifestClaim claim : locationClaims) {
+            if (!isValid(claim, latest)) {
                 return false;
             }
-            if (claim.row().version() > versionOf(latest)) { // a detached one is negative
+            if (claim.row().version() > versionOf(latest)) { // Detached versions are negative.
                 latest = claim.row();
             }
         }
         return true;
     }
 
-    private static boolean holds(ManifestClaim claim, @Nullable ManifestRow latest) {
+    private static boolean isValid(ManifestClaim claim, @Nullable ManifestRow latest) {
         ManifestRow row = claim.row();
         if (!claim.followsLatest()) {
             return row.version() != versionOf(latest);
         }
         return versionOf(latest) == row.version() - 1
-                && mayBeSame(latest == null ? null : latest.sha256(), claim.predecessorSha256());
+                && hashesCompatible(latest == null ? null : latest.sha256(), claim.predecessorSha256());
     }
 
     private static long versionOf(@Nullable ManifestRow latest) {
         return latest == null ? 0 : latest.version();
     }
 
-    private static boolean mayBeSame(@Nullable String recorded, @Nullable String expected) {
+    private static boolean hashesCompatible(@Nullable String recorded, @Nullable String expected) {
         return recorded == null || expected == null || recorded.equals(expected);
     }
 }

@@ -12,16 +12,20 @@ import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClientBuilder;
 
-/** Clients that send a request again which failed or had no answer: reads, and writes that have a token. */
+/** Creates DynamoDB clients. Retries are safe because every write carries an idempotency token. */
 final class Clients {
     private static final int ATTEMPTS = 5;
     private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration LONGEST_DELAY = Duration.ofSeconds(5);
+    private static final Duration MAX_DELAY = Duration.ofSeconds(5);
 
     private Clients() {}
 
-    /** @throws TarnException INVALID_PARAMETER_VALUE when there is no region */
+    /**
+     * Creates a client.
+     *
+     * @throws TarnException INVALID_PARAMETER_VALUE if the region is missing or invalid
+     */
     static DynamoDbClient open(DynamoDbOptions options) {
         DynamoDbClientBuilder builder = DynamoDbClient.builder()
                 .httpClientBuilder(Apache5HttpClient.builder()
@@ -38,15 +42,16 @@ final class Clients {
             return builder.build();
         } catch (SdkException e) {
             throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    "there can be no client for the DynamoDB table " + options.table() + ", option region: "
-                            + e.getMessage(),
-                    e);
+                            ErrorCode.INVALID_PARAMETER_VALUE,
+                            "could not create a client for DynamoDB table \"" + options.table() + "\"",
+                            e)
+                    .withDetail(e.getMessage())
+                    .withHint("Check the \"region\" option.");
         }
     }
 
     private static StandardRetryStrategy retries(Duration delay) {
-        BackoffStrategy delays = BackoffStrategy.exponentialDelay(delay, LONGEST_DELAY);
+        BackoffStrategy delays = BackoffStrategy.exponentialDelay(delay, MAX_DELAY);
         return AwsRetryStrategy.standardRetryStrategy().toBuilder()
                 .maxAttempts(ATTEMPTS)
                 .backoffStrategy(delays)

@@ -3,17 +3,20 @@ package org.tarndb.snapshots.dynamodb;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.tarndb.snapshots.dynamodb.Reads.Counter;
+import org.tarndb.snapshots.dynamodb.Transactions.Actions;
 import org.tarndb.snapshots.manifest.ExternalManifestStore;
 import org.tarndb.snapshots.manifest.ManifestClaim;
 import org.tarndb.snapshots.manifest.ManifestRow;
 import org.tarndb.storage.env.Env;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 
 /**
- * Rows in a table of DynamoDB. Several are added in one transaction, of up to 33 locations. Claims and drops of one
- * location run one after another.
+ * A manifest store in a DynamoDB table. One transaction can claim versions for up to 33 locations. Claims and drops of
+ * the same location are serialized.
  *
- * <p>All reads are strongly consistent. Messages name table, version and location, and no credentials. Thread-safe.
+ * <p>All reads are strongly consistent. Error messages never contain credentials. Thread-safe.
  */
 final class DynamoDbManifestStore implements ExternalManifestStore {
     private final DynamoDbClient client;
@@ -21,7 +24,6 @@ final class DynamoDbManifestStore implements ExternalManifestStore {
     private final Writes writes;
     private final Transactions transactions;
 
-    /** @param client is closed with the store */
     private DynamoDbManifestStore(DynamoDbClient client, String table, Env env) {
         this.client = client;
         this.reads = new Reads(client, table);
@@ -29,7 +31,11 @@ final class DynamoDbManifestStore implements ExternalManifestStore {
         this.transactions = new Transactions(client, table, env);
     }
 
-    /** @throws IOException when the table can't be reached, is not there, or is not one to rely on */
+    /**
+     * Opens the store.
+     *
+     * @throws IOException if the table is unreachable, missing or unsuitable
+     */
     static DynamoDbManifestStore open(DynamoDbOptions options, Env env) throws IOException {
         DynamoDbClient client = Clients.open(options);
         try {
@@ -61,7 +67,7 @@ final class DynamoDbManifestStore implements ExternalManifestStore {
     public boolean putIfNotExists(List<ManifestClaim> claims) throws IOException {
         ClaimPlan plan = new ClaimPlan(reads, writes, claims);
         ManifestRow first = claims.get(0).row();
-        String others = claims.size() == 1 ? "" : " and " + (claims.size() - 1) + " rows more";
+        String others = claims.size() == 1 ? "" : " and " + (claims.size() - 1) + " more rows";
         return transactions.write("add " + Failures.version(first.base(), first.version()) + others, plan);
     }
 
@@ -77,7 +83,7 @@ final class DynamoDbManifestStore implements ExternalManifestStore {
         transactions.write("delete " + Failures.version(base, version), () -> Optional.of(actions));
     }
 
-    /** As many rows at once as a transaction has room for, the latest last: at no moment an older one stands for it. */
+    /** Deletes the rows in batches, oldest first, so that an old version never appears to be the latest. */
     @Override
     public void delete(String base) throws IOException {
         DropPlan plan = new DropPlan(reads, writes, base);
@@ -95,5 +101,19 @@ final class DynamoDbManifestStore implements ExternalManifestStore {
     @Override
     public void close() {
         client.close();
+    }
+
+    /** Builds a transaction that deletes the oldest rows of a location, up to the transaction size limit. */
+    record DropPlan(Reads reads, Writes writes, String base) implements Transactions.Plan {
+        @Override
+        public Optional<Actions> make() throws IOException {
+            Counter counter = reads.counter(base);
+            List<TransactWriteItem> deletions = reads.first(Actions.MOST - 1, base).stream()
+                    .map(writes::delete)
+                    .toList();
+            return deletions.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new Actions(deletions, List.of(writes.count(counter))));
+        }
     }
 }

@@ -6,21 +6,20 @@ import org.tarndb.snapshots.manifeststore.ManifestStoreProvider;
 import org.tarndb.storage.env.Env;
 
 /**
- * Stores named {@code dynamodb:table?option=value&...}. Credentials come from the SDK's default chain (system properties,
- * environment, profiles, container and instance), and from nowhere else.
+ * Opens manifest stores named {@code dynamodb:table?option=value&...}. Credentials come only from the AWS SDK's default
+ * provider chain. The options are:
  *
- * <table>
- *   <caption>Options</caption>
- *   <tr><td>{@code region}</td><td>by default the SDK's chain; with an endpoint, us-east-1</td></tr>
- *   <tr><td>{@code endpoint}</td><td>URL of another service than AWS's</td></tr>
- *   <tr><td>{@code create}</td><td>{@code true}: the table is made when it is absent, and billed by request</td></tr>
- * </table>
+ * <ul>
+ *   <li>{@code region}: defaults to the SDK's region chain, or to us-east-1 if an endpoint is set.
+ *   <li>{@code endpoint}: the URL of a DynamoDB-compatible service.
+ *   <li>{@code create}: if true, a missing table is created with on-demand billing.
+ * </ul>
  *
- * <p>The principal needs dynamodb:DescribeTable, GetItem, Query, PutItem, UpdateItem, DeleteItem and ConditionCheckItem, to
- * create the table dynamodb:CreateTable.
+ * <p>The principal needs the DynamoDB actions DescribeTable, GetItem, Query, PutItem, UpdateItem, DeleteItem and
+ * ConditionCheckItem, and CreateTable if {@code create} is set.
  */
 public final class DynamoDbManifestStoreProvider implements ManifestStoreProvider {
-    /** For {@link java.util.ServiceLoader}. */
+    /** Called by {@link java.util.ServiceLoader}. */
     public DynamoDbManifestStoreProvider() {}
 
     @Override
@@ -29,7 +28,7 @@ public final class DynamoDbManifestStoreProvider implements ManifestStoreProvide
     }
 
     @Override
-    public ExternalManifestStore open(String place, Env env) throws IOException {
-        return DynamoDbManifestStore.open(DynamoDbOptions.of(place), env);
+    public ExternalManifestStore open(String address, Env env) throws IOException {
+        return DynamoDbManifestStore.open(DynamoDbOptions.of(address), env);
     }
 }

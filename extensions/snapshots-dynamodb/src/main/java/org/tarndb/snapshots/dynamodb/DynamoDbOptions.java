@@ -16,9 +16,9 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * See {@link DynamoDbManifestStoreProvider}.
+ * The parsed options that {@link DynamoDbManifestStoreProvider} documents.
  *
- * @param retryDelay longest wait before a request is sent a second time; twice as long for each further one
+ * @param retryDelay the maximum delay before the first retry; it doubles with each further retry
  */
 record DynamoDbOptions(
         String table, @Nullable URI endpoint, @Nullable String region, boolean create, Duration retryDelay) {
@@ -30,16 +30,15 @@ record DynamoDbOptions(
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
-    /** What stands behind {@code dynamodb:}. */
-    static DynamoDbOptions of(String place) {
-        int mark = place.indexOf('?');
-        String table = mark < 0 ? place : place.substring(0, mark);
+    /** Parses the text after {@code dynamodb:}. */
+    static DynamoDbOptions of(String address) {
+        int queryStart = address.indexOf('?');
+        String table = queryStart < 0 ? address : address.substring(0, queryStart);
         if (!TABLE.matcher(table).matches()) {
-            throw invalid(
-                    "a manifest store in DynamoDB is dynamodb:table?option=value&...; the table's name has 3 to 255"
-                            + " letters, digits, '_', '-' and '.'");
+            throw invalid("invalid DynamoDB table name")
+                    .withHint("A table name consists of 3 to 255 letters, digits, underscores, hyphens and periods.");
         }
-        Map<String, String> options = options(mark < 0 ? "" : place.substring(mark + 1));
+        Map<String, String> options = options(queryStart < 0 ? "" : address.substring(queryStart + 1));
         return new DynamoDbOptions(
                 table,
                 OptionValues.endpoint(ENDPOINT, options.get(ENDPOINT)),
@@ -58,22 +57,26 @@ record DynamoDbOptions(
             int equals = option.indexOf('=');
             String name = option.substring(0, Math.max(equals, 0));
             if (!NAMES.contains(name)) {
-                throw invalid("a manifest store in DynamoDB has the options " + NAMES + ", given as name=value"
-                        + (name.isEmpty() ? "" : "; there is no " + name));
+                throw invalid(
+                                name.isEmpty()
+                                        ? "malformed DynamoDB option"
+                                        : "unrecognized DynamoDB option \"" + name + "\"")
+                        .withHint("Write options as name=value. Valid names are " + String.join(", ", NAMES) + ".");
             }
-            if (options.put(name, decoded(name, option.substring(equals + 1))) != null) {
-                throw invalid("the option " + name + " is given twice");
+            if (options.put(name, decode(name, option.substring(equals + 1))) != null) {
+                throw invalid("option \"" + name + "\" specified more than once");
             }
         }
         return options;
     }
 
-    /** Percent-encoding, as in a URL; a plus sign is one. */
-    private static String decoded(String name, String value) {
+    /** Decodes percent-encoding. A plus sign stays a plus sign. */
+    private static String decode(String name, String value) {
         try {
             return URLDecoder.decode(value.replace("+", "%2B"), UTF_8);
         } catch (IllegalArgumentException e) {
-            throw invalid("the option " + name + " has a '%' that encodes nothing; write it as %25");
+            throw invalid("invalid percent-encoding in option \"" + name + "\"")
+                    .withHint("Write a percent sign as %25.");
         }
     }
 

@@ -5,7 +5,7 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.dynamodb.model.TransactionInProgressException;
 
-/** What failures say. The SDK's messages have no secrets: it signs with them and sends the signature. */
+/** Converts SDK exceptions to {@link IOException}s. SDK messages never contain the secret key. */
 final class Failures {
     private static final int FIRST_SERVER_ERROR = 500;
 
@@ -15,23 +15,23 @@ final class Failures {
         return "version " + Long.toUnsignedString(version) + " of " + base;
     }
 
-    /** @param what was to be done, as the words after "could not" */
-    static IOException ofRead(String what, String table, SdkException e) {
-        return of(what, table, "", e);
+    static IOException ofRead(String operation, String table, SdkException e) {
+        return of(operation, table, "", e);
     }
 
-    static IOException ofWrite(String what, String table, SdkException e) {
-        return of(what, table, changedNothing(e) ? "; nothing was changed" : "; whether it happened is not known", e);
+    static IOException ofWrite(String operation, String table, SdkException e) {
+        return of(operation, table, changedNothing(e) ? " (nothing was changed)" : " (outcome unknown)", e);
     }
 
-    static IOException of(String what, String table, String outcome, SdkException e) {
-        return new IOException("could not " + what + ", DynamoDB table " + table + outcome + ": " + e.getMessage(), e);
+    static IOException of(String operation, String table, String outcome, SdkException e) {
+        return new IOException(
+                "could not " + operation + " in DynamoDB table " + table + outcome + ": " + e.getMessage(), e);
     }
 
-    /** It was sent once, and refused. Of several requests an earlier one, without an answer, may have been applied. */
+    /** Returns whether the only attempt was rejected. After a retry, an earlier attempt may have been applied. */
     private static boolean changedNothing(SdkException e) {
-        return e instanceof AwsServiceException answered
-                && answered.statusCode() < FIRST_SERVER_ERROR
+        return e instanceof AwsServiceException response
+                && response.statusCode() < FIRST_SERVER_ERROR
                 && !(e instanceof TransactionInProgressException)
                 && Integer.valueOf(1).equals(e.numAttempts());
     }

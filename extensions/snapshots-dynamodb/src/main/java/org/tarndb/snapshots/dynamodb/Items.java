@@ -11,32 +11,34 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
-/** Rows as items. Versions are unsigned, so the order of the sort key is theirs, and detached versions come last. */
+/** Converts between manifest rows and DynamoDB items. Versions are stored unsigned, so detached versions sort last. */
 final class Items {
     static final String BASE = "base_uri";
     static final String VERSION = "version";
     static final String PATH = "path";
     static final String SIZE = "size";
     static final String SHA256 = "sha256";
-    /** Of a counter. */
+    /** The attribute that holds a location's write counter. */
     static final String WRITES = "writes";
 
-    /** No row has it. */
+    /** The sort key of the counter item. Real versions start at 1. */
     static final long COUNTER_VERSION = 0;
 
-    /** DynamoDB: a partition key has no more, in UTF-8. */
+    /** DynamoDB's limit on the UTF-8 length of a partition key. */
     private static final int MAX_BASE_BYTES = 2048;
 
     private Items() {}
 
-    /** @throws TarnException LIMIT_EXCEEDED for a location that no row can have */
+    /**
+     * Checks the length of a location.
+     *
+     * @throws TarnException LIMIT_EXCEEDED if it is too long for a partition key
+     */
     static void checkFits(String base) {
         int bytes = base.getBytes(UTF_8).length;
         if (bytes > MAX_BASE_BYTES) {
-            throw new TarnException(
-                    ErrorCode.LIMIT_EXCEEDED,
-                    "the location " + base + " has " + bytes + " bytes, and a manifest store in DynamoDB takes "
-                            + MAX_BASE_BYTES + "; use a shorter location, or another manifest store");
+            throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "location \"" + base + "\" is too long for DynamoDB")
+                    .withDetail("The location has " + bytes + " bytes, and the limit is " + MAX_BASE_BYTES + ".");
         }
     }
 
@@ -48,7 +50,7 @@ final class Items {
         return AttributeValue.fromN(Long.toUnsignedString(unsigned));
     }
 
-    /** What is not known is left out. */
+    /** Converts a row, omitting the size and hash if they are unknown. */
     static Map<String, AttributeValue> of(ManifestRow row) {
         Map<String, AttributeValue> item = new HashMap<>(key(row.base(), row.version()));
         item.put(PATH, AttributeValue.fromS(row.path()));
@@ -62,7 +64,7 @@ final class Items {
         return item;
     }
 
-    /** Attributes of others, such as Lance's committer, are none of ours. */
+    /** Converts an item, ignoring unknown attributes such as Lance's {@code committer}. */
     static ManifestRow row(Map<String, AttributeValue> item) throws IOException {
         String base = text(item, BASE);
         String version = number(item, VERSION);
@@ -80,14 +82,14 @@ final class Items {
                     text(item, SHA256));
         } catch (NumberFormatException e) {
             throw new IOException(
-                    "version " + version + " of " + base + " has a number that is none of a row: " + e.getMessage(), e);
+                    "version " + version + " of " + base + " has an invalid number: " + e.getMessage(), e);
         }
     }
 
     private static @Nullable String text(Map<String, AttributeValue> item, String name) throws IOException {
         AttributeValue value = item.get(name);
         if (value != null && value.s() == null) {
-            throw new IOException("the attribute " + name + " of an item is no text but " + value.type());
+            throw new IOException("the attribute " + name + " must be a string, not " + value.type());
         }
         return value == null ? null : value.s();
     }
@@ -95,7 +97,7 @@ final class Items {
     private static @Nullable String number(Map<String, AttributeValue> item, String name) throws IOException {
         AttributeValue value = item.get(name);
         if (value != null && value.n() == null) {
-            throw new IOException("the attribute " + name + " of an item is no number but " + value.type());
+            throw new IOException("the attribute " + name + " must be a number, not " + value.type());
         }
         return value == null ? null : value.n();
     }

@@ -13,7 +13,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.GetItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.QueryRequest;
 
-/** Strongly consistent reads of a manifest table. The client repeats what fails. Thread-safe. */
+/** Strongly consistent reads of the manifest table. The SDK client retries failures. Thread-safe. */
 final class Reads {
     private static final long FIRST_VERSION = 1;
     private static final Map<String, String> KEY_NAMES = Map.of("#base", Items.BASE, "#version", Items.VERSION);
@@ -31,20 +31,20 @@ final class Reads {
         return item.isEmpty() ? Optional.empty() : Optional.of(Items.row(item));
     }
 
-    /** How many claims and drops the location has seen; whoever decides by rows reads it before them. */
+    /** Returns the location's write counter. A writer must read it before the rows that its write depends on. */
     Counter counter(String base) throws IOException {
         AttributeValue writes =
                 item("read the counter of " + base, base, Items.COUNTER_VERSION).get(Items.WRITES);
         return new Counter(base, Optional.ofNullable(writes));
     }
 
-    private Map<String, AttributeValue> item(String what, String base, long version) throws IOException {
+    private Map<String, AttributeValue> item(String operation, String base, long version) throws IOException {
         GetItemRequest request = GetItemRequest.builder()
                 .tableName(table)
                 .key(Items.key(base, version))
                 .consistentRead(true)
                 .build();
-        return ask(what, () -> client.getItem(request).item());
+        return execute(operation, () -> client.getItem(request).item());
     }
 
     Optional<ManifestRow> latest(String base) throws IOException {
@@ -59,28 +59,28 @@ final class Reads {
                 .scanIndexForward(false)
                 .limit(1)
                 .build();
-        List<Map<String, AttributeValue>> items = ask(
+        List<Map<String, AttributeValue>> items = execute(
                 "read the latest version of " + base,
                 () -> client.query(request).items());
         return rows(items).stream().findFirst();
     }
 
-    /** In ascending unsigned order of versions. */
+    /** Returns all rows of a location in ascending unsigned version order. */
     List<ManifestRow> list(String base) throws IOException {
-        QueryRequest request = all(base).build();
-        return rows(ask(
+        QueryRequest request = queryAllVersions(base).build();
+        return rows(execute(
                 "list the versions of " + base,
                 () -> client.queryPaginator(request).items().stream().toList()));
     }
 
-    /** The same, and no more than so many. */
+    /** Returns at most {@code limit} of the oldest rows of a location. */
     List<ManifestRow> first(int limit, String base) throws IOException {
-        QueryRequest request = all(base).limit(limit).build();
-        return rows(
-                ask("list the versions of " + base, () -> client.query(request).items()));
+        QueryRequest request = queryAllVersions(base).limit(limit).build();
+        return rows(execute(
+                "list the versions of " + base, () -> client.query(request).items()));
     }
 
-    private QueryRequest.Builder all(String base) {
+    private QueryRequest.Builder queryAllVersions(String base) {
         return query("#base = :base AND #version >= :first")
                 .expressionAttributeValues(
                         Map.of(":base", AttributeValue.fromS(base), ":first", Items.number(FIRST_VERSION)));
@@ -102,11 +102,19 @@ final class Reads {
         return rows;
     }
 
-    private <T> T ask(String what, Supplier<T> request) throws IOException {
+    private <T> T execute(String operation, Supplier<T> request) throws IOException {
         try {
             return request.get();
         } catch (SdkException e) {
-            throw Failures.ofRead(what, table, e);
+            throw Failures.ofRead(operation, table, e);
         }
     }
+
+    /**
+     * The observed write counter of a location. The counter is never deleted, because a restarted counter could reach a
+     * value that a stale writer expects.
+     *
+     * @param writes the value, or empty if the location has never been written
+     */
+    record Counter(String base, Optional<AttributeValue> writes) {}
 }

@@ -21,12 +21,12 @@ import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 import software.amazon.awssdk.services.dynamodb.model.TableStatus;
 
-/** Looks at the table before the first row is read, and creates it if that is wanted. */
+/** Validates the DynamoDB table when a store is opened, and creates the table if the options ask for it. */
 final class TableOpening {
-    private static final String EXPECTED =
+    private static final String EXPECTED_KEYS =
             Items.BASE + " (S) as partition key and " + Items.VERSION + " (N) as sort key";
-    private static final int LOOKS = 120;
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final int MAX_POLLS = 120;
+    private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final DynamoDbClient client;
     private final DynamoDbOptions options;
@@ -44,18 +44,18 @@ final class TableOpening {
             create();
             found = describe();
         }
-        for (int look = 1; isComing(found) && look <= LOOKS; look++) {
-            env.waits().awaitUninterruptibly(new Signal(), env.clock().deadlineAfter(PAUSE_NANOS));
+        for (int poll = 1; isBeingCreated(found) && poll <= MAX_POLLS; poll++) {
+            env.waits().awaitUninterruptibly(new Signal(), env.clock().deadlineAfter(POLL_INTERVAL_NANOS));
             found = describe();
         }
-        String refusal = found.isEmpty() ? absent() : refusal(found.get());
-        if (refusal != null) {
-            throw new IOException("the DynamoDB table " + options.table() + " can't be used: " + refusal);
+        String problem = found.isEmpty() ? missingTableProblem() : problem(found.get());
+        if (problem != null) {
+            throw new IOException("cannot use DynamoDB table \"" + options.table() + "\": " + problem);
         }
     }
 
-    /** DescribeTable may not see yet what was just created. */
-    private boolean isComing(Optional<TableDescription> found) {
+    /** DescribeTable is eventually consistent, so a table that was just created can still appear to be missing. */
+    private boolean isBeingCreated(Optional<TableDescription> found) {
         return found.isEmpty() ? options.create() : found.get().tableStatus() == TableStatus.CREATING;
     }
 
@@ -66,11 +66,10 @@ final class TableOpening {
         } catch (ResourceNotFoundException e) {
             return Optional.empty();
         } catch (SdkException e) {
-            throw Failures.ofRead("look at the table", options.table(), e);
+            throw Failures.ofRead("read the schema", options.table(), e);
         }
     }
 
-    /** Several may do it at once. */
     private void create() throws IOException {
         CreateTableRequest request = CreateTableRequest.builder()
                 .tableName(options.table())
@@ -82,9 +81,9 @@ final class TableOpening {
         try {
             client.createTable(request);
         } catch (ResourceInUseException e) {
-            // Another one has just done it, or this one at an attempt whose answer was lost.
+            // Another client created the table, or an earlier attempt did and its response was lost.
         } catch (SdkException e) {
-            throw Failures.ofWrite("create the table", options.table(), e);
+            throw Failures.ofWrite("create the schema", options.table(), e);
         }
     }
 
@@ -99,24 +98,24 @@ final class TableOpening {
                 .build();
     }
 
-    private String absent() {
+    private String missingTableProblem() {
         return options.create()
-                ? "it was created and is still not there"
-                : "it is not there. Create it with " + EXPECTED + ", or open the store with create=true";
+                ? "timed out waiting for its creation"
+                : "it does not exist; create it with " + EXPECTED_KEYS + ", or open the store with create=true";
     }
 
-    private static @Nullable String refusal(TableDescription table) {
+    private static @Nullable String problem(TableDescription table) {
         if (table.tableStatus() != TableStatus.ACTIVE && table.tableStatus() != TableStatus.UPDATING) {
             return "its status is " + table.tableStatusAsString() + ", not ACTIVE";
         }
         if (!hasKey(table, KeyType.HASH, Items.BASE, ScalarAttributeType.S)
                 || !hasKey(table, KeyType.RANGE, Items.VERSION, ScalarAttributeType.N)) {
-            return "its keys are " + keys(table) + ", not " + EXPECTED;
+            return "its keys are " + keys(table) + ", not " + EXPECTED_KEYS;
         }
-        // Conditions look at one region's replica, and the last writer wins; with strong consistency there are no
+        // Global tables check conditions only in the local region, and their strongly consistent mode has no
         // transactions.
         return table.hasReplicas() && !table.replicas().isEmpty()
-                ? "it is a global table, where two writers in two regions can both win; take a table of one region"
+                ? "global tables are not supported, because writers in two regions could claim the same version"
                 : null;
     }
 

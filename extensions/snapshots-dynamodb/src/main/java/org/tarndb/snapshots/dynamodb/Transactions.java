@@ -5,31 +5,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.CancellationReason;
+import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 import software.amazon.awssdk.services.dynamodb.model.TransactWriteItemsRequest;
 import software.amazon.awssdk.services.dynamodb.model.TransactionCanceledException;
 
 /**
- * Writes all or nothing. Two kinds of failures are tried again:
+ * Executes DynamoDB write transactions. Thread-safe. Retries happen at two levels:
  *
  * <ul>
- *   <li>By the client, with the same token: no answer, an error of the server, throttling.
- *   <li>Here, from the reading on: a transaction that was canceled because others were in the way. It changed nothing.
+ *   <li>The SDK resends the request with the same token after a lost response, a server error or throttling.
+ *   <li>This class repeats the reads and builds a new transaction after a cancellation due to contention.
  * </ul>
- *
- * Thread-safe.
  */
 final class Transactions {
     private static final int ATTEMPTS = 12;
     private static final int MAX_DOUBLINGS = 6;
     private static final long FIRST_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final String CONDITION_FAILED = "ConditionalCheckFailed";
-    /** Reasons that pass. */
-    private static final Set<String> IN_THE_WAY =
+    /** Cancellation reasons that are transient. */
+    private static final Set<String> RETRYABLE_REASONS =
             Set.of(CONDITION_FAILED, "TransactionConflict", "ProvisionedThroughputExceeded", "ThrottlingError");
 
     private static final String NO_REASON = "None";
@@ -44,39 +44,39 @@ final class Transactions {
         this.env = env;
     }
 
-    /** Decides what to write, by what it reads; called again for each attempt. */
+    /** Reads the current state and builds a transaction. Called once per attempt. */
     @FunctionalInterface
     interface Plan {
-        /** Empty when there is nothing to write. */
+        /** Returns the transaction's items, or an empty value if there is nothing to write. */
         Optional<Actions> make() throws IOException;
     }
 
     private enum Outcome {
         APPLIED,
-        REFUSED,
-        IN_THE_WAY
+        REJECTED,
+        RETRY
     }
 
     /**
-     * Durable on return.
+     * Executes a plan. The write is durable on return.
      *
-     * @param what is done, as the words after "could not"
-     * @return false when the plan has nothing to write, or a decisive condition failed
+     * @param operation the phrase after "could not" in error messages
+     * @return false if the plan has nothing to write or the condition of a write failed
      */
-    boolean write(String what, Plan plan) throws IOException {
+    boolean write(String operation, Plan plan) throws IOException {
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
             Optional<Actions> actions = plan.make();
-            Outcome outcome = actions.isEmpty() ? Outcome.REFUSED : send(what, actions.get());
-            if (outcome != Outcome.IN_THE_WAY) {
+            Outcome outcome = actions.isEmpty() ? Outcome.REJECTED : send(operation, actions.get());
+            if (outcome != Outcome.RETRY) {
                 return outcome == Outcome.APPLIED;
             }
-            pauseAfter(attempt);
+            backOff(attempt);
         }
-        throw new IOException("could not " + what + ", DynamoDB table " + table
-                + "; nothing was changed: others were in the way " + ATTEMPTS + " times. Try again");
+        throw new IOException("could not " + operation + " in DynamoDB table " + table + " (nothing was changed): all "
+                + ATTEMPTS + " attempts conflicted with other writers");
     }
 
-    private Outcome send(String what, Actions actions) throws IOException {
+    private Outcome send(String operation, Actions actions) throws IOException {
         TransactWriteItemsRequest request = TransactWriteItemsRequest.builder()
                 .transactItems(actions.all())
                 .clientRequestToken(env.entropy().nextUuid().toString())
@@ -85,27 +85,43 @@ final class Transactions {
             client.transactWriteItems(request);
             return Outcome.APPLIED;
         } catch (TransactionCanceledException e) {
-            return canceled(what, actions, e);
+            return classifyCancellation(operation, actions, e);
         } catch (SdkException e) {
-            throw Failures.ofWrite(what, table, e);
+            throw Failures.ofWrite(operation, table, e);
         }
     }
 
-    private Outcome canceled(String what, Actions actions, TransactionCanceledException e) throws IOException {
+    private Outcome classifyCancellation(String operation, Actions actions, TransactionCanceledException e)
+            throws IOException {
         List<String> reasons =
                 e.cancellationReasons().stream().map(CancellationReason::code).toList();
         boolean known = reasons.size() == actions.all().size()
-                && reasons.stream().allMatch(reason -> reason.equals(NO_REASON) || IN_THE_WAY.contains(reason));
+                && reasons.stream().allMatch(reason -> reason.equals(NO_REASON) || RETRYABLE_REASONS.contains(reason));
         if (!known) {
-            throw Failures.of(what, table, "; nothing was changed", e);
+            throw Failures.of(operation, table, " (nothing was changed)", e);
         }
-        boolean refused = reasons.subList(0, actions.decisive().size()).contains(CONDITION_FAILED);
-        return refused ? Outcome.REFUSED : Outcome.IN_THE_WAY;
+        boolean rejected = reasons.subList(0, actions.decisive().size()).contains(CONDITION_FAILED);
+        return rejected ? Outcome.REJECTED : Outcome.RETRY;
     }
 
-    private void pauseAfter(int attempt) {
-        long longest = FIRST_DELAY_NANOS << Math.min(attempt - 1, MAX_DOUBLINGS);
-        long nanos = Math.floorMod(env.entropy().nextLong(), longest);
+    private void backOff(int attempt) {
+        long maxNanos = FIRST_DELAY_NANOS << Math.min(attempt - 1, MAX_DOUBLINGS);
+        long nanos = Math.floorMod(env.entropy().nextLong(), maxNanos);
         env.waits().awaitUninterruptibly(new Signal(), env.clock().deadlineAfter(nanos));
+    }
+
+    /**
+     * The items of one DynamoDB transaction.
+     *
+     * @param decisive writes whose failed condition rejects the operation, for example because the row already exists
+     * @param guards checks whose failed condition means that earlier reads are stale, so the operation is retried
+     */
+    record Actions(List<TransactWriteItem> decisive, List<TransactWriteItem> guards) {
+        /** DynamoDB's limit on the number of items in a transaction. */
+        static final int MOST = 100;
+
+        List<TransactWriteItem> all() {
+            return Stream.concat(decisive.stream(), guards.stream()).toList();
+        }
     }
 }

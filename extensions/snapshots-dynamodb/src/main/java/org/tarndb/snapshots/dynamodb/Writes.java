@@ -1,6 +1,7 @@
 package org.tarndb.snapshots.dynamodb;
 
 import java.util.Map;
+import org.tarndb.snapshots.dynamodb.Reads.Counter;
 import org.tarndb.snapshots.manifest.ManifestRow;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.ConditionCheck;
@@ -9,7 +10,9 @@ import software.amazon.awssdk.services.dynamodb.model.Put;
 import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 import software.amazon.awssdk.services.dynamodb.model.Update;
 
-/** The actions of transactions on a manifest table. Names are always aliases: DynamoDB reserves some hundred words. */
+/**
+ * Builds transaction items for the manifest table. Attribute names are aliased because DynamoDB reserves many words.
+ */
 final class Writes {
     private final String table;
 
@@ -17,7 +20,7 @@ final class Writes {
         this.table = table;
     }
 
-    /** If there is no such row. */
+    /** Inserts a row if it does not exist. */
     TransactWriteItem add(ManifestRow row) {
         return TransactWriteItem.builder()
                 .put(Put.builder()
@@ -29,7 +32,7 @@ final class Writes {
                 .build();
     }
 
-    /** If there is one with that path; nothing of it is kept. */
+    /** Replaces the whole row if it has the expected path. */
     TransactWriteItem replace(ManifestRow row, String expectedPath) {
         return TransactWriteItem.builder()
                 .put(Put.builder()
@@ -42,7 +45,7 @@ final class Writes {
                 .build();
     }
 
-    /** If there is one with that path. */
+    /** Deletes a row if it has the given path. */
     TransactWriteItem delete(String base, long version, String path) {
         return TransactWriteItem.builder()
                 .delete(Delete.builder()
@@ -55,7 +58,7 @@ final class Writes {
                 .build();
     }
 
-    /** Whether or not it is there. */
+    /** Deletes a row unconditionally. */
     TransactWriteItem delete(ManifestRow row) {
         return TransactWriteItem.builder()
                 .delete(Delete.builder()
@@ -65,7 +68,7 @@ final class Writes {
                 .build();
     }
 
-    /** If the row is still there, with the same hash. */
+    /** Checks that the row still exists with the same hash. */
     TransactWriteItem check(ManifestRow row) {
         ConditionCheck.Builder check = ConditionCheck.builder()
                 .tableName(table)
@@ -81,7 +84,7 @@ final class Writes {
         return TransactWriteItem.builder().conditionCheck(check.build()).build();
     }
 
-    /** If the counter is what was read. */
+    /** Increments the counter if it still has the observed value. */
     TransactWriteItem count(Counter counter) {
         Update.Builder update = Update.builder()
                 .tableName(table)

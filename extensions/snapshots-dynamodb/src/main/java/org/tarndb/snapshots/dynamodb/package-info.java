@@ -1,15 +1,15 @@
 /**
- * Manifest rows in a table of DynamoDB.
+ * A manifest store in Amazon DynamoDB.
  *
- * <p>A row is an item with the keys and attributes that Lance's store has: {@code base_uri} and {@code version}, {@code path},
- * {@code size}; and the manifest's {@code sha256}. Each location has one item more, its <em>counter</em>, of version 0: every claim
- * and every drop of the location adds one to it. When a transaction finds the counter as its writer read it, then what the writer
- * has read of the location's rows after that is still so; but for rows of versions that have expired, which don't matter: the
- * latest is not among them.
+ * <p>Each manifest row is an item with the attributes of Lance's DynamoDB store ({@code base_uri}, {@code version},
+ * {@code path} and {@code size}) plus {@code sha256}. Each location also has a <em>counter</em> item at version 0,
+ * which every claim and drop increments. Writers use it for optimistic locking: if the counter is unchanged, the rows
+ * that the writer read are still current. Expiry bypasses the counter, which is safe because it never removes the
+ * latest version.
  *
- * <p>All writes are transactions with a token: sent again after an answer was lost, one that was applied is answered with
- * success, and not with "condition failed". Where that memory of DynamoDB ends, after ten minutes, or a service has none, the
- * protocol finds out by content.
+ * <p>Every write is a transaction with an idempotency token, so a retry after a lost response succeeds instead of
+ * failing its condition. DynamoDB forgets tokens after ten minutes; the commit protocol then recognizes its own row by
+ * content.
  */
 @NullMarked
 package org.tarndb.snapshots.dynamodb;

@@ -31,27 +31,27 @@ import org.tarndb.snapshots.testkit.MemoryObjectStore;
 import org.tarndb.storage.env.Cancellation;
 import org.tarndb.storage.env.Env;
 
-/** Answers that are lost, errors, throttling, conflicts: what is tried again, and what is said of it. */
+/** Tests retries and error reporting for lost responses, server errors, throttling and conflicts. */
 class DynamoDbFailureTest {
     private static final String WRITE = "TransactWriteItems";
-    private static final int FOR_EVER = 1000;
+    private static final int ALWAYS = 1000;
     private static final ManifestRow A = new ManifestRow("s3://bucket/a/", 1, "staging", 10, null);
     private static final ManifestRow B = new ManifestRow("s3://bucket/b/", 1, "staging", 10, null);
-    private static final ManifestRow FLIPPED = new ManifestRow(A.base(), 1, "final", 10, null);
+    private static final ManifestRow FINALIZED = new ManifestRow(A.base(), 1, "final", 10, null);
     private static final List<ManifestClaim> BOTH = List.of(ManifestClaim.next(A, null), ManifestClaim.next(B, null));
 
-    private final DynamoDbStandIn standIn = new DynamoDbStandIn();
+    private final DynamoDbStandIn server = new DynamoDbStandIn();
     private DynamoDbManifestStore store;
 
     @BeforeEach
     void open() {
-        store = DynamoDbStandIn.open(standIn.newTable());
+        store = DynamoDbStandIn.open(server.newTable());
     }
 
     @AfterEach
     void close() {
         store.close();
-        standIn.close();
+        server.close();
     }
 
     private static String text(Throwable failure) {
@@ -62,85 +62,83 @@ class DynamoDbFailureTest {
     }
 
     private static void assertUnknown(IOException failure) {
-        assertTrue(String.valueOf(failure.getMessage()).contains("not known"), text(failure));
+        assertTrue(String.valueOf(failure.getMessage()).contains("outcome unknown"), text(failure));
     }
 
-    /** Sent again with its token, a write that was applied is answered with success. */
+    /** The idempotency token makes the retry of an applied write succeed. */
     @ParameterizedTest
     @EnumSource
-    void aWriteThatFailsTwiceHappensOnce(Fault fault) throws IOException {
-        standIn.plan(WRITE, 2, fault);
+    void retriedWriteIsAppliedOnce(Fault fault) throws IOException {
+        server.plan(WRITE, 2, fault);
         assertTrue(store.putIfNotExists(BOTH));
-        assertEquals(3, standIn.requests(WRITE));
+        assertEquals(3, server.requests(WRITE));
         assertEquals(List.of(A), store.list(A.base()));
         assertEquals(List.of(B), store.list(B.base()));
 
-        standIn.plan(WRITE, 2, fault);
-        assertTrue(store.putIfExists(FLIPPED, "staging"));
-        assertEquals(Optional.of(FLIPPED), store.get(A.base(), 1));
+        server.plan(WRITE, 2, fault);
+        assertTrue(store.putIfExists(FINALIZED, "staging"));
+        assertEquals(Optional.of(FINALIZED), store.get(A.base(), 1));
 
-        standIn.plan(WRITE, 2, fault);
+        server.plan(WRITE, 2, fault);
         store.delete(A.base(), 1, "final");
         assertEquals(List.of(), store.list(A.base()));
 
-        standIn.plan(WRITE, 2, fault);
+        server.plan(WRITE, 2, fault);
         store.delete(B.base());
         assertEquals(List.of(), store.list(B.base()));
     }
 
     @ParameterizedTest
     @EnumSource(names = {"ERROR_AFTER", "LOST_AFTER"})
-    void aWriteWithoutAnAnswerIsUnknown(Fault fault) throws IOException {
-        standIn.plan(WRITE, FOR_EVER, fault);
+    void appliedWriteWithoutResponseHasUnknownOutcome(Fault fault) throws IOException {
+        server.plan(WRITE, ALWAYS, fault);
         assertUnknown(assertThrows(IOException.class, () -> store.putIfNotExists(BOTH)));
-        assertEquals(5, standIn.requests(WRITE));
+        assertEquals(5, server.requests(WRITE));
         assertEquals(List.of(A), store.list(A.base()));
-        assertUnknown(assertThrows(IOException.class, () -> store.putIfExists(FLIPPED, "staging")));
-        assertEquals(List.of(FLIPPED), store.list(A.base()));
+        assertUnknown(assertThrows(IOException.class, () -> store.putIfExists(FINALIZED, "staging")));
+        assertEquals(List.of(FINALIZED), store.list(A.base()));
     }
 
     @ParameterizedTest
     @EnumSource(names = {"ERROR_BEFORE", "LOST_BEFORE", "THROTTLED"})
-    void norIsItKnownWhereNothingHappened(Fault fault) throws IOException {
-        standIn.plan(WRITE, FOR_EVER, fault);
+    void unappliedWriteWithoutResponseHasUnknownOutcome(Fault fault) throws IOException {
+        server.plan(WRITE, ALWAYS, fault);
         assertUnknown(assertThrows(IOException.class, () -> store.putIfNotExists(BOTH)));
         assertEquals(List.of(), store.list(A.base()));
     }
 
     @Test
-    void aWriterThatOthersAreAlwaysInTheWayOfChangesNothing() throws IOException {
-        standIn.plan(WRITE, FOR_EVER, Fault.CONFLICT);
-        IOException failed = assertThrows(IOException.class, () -> store.putIfNotExists(BOTH));
-        assertTrue(String.valueOf(failed.getMessage()).contains("nothing was changed"), text(failed));
+    void persistentConflictChangesNothing() throws IOException {
+        server.plan(WRITE, ALWAYS, Fault.CONFLICT);
+        IOException error = assertThrows(IOException.class, () -> store.putIfNotExists(BOTH));
+        assertTrue(String.valueOf(error.getMessage()).contains("nothing was changed"), text(error));
         assertEquals(List.of(), store.list(A.base()));
     }
 
-    /**
-     * As after ten minutes, or with a service that ignores tokens: the answer is that the row is there. It is the writer's
-     * own, which the protocol finds out.
-     */
+    /** Tokens expire after ten minutes, and some compatible services ignore them. */
     @Test
-    void withoutTokensAWriteThatIsSentAgainMeetsItself() throws IOException {
-        standIn.forgetTokens();
-        standIn.plan(WRITE, 1, Fault.LOST_AFTER);
+    void retryWithoutTokenConflictsWithOwnWrite() throws IOException {
+        server.forgetTokens();
+        server.plan(WRITE, 1, Fault.LOST_AFTER);
         assertFalse(store.putIfNotExists(BOTH));
-        assertEquals(2, standIn.requests(WRITE));
+        assertEquals(2, server.requests(WRITE));
         assertEquals(Optional.of(A), store.get(A.base(), 1));
-        standIn.plan(WRITE, 1, Fault.LOST_AFTER);
-        assertFalse(store.putIfExists(FLIPPED, "staging"));
-        assertEquals(Optional.of(FLIPPED), store.get(A.base(), 1));
+        server.plan(WRITE, 1, Fault.LOST_AFTER);
+        assertFalse(store.putIfExists(FINALIZED, "staging"));
+        assertEquals(Optional.of(FINALIZED), store.get(A.base(), 1));
     }
 
     @Test
-    void theProtocolKnowsItsOwnRowByContent() {
+    void commitRecognizesOwnRowByContent() {
         ObjectStore objects = new MemoryObjectStore(Env.system().clock());
         ManifestTable table = new ManifestTable(A.base(), objects, "a/", ManifestNaming.ICEBERG_PATHS);
-        ManifestLog log = new ExternalManifestLog(store, Env.system().entropy(), (at, version, step, cause) -> {});
+        ManifestLog log =
+                new ExternalManifestLog(store, Env.system().entropy(), (location, version, step, cause) -> {});
         CommitLoop loop = new CommitLoop(log, Env.system(), CommitLoop.Limits.DEFAULT);
-        standIn.forgetTokens();
+        server.forgetTokens();
         for (int version = 1; version <= 3; version++) {
             byte[] manifest = ("{\"version\": " + version + "}").getBytes(UTF_8);
-            standIn.plan(WRITE, 1, Fault.LOST_AFTER);
+            server.plan(WRITE, 1, Fault.LOST_AFTER);
             List<ManifestLocation> published =
                     loop.commit(List.of(table), latest -> List.of(manifest), new Cancellation());
             assertEquals(version, published.get(0).version());
@@ -150,25 +148,25 @@ class DynamoDbFailureTest {
 
     @ParameterizedTest
     @EnumSource(names = "CONFLICT", mode = EnumSource.Mode.EXCLUDE)
-    void aReadIsTriedAgain(Fault fault) throws IOException {
+    void retriesFailedRead(Fault fault) throws IOException {
         assertTrue(store.putIfNotExists(BOTH));
-        standIn.plan("GetItem", 2, fault);
+        server.plan("GetItem", 2, fault);
         assertEquals(Optional.of(A), store.get(A.base(), 1));
-        standIn.plan("Query", 2, fault);
+        server.plan("Query", 2, fault);
         assertEquals(Optional.of(A), store.getLatestVersion(A.base()));
     }
 
     @ParameterizedTest
     @EnumSource(names = "CONFLICT", mode = EnumSource.Mode.EXCLUDE)
-    void aReadThatFailsIsNeverAnAbsentRow(Fault fault) throws IOException {
+    void failedReadIsNotReportedAsMissingRow(Fault fault) throws IOException {
         assertTrue(store.putIfNotExists(BOTH));
-        standIn.plan("GetItem", FOR_EVER, fault);
-        IOException failed = assertThrows(IOException.class, () -> store.get(A.base(), 17));
+        server.plan("GetItem", ALWAYS, fault);
+        IOException error = assertThrows(IOException.class, () -> store.get(A.base(), 17));
         for (String part : List.of(A.base(), "version 17", "manifests-")) {
-            assertTrue(String.valueOf(failed.getMessage()).contains(part), text(failed));
+            assertTrue(String.valueOf(error.getMessage()).contains(part), text(error));
         }
         assertThrows(IOException.class, () -> store.putIfNotExists(BOTH));
-        standIn.plan("Query", FOR_EVER, fault);
+        server.plan("Query", ALWAYS, fault);
         assertThrows(IOException.class, () -> store.getLatestVersion(A.base()));
         assertThrows(IOException.class, () -> store.list(A.base()));
         assertThrows(IOException.class, () -> store.delete(A.base()));

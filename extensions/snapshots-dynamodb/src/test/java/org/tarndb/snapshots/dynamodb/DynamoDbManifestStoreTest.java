@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tarndb.snapshots.dynamodb.DynamoDbManifestStore.DropPlan;
+import org.tarndb.snapshots.dynamodb.Transactions.Actions;
 import org.tarndb.snapshots.manifest.ManifestClaim;
 import org.tarndb.snapshots.manifest.ManifestRow;
 import org.tarndb.storage.env.Env;
@@ -30,26 +32,26 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Interleavings;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
-/** What is of DynamoDB: items, counters, limits; and writers that race. */
+/** Tests the item format, the write counter, DynamoDB's limits and concurrent writers. */
 class DynamoDbManifestStoreTest {
     private static final String BASE = "s3://bucket/orders/";
     private static final String HASH = "0123456789abcdef".repeat(4);
     private static final int WRITERS = 6;
 
-    private final DynamoDbStandIn standIn = new DynamoDbStandIn();
+    private final DynamoDbStandIn server = new DynamoDbStandIn();
     private DynamoDbOptions options;
     private DynamoDbManifestStore store;
 
     @BeforeEach
     void open() {
-        options = standIn.newTable();
+        options = server.newTable();
         store = DynamoDbStandIn.open(options);
     }
 
     @AfterEach
     void close() {
         store.close();
-        standIn.close();
+        server.close();
     }
 
     private static ManifestRow row(String base, long version, String path) {
@@ -60,28 +62,28 @@ class DynamoDbManifestStoreTest {
         return ManifestClaim.next(row(base, version, path), HASH);
     }
 
-    /** Lance's names, from its source (rust/lance-table/src/io/commit/dynamodb.rs), and the hash. */
+    /** The attribute names come from Lance's rust/lance-table/src/io/commit/dynamodb.rs. */
     @Test
-    void anItemHasTheAttributesThatLanceHasAndTheHash() throws IOException {
+    void itemHasLanceAttributesAndHash() throws IOException {
         assertTrue(store.putIfNotExists(List.of(ManifestClaim.of(row(BASE, 1, "metadata/v1.metadata.json-x")))));
         JsonNode expected = new ObjectMapper()
                 .readTree("{\"base_uri\": {\"S\": \"" + BASE
                         + "\"}, \"version\": {\"N\": \"1\"}, \"path\": {\"S\": \"metadata/v1.metadata.json-x\"},"
                         + " \"size\": {\"N\": \"101\"}, \"sha256\": {\"S\": \"" + HASH + "\"}}");
-        assertEquals(expected, standIn.item(options.table(), BASE, "1"));
+        assertEquals(expected, server.item(options.table(), BASE, "1"));
     }
 
-    /** Lance's early rows have no size; its own have a committer, and had an ETag. */
+    /** Rows from older Lance versions have a committer and an ETag but no size. */
     @Test
-    void rowsOfLanceAreRead() throws IOException {
+    void readsRowsWrittenByLance() throws IOException {
         ObjectNode item = item("7", "_versions/7.manifest");
         item.putObject("committer").put("S", "somebody");
         item.putObject("e_tag").put("S", "\"abc\"");
-        standIn.put(options.table(), item);
+        server.put(options.table(), item);
         ManifestRow read = new ManifestRow(BASE, 7, "_versions/7.manifest", -1, null);
         assertEquals(Optional.of(read), store.getLatestVersion(BASE));
         assertTrue(store.putIfExists(row(BASE, 7, "_versions/8.manifest"), "_versions/7.manifest"));
-        JsonNode replaced = standIn.item(options.table(), BASE, "7");
+        JsonNode replaced = server.item(options.table(), BASE, "7");
         assertFalse(replaced.has("e_tag"), "an ETag is not kept");
         assertEquals("_versions/8.manifest", replaced.path("path").path("S").asText());
     }
@@ -96,17 +98,17 @@ class DynamoDbManifestStoreTest {
 
     @ParameterizedTest
     @CsvSource({"size, N, -1.5", "size, N, 99999999999999999999", "size, S, 12", "path, N, 1", "sha256, BOOL, true"})
-    void anItemThatIsNoRowIsAnErrorAndNotAbsent(String attribute, String type, String value) {
+    void malformedItemIsAnError(String attribute, String type, String value) {
         ObjectNode item = item("1", "p");
         item.putObject(attribute).put(type, value);
-        standIn.put(options.table(), item);
+        server.put(options.table(), item);
         assertThrows(IOException.class, () -> store.get(BASE, 1));
         assertThrows(IOException.class, () -> store.getLatestVersion(BASE));
         assertThrows(IOException.class, () -> store.list(BASE));
     }
 
     @Test
-    void theCounterIsNoRow() throws IOException {
+    void counterIsNotListedAsRow() throws IOException {
         assertTrue(store.putIfNotExists(List.of(next(BASE, 1, "p"))));
         store.delete(BASE);
         assertEquals(Optional.empty(), store.get(BASE, 0));
@@ -114,12 +116,12 @@ class DynamoDbManifestStoreTest {
         assertEquals(Optional.empty(), store.getLatestVersion(BASE));
         assertEquals(
                 "{\"N\":\"2\"}",
-                standIn.item(options.table(), BASE, "0").path("writes").toString());
+                server.item(options.table(), BASE, "0").path("writes").toString());
     }
 
-    /** More rows than a page of a query has, and than a transaction has actions; detached ones too. */
+    /** Uses more rows than fit in one query page or one transaction, including a detached version. */
     @Test
-    void manyRowsAreListedAndDropped() throws IOException {
+    void listsAndDropsManyRows() throws IOException {
         List<Long> versions = new ArrayList<>();
         for (long version = 1; version <= 120; version++) {
             versions.add(version);
@@ -129,21 +131,21 @@ class DynamoDbManifestStoreTest {
         assertTrue(store.putIfNotExists(List.of(ManifestClaim.of(row(BASE, Long.MIN_VALUE + 3, "d")))));
         assertEquals(
                 versions, store.list(BASE).stream().map(ManifestRow::version).toList());
-        standIn.plan("", 0, DynamoDbStandIn.Fault.CONFLICT);
+        server.plan("", 0, DynamoDbStandIn.Fault.CONFLICT);
         store.delete(BASE);
         assertEquals(List.of(), store.list(BASE));
-        assertTrue(standIn.requests("TransactWriteItems") >= 2);
+        assertTrue(server.requests("TransactWriteItems") >= 2);
     }
 
-    /** Something happens between the reads of a claim and its transaction. */
-    private boolean claimAround(ManifestClaim claim, Interleavings.Action between) throws IOException {
+    /** Claims a version, running an action between the claim's reads and its transaction. */
+    private boolean claimWithRace(ManifestClaim claim, Interleavings.Action between) throws IOException {
         try (DynamoDbClient client = Clients.open(options)) {
             Transactions transactions = new Transactions(client, options.table(), Env.system());
             ClaimPlan plan =
                     new ClaimPlan(new Reads(client, options.table()), new Writes(options.table()), List.of(claim));
-            List<Optional<Actions>> early = new ArrayList<>(List.of(plan.make()));
+            List<Optional<Actions>> stalePlan = new ArrayList<>(List.of(plan.make()));
             between.run();
-            return transactions.write("claim", () -> early.isEmpty() ? plan.make() : early.remove(0));
+            return transactions.write("claim", () -> stalePlan.isEmpty() ? plan.make() : stalePlan.remove(0));
         } catch (IOException e) {
             throw e;
         } catch (Exception e) {
@@ -158,81 +160,81 @@ class DynamoDbManifestStoreTest {
     }
 
     @Test
-    void aClaimOverADropIsRefused() throws IOException {
+    void rejectsClaimAfterConcurrentDrop() throws IOException {
         claimVersions(1, 3);
-        assertFalse(claimAround(next(BASE, 4, "late"), () -> store.delete(BASE)));
+        assertFalse(claimWithRace(next(BASE, 4, "late"), () -> store.delete(BASE)));
         assertEquals(List.of(), store.list(BASE));
     }
 
     @Test
-    void aClaimOverANewTableIsRefused() throws IOException {
+    void rejectsClaimAfterTableIsRecreated() throws IOException {
         claimVersions(1, 1);
-        assertFalse(claimAround(next(BASE, 2, "late"), () -> {
+        assertFalse(claimWithRace(next(BASE, 2, "late"), () -> {
             store.delete(BASE);
-            ManifestRow anew = new ManifestRow(BASE, 1, "p1", 101, "f".repeat(64));
-            assertTrue(store.putIfNotExists(List.of(ManifestClaim.next(anew, null))));
+            ManifestRow recreated = new ManifestRow(BASE, 1, "p1", 101, "f".repeat(64));
+            assertTrue(store.putIfNotExists(List.of(ManifestClaim.next(recreated, null))));
         }));
         assertEquals(1, store.list(BASE).size());
     }
 
-    /** Its predecessor is still there, and its version is free: the counter alone tells. */
+    /** The predecessor still exists and the version is free again, so only the counter reveals the conflict. */
     @Test
-    void aClaimOverAnExpiryIsRefused() throws IOException {
+    void rejectsClaimOfConcurrentlyExpiredVersion() throws IOException {
         claimVersions(1, 1);
-        assertFalse(claimAround(next(BASE, 2, "late"), () -> {
+        assertFalse(claimWithRace(next(BASE, 2, "late"), () -> {
             claimVersions(2, 3);
             store.delete(BASE, 2, "p2");
         }));
-        assertTrue(standIn.item(options.table(), BASE, "2").isMissingNode());
+        assertTrue(server.item(options.table(), BASE, "2").isMissingNode());
     }
 
-    /** A first claim over one that was dropped since finds an empty table: it may have it. */
+    /** The location is empty again after the drop, so version 1 is available. */
     @Test
-    void aFirstClaimOverACommitAndADropIsMadeAgain() throws IOException {
-        assertTrue(claimAround(next(BASE, 1, "mine"), () -> {
+    void retriesFirstClaimAfterConcurrentCommitAndDrop() throws IOException {
+        assertTrue(claimWithRace(next(BASE, 1, "mine"), () -> {
             claimVersions(1, 2);
             store.delete(BASE);
         }));
         assertEquals(List.of(row(BASE, 1, "mine")), store.list(BASE));
     }
 
-    /** Otherwise readers would see the late version alone. */
+    /** Otherwise the new version would remain without its predecessors. */
     @Test
-    void aDropTakesAClaimThatCameBetweenWithIt() throws Exception {
+    void dropRemovesConcurrentlyClaimedVersion() throws Exception {
         claimVersions(1, 2);
         try (DynamoDbClient client = Clients.open(options)) {
             Transactions transactions = new Transactions(client, options.table(), Env.system());
             DropPlan plan = new DropPlan(new Reads(client, options.table()), new Writes(options.table()), BASE);
-            List<Optional<Actions>> early = new ArrayList<>(List.of(plan.make()));
+            List<Optional<Actions>> stalePlan = new ArrayList<>(List.of(plan.make()));
             claimVersions(3, 3);
-            assertTrue(transactions.write("drop", () -> early.isEmpty() ? plan.make() : early.remove(0)));
+            assertTrue(transactions.write("drop", () -> stalePlan.isEmpty() ? plan.make() : stalePlan.remove(0)));
         }
         assertEquals(List.of(), store.list(BASE));
     }
 
-    /** A transaction that is just being applied: its counter is seen, its rows not yet. */
+    /** Simulates a partly applied transaction, whose counter is visible before its rows. */
     @Test
-    void aQueryThatIsOlderThanTheCounterMisleadsNoClaim() throws IOException {
+    void staleQueryDoesNotValidateClaim() throws IOException {
         claimVersions(1, 3);
-        standIn.freezeQueries(options.table());
+        server.freezeQueries(options.table());
         for (long version = 1; version <= 3; version++) {
             store.delete(BASE, version, "p" + version);
         }
         assertThrows(IOException.class, () -> store.putIfNotExists(List.of(next(BASE, 4, "late"))));
-        assertTrue(standIn.item(options.table(), BASE, "4").isMissingNode());
+        assertTrue(server.item(options.table(), BASE, "4").isMissingNode());
     }
 
     @Test
-    void whatDoesNotFitIsRefused() throws IOException {
+    void rejectsOversizedLocationAndInvalidClaims() throws IOException {
         String longest = "\u00e9".repeat(1024);
         assertTrue(store.putIfNotExists(List.of(next(longest, 1, "p"))));
         assertEquals(Optional.of(row(longest, 1, "p")), store.getLatestVersion(longest));
         for (Executable call : List.<Executable>of(
                 () -> store.getLatestVersion(longest + "x"),
                 () -> store.putIfNotExists(List.of(next(longest + "x", 1, "p"))))) {
-            TarnException refused = assertThrows(TarnException.class, call);
-            assertEquals(ErrorCode.LIMIT_EXCEEDED, refused.code());
-            assertTrue(String.valueOf(refused.getMessage()).contains("2048"), refused.getMessage());
+            TarnException error = assertThrows(TarnException.class, call);
+            assertEquals(ErrorCode.LIMIT_EXCEEDED, error.code());
+            assertTrue(String.valueOf(error.getMessage()).contains("2048"), error.getMessage());
         }
         ManifestClaim once = next(BASE, 1, "p");
         assertThrows(IllegalArgumentException.class, () -> store.putIfNotExists(List.of(once, once)));
@@ -241,11 +243,11 @@ class DynamoDbManifestStoreTest {
     }
 
     @Test
-    void asManyTablesAsATransactionHasRoomFor() throws IOException {
+    void limitsTablesPerTransaction() throws IOException {
         for (long version = 1; version <= 2; version++) {
-            long each = version;
+            long claimedVersion = version;
             assertTrue(store.putIfNotExists(LongStream.rangeClosed(1, 33)
-                    .mapToObj(table -> next(BASE + table, each, "p"))
+                    .mapToObj(table -> next(BASE + table, claimedVersion, "p"))
                     .toList()));
         }
         List<ManifestClaim> tooMany = LongStream.rangeClosed(1, 34)
@@ -255,23 +257,22 @@ class DynamoDbManifestStoreTest {
         List<ManifestClaim> all = LongStream.rangeClosed(1, 34)
                 .mapToObj(table -> next(BASE + table, table == 34 ? 2 : 3, "p"))
                 .toList();
-        IOException refused = assertThrows(IOException.class, () -> store.putIfNotExists(all));
-        assertTrue(String.valueOf(refused.getMessage()).contains("33"), refused::toString);
+        IOException error = assertThrows(IOException.class, () -> store.putIfNotExists(all));
+        assertTrue(String.valueOf(error.getMessage()).contains("33"), error::toString);
         assertEquals(2, store.list(BASE + 1).size());
     }
 
-    /** Each may follow the one before. */
     @Test
-    void claimsOfOneTableAreTakenInTheirOrder() throws IOException {
+    void appliesClaimsOfOneTableInVersionOrder() throws IOException {
         assertTrue(store.putIfNotExists(List.of(next(BASE, 2, "p2"), next(BASE, 1, "p1"))));
         assertFalse(store.putIfNotExists(List.of(next(BASE, 3, "p3"), next(BASE, 5, "gap"))));
         assertFalse(store.putIfNotExists(List.of(next(BASE, 3, "p3"), ManifestClaim.of(row(BASE, 2, "there")))));
         assertEquals(2, store.list(BASE).size());
     }
 
-    /** A claim between a drop's start and end would leave a version without those before it. */
+    /** A claim that succeeded in the middle of a drop would leave a version without its predecessors. */
     @Test
-    void claimsAndDropsThatRaceLeaveNoGaps() throws Exception {
+    void concurrentClaimsAndDropsLeaveNoGaps() throws Exception {
         CyclicBarrier barrier = new CyclicBarrier(WRITERS);
         Interleavings.Action[] writers = new Interleavings.Action[WRITERS];
         for (int i = 0; i < WRITERS; i++) {

@@ -15,19 +15,19 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** What stands behind "dynamodb:". */
+/** Tests the parsing of {@code dynamodb:} addresses. */
 class DynamoDbOptionsTest {
-    static void assertRefused(String place, String part) {
-        TarnException refused =
-                assertThrows(TarnException.class, () -> ManifestStores.open("dynamodb:" + place, Env.system()));
-        String message = String.valueOf(refused.getMessage());
-        assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, refused.code());
+    static void assertRejected(String address, String part) {
+        TarnException error =
+                assertThrows(TarnException.class, () -> ManifestStores.open("dynamodb:" + address, Env.system()));
+        String message = String.valueOf(error.getMessage());
+        assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, error.code());
         assertTrue(message.toLowerCase(Locale.ROOT).contains(part), message);
         assertFalse(message.contains("hunter2"), message);
     }
 
     @Test
-    void allOptionsAreTaken() {
+    void parsesAllOptions() {
         DynamoDbOptions options =
                 DynamoDbOptions.of("my.Table_1-x?region=eu-west-1&create=true&endpoint=http%3A%2F%2Flocalhost%3A8000");
         assertEquals("my.Table_1-x", options.table());
@@ -39,8 +39,8 @@ class DynamoDbOptionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "ab", "a table", "t\u00e4ble", "arn:aws:dynamodb:x", "user:hunter2@table"})
-    void aWrongTableIsRefused(String place) {
-        assertRefused(place, "3 to 255");
+    void rejectsInvalidTableName(String address) {
+        assertRejected(address, "3 to 255");
     }
 
     @ParameterizedTest
@@ -49,13 +49,13 @@ class DynamoDbOptionsTest {
         "endpoint=http://user:hunter2@localhost, endpoint",
         "endpoint=::, endpoint",
         "create=yes, create",
-        "create=true&create=true, twice",
+        "create=true&create=true, more than once",
         "region=%zz, region",
         "region, name=value",
         "secret_key=hunter2, secret_key",
         "region=no%20region, region"
     })
-    void aWrongOptionIsRefused(String option, String part) {
-        assertRefused("table?" + option, part);
+    void rejectsInvalidOption(String option, String part) {
+        assertRejected("table?" + option, part);
     }
 }

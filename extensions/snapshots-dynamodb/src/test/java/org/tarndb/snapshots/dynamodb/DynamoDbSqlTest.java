@@ -22,12 +22,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.testkit.SqlClient;
 
-/** From SQL to the items. */
+/** Tests PUBLISH TABLE end to end with a DynamoDB manifest store. */
 class DynamoDbSqlTest {
     @TempDir
     Path directory;
 
-    private final DynamoDbStandIn standIn = new DynamoDbStandIn();
+    private final DynamoDbStandIn server = new DynamoDbStandIn();
     private SqlClient sql;
 
     @BeforeEach
@@ -40,11 +40,11 @@ class DynamoDbSqlTest {
     @AfterEach
     void close() throws SQLException {
         sql.close();
-        standIn.close();
+        server.close();
     }
 
     private String manifestStore() {
-        return "dynamodb:manifests?create=true&region=eu-west-1&endpoint=" + standIn.endpoint();
+        return "dynamodb:manifests?create=true&region=eu-west-1&endpoint=" + server.endpoint();
     }
 
     private void publish() throws SQLException {
@@ -57,7 +57,7 @@ class DynamoDbSqlTest {
     }
 
     @Test
-    void tablesArePublishedTogetherAndReadBack() throws Exception {
+    void publishesAndReadsSeveralTables() throws Exception {
         publish();
         sql.run("UPDATE t SET name = 'two' WHERE id = 2");
         sql.run("INSERT INTO u VALUES (8)");
@@ -74,7 +74,7 @@ class DynamoDbSqlTest {
 
     private void assertItem(String table, int version) throws Exception {
         String base = directory.resolve(table).toUri().toString();
-        JsonNode item = standIn.item("manifests", base.endsWith("/") ? base : base + "/", String.valueOf(version));
+        JsonNode item = server.item("manifests", base.endsWith("/") ? base : base + "/", String.valueOf(version));
         String path = "metadata/v" + version + ".metadata.json";
         byte[] manifest = Files.readAllBytes(directory.resolve(table).resolve(path));
         assertEquals(path, item.path("path").path("S").asText());
@@ -86,29 +86,29 @@ class DynamoDbSqlTest {
     }
 
     @Test
-    void moreTablesThanATransactionHasRoomForAreRefusedBeforeAnythingIsWritten() throws SQLException, IOException {
+    void rejectsTooManyTablesBeforeWriting() throws SQLException, IOException {
         List<String> names = new ArrayList<>();
         for (int i = 0; i < 34; i++) {
             names.add("t" + i);
             sql.run("CREATE TABLE t" + i + " (id INT PRIMARY KEY)");
         }
-        SQLException refused = assertThrows(SQLException.class, () -> publish(String.join(", ", names)));
-        assertEquals("54000", refused.getSQLState());
-        assertTrue(String.valueOf(refused.getMessage()).contains("33 at a time"), refused::toString);
+        SQLException error = assertThrows(SQLException.class, () -> publish(String.join(", ", names)));
+        assertEquals("54000", error.getSQLState());
+        assertTrue(String.valueOf(error.getMessage()).contains("33 at a time"), error::toString);
         try (Stream<Path> written = Files.walk(directory)) {
             assertEquals(List.of(), written.filter(Files::isRegularFile).toList());
         }
     }
 
     @Test
-    void anOutageIsToldAndPublishesNothing() throws SQLException, IOException {
+    void outageFailsStatementAndPublishesNothing() throws SQLException, IOException {
         publish();
         sql.run("DELETE FROM u");
-        standIn.plan("Query", 1000, DynamoDbStandIn.Fault.THROTTLED);
-        SQLException failed = assertThrows(SQLException.class, this::publish);
-        assertEquals("58030", failed.getSQLState());
-        assertTrue(String.valueOf(failed.getMessage()).contains("manifests"), failed::toString);
-        standIn.plan("", 0, DynamoDbStandIn.Fault.THROTTLED);
+        server.plan("Query", 1000, DynamoDbStandIn.Fault.THROTTLED);
+        SQLException error = assertThrows(SQLException.class, this::publish);
+        assertEquals("58030", error.getSQLState());
+        assertTrue(String.valueOf(error.getMessage()).contains("manifests"), error::toString);
+        server.plan("", 0, DynamoDbStandIn.Fault.THROTTLED);
         assertEquals(List.of("1"), sql.query("SELECT COUNT(*) FROM snapshot('" + directory.resolve("u") + "')"));
     }
 }

@@ -24,29 +24,25 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.snapshots.testkit.MemoryObjectStore;
-import org.tarndb.snapshots.testkit.StorePair;
 import org.tarndb.storage.env.Env;
 
 /**
- * Stands in for DynamoDB: the JSON protocol of version 20120810 (Content-Type application/x-amz-json-1.0, X-Amz-Target), written
- * from AWS's API reference. It knows the requests that the store sends and no others; what it does not know fails the test.
- * One request is done after another. The next requests can be planned to fail.
+ * An in-process DynamoDB server with fault injection, written from the AWS API reference (version 20120810). It
+ * supports only the requests that the store sends; any other request fails the test. Requests run serially.
  */
 final class DynamoDbStandIn implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String TARGET = "DynamoDB_20120810.";
     static final String ACCESS_KEY = System.getProperty("aws.accessKeyId");
 
-    /** What becomes of a request. */
+    /** A fault to inject. BEFORE and AFTER say whether it happens before or after the request is applied. */
     enum Fault {
-        /** Turned away. */
         THROTTLED,
-        /** Canceled because another transaction or write is on one of its items. */
+        /** The transaction is canceled because of a concurrent write to one of its items. */
         CONFLICT,
         ERROR_BEFORE,
         ERROR_AFTER,
-        /** The connection is closed. */
+        /** The connection is closed without a response. */
         LOST_BEFORE,
         LOST_AFTER
     }
@@ -54,7 +50,7 @@ final class DynamoDbStandIn implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads;
     private final AtomicInteger tableNames = new AtomicInteger();
-    private final List<String> unknown = Collections.synchronizedList(new ArrayList<>());
+    private final List<String> unsupportedRequests = Collections.synchronizedList(new ArrayList<>());
 
     @GuardedBy("this")
     private final Map<String, StandInTable> tables = new HashMap<>();
@@ -75,7 +71,7 @@ final class DynamoDbStandIn implements AutoCloseable {
     private int faults;
 
     @GuardedBy("this")
-    private boolean forgetful;
+    private boolean ignoreTokens;
 
     DynamoDbStandIn() {
         System.setProperty("sun.net.httpserver.nodelay", "true");
@@ -85,7 +81,7 @@ final class DynamoDbStandIn implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         threads = Executors.newCachedThreadPool(task -> {
-            Thread thread = new Thread(task, "dynamodb-stand-in");
+            Thread thread = new Thread(task, "fake-dynamodb");
             thread.setDaemon(true);
             return thread;
         });
@@ -98,7 +94,7 @@ final class DynamoDbStandIn implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /** Of a table that no other test uses. */
+    /** Returns the options for a new table. */
     DynamoDbOptions newTable() {
         return DynamoDbOptions.of("manifests-" + tableNames.incrementAndGet() + "?create=true&endpoint=" + endpoint())
                 .withRetryDelay(Duration.ofMillis(1));
@@ -112,13 +108,7 @@ final class DynamoDbStandIn implements AutoCloseable {
         }
     }
 
-    /** Objects in memory, rows here; for many tests, with tables of their own. */
-    StorePair pair() {
-        DynamoDbOptions options = newTable();
-        return new StorePair("memory, dynamodb stand-in", MemoryObjectStore::new, () -> open(options));
-    }
-
-    /** The next requests of an operation end so. */
+    /** Makes the next {@code count} requests of an operation fail. */
     synchronized void plan(String operation, int count, Fault next) {
         faultyOperation = operation;
         faults = count;
@@ -126,17 +116,17 @@ final class DynamoDbStandIn implements AutoCloseable {
         requests.clear();
     }
 
-    /** Tokens of transactions are no longer remembered, as after ten minutes. */
+    /** Ignores idempotency tokens from now on, as DynamoDB does for tokens older than ten minutes. */
     synchronized void forgetTokens() {
-        forgetful = true;
+        ignoreTokens = true;
     }
 
-    /** How many of an operation came since the last plan. */
+    /** Counts the requests of an operation since a fault was last configured. */
     synchronized int requests(String operation) {
         return Collections.frequency(requests, operation);
     }
 
-    /** As DescribeTable has it; to be changed. */
+    /** Returns the mutable description that DescribeTable reports. */
     synchronized ObjectNode description(String table) {
         ObjectNode description = descriptions.get(table);
         if (description == null) {
@@ -145,7 +135,7 @@ final class DynamoDbStandIn implements AutoCloseable {
         return description;
     }
 
-    /** As another program writes. */
+    /** Stores an item directly, as another client would. */
     synchronized void put(String table, ObjectNode item) {
         try {
             table(table).put(item);
@@ -154,7 +144,7 @@ final class DynamoDbStandIn implements AutoCloseable {
         }
     }
 
-    /** The item as it is stored; a missing node when there is none. */
+    /** Returns the stored item, or a missing node. */
     synchronized JsonNode item(String table, String base, String version) {
         ObjectNode key = JsonNodeFactory.instance.objectNode();
         key.putObject("base_uri").put("S", base);
@@ -167,7 +157,7 @@ final class DynamoDbStandIn implements AutoCloseable {
         }
     }
 
-    /** From now on queries see what is there now, and requests for single items what is there then. */
+    /** Makes later queries see the current state, while single-item requests continue to see new writes. */
     synchronized void freezeQueries(String table) {
         try {
             table(table).freezeQueries();
@@ -176,10 +166,10 @@ final class DynamoDbStandIn implements AutoCloseable {
         }
     }
 
-    /** @throws AssertionError when a request came that the stand-in does not know */
+    /** Fails if the server has received an unsupported request. */
     void assertAllKnown() {
-        if (!unknown.isEmpty()) {
-            throw new AssertionError(unknown);
+        if (!unsupportedRequests.isEmpty()) {
+            throw new AssertionError(unsupportedRequests);
         }
     }
 
@@ -196,11 +186,11 @@ final class DynamoDbStandIn implements AutoCloseable {
         int status = 200;
         ObjectNode response;
         try {
-            checkHead(exchange, target);
-            response = answer(target.substring(TARGET.length()), request);
+            checkHeaders(exchange, target);
+            response = respond(target.substring(TARGET.length()), request);
         } catch (StandInError e) {
             if (e.code().equals("ValidationException")) {
-                unknown.add(target + ": " + e.getMessage());
+                unsupportedRequests.add(target + ": " + e.getMessage());
             }
             status = e.status();
             response = body(e);
@@ -216,7 +206,7 @@ final class DynamoDbStandIn implements AutoCloseable {
         exchange.close();
     }
 
-    private static void checkHead(HttpExchange exchange, String target) throws StandInError {
+    private static void checkHeaders(HttpExchange exchange, String target) throws StandInError {
         String signed = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
         if (!exchange.getRequestMethod().equals("POST")
                 || !target.startsWith(TARGET)
@@ -238,8 +228,8 @@ final class DynamoDbStandIn implements AutoCloseable {
         return body;
     }
 
-    /** Null: the answer is lost. */
-    private synchronized @Nullable ObjectNode answer(String operation, JsonNode request) throws StandInError {
+    /** Returns the response, or null to drop the connection. */
+    private synchronized @Nullable ObjectNode respond(String operation, JsonNode request) throws StandInError {
         requests.add(operation);
         if (!operation.equals(faultyOperation) || faults == 0) {
             return perform(operation, request);
@@ -247,7 +237,7 @@ final class DynamoDbStandIn implements AutoCloseable {
         faults--;
         switch (fault) {
             case THROTTLED:
-                throw StandInError.refused("ProvisionedThroughputExceededException", "as planned");
+                throw StandInError.refused("ProvisionedThroughputExceededException", "injected failure");
             case CONFLICT:
                 int actions = request.path("TransactItems").size();
                 List<String> reasons = new ArrayList<>(Collections.nCopies(actions, "None"));
@@ -285,7 +275,7 @@ final class DynamoDbStandIn implements AutoCloseable {
         }
     }
 
-    /** The store has its transactions in one table. */
+    /** Executes a transaction, which must be confined to one table. */
     @GuardedBy("this")
     private ObjectNode transact(JsonNode request) throws StandInError {
         List<String> names = request.path("TransactItems").findValuesAsText("TableName").stream()
@@ -295,7 +285,7 @@ final class DynamoDbStandIn implements AutoCloseable {
             throw StandInError.unknown("transaction on tables " + names);
         }
         StandInTable table = table(names.get(0));
-        if (forgetful) {
+        if (ignoreTokens) {
             table.forgetTokens();
         }
         return table.transactWriteItems(request);
@@ -317,7 +307,7 @@ final class DynamoDbStandIn implements AutoCloseable {
         table(name);
         ObjectNode response = JsonNodeFactory.instance.objectNode();
         response.set("Table", description(name).deepCopy());
-        String after = description(name).path("StandInStatusAfter").asText();
+        String after = description(name).path("NextStatus").asText();
         if (!after.isEmpty()) {
             description(name).put("TableStatus", after);
         }

@@ -2,12 +2,12 @@ package org.tarndb.snapshots.dynamodb;
 
 import java.util.List;
 
-/** An answer that is an error. */
+/** A DynamoDB error response. */
 @SuppressWarnings("serial")
 final class StandInError extends Exception {
     private final int status;
     private final String code;
-    /** Of a transaction that was canceled, by action. */
+    /** The cancellation reason for each item of a canceled transaction. */
     private final transient List<String> reasons;
 
     private StandInError(int status, String code, String message, List<String> reasons) {
@@ -18,16 +18,16 @@ final class StandInError extends Exception {
     }
 
     static StandInError of(int status, String code) {
-        return new StandInError(status, code, "as planned", List.of());
+        return new StandInError(status, code, "injected failure", List.of());
     }
 
     static StandInError refused(String code, String message) {
         return new StandInError(400, code, message, List.of());
     }
 
-    /** The stand-in does not know what was sent: either the store or the stand-in is wrong. */
-    static StandInError unknown(String what) {
-        return refused("ValidationException", "the stand-in knows no " + what);
+    /** Creates the error for a request that the fake server does not support. */
+    static StandInError unknown(String feature) {
+        return refused("ValidationException", "unsupported " + feature);
     }
 
     static StandInError canceled(List<String> reasons) {

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of DynamoDB's expressions that the store sends, by the grammar of the developer guide ("Condition and filter
- * expressions", "Update expressions"). Anything else is {@link StandInError#unknown}. Each alias must be used, as AWS has it.
+ * Evaluates the subset of DynamoDB condition and update expressions that the store sends. The grammar is from the
+ * DynamoDB developer guide.
  */
 final class StandInExpression {
     private static final Pattern TOKEN = Pattern.compile("\\s*(#\\w+|:\\w+|>=|=|\\(|\\)|\\w+)");
@@ -26,7 +26,7 @@ final class StandInExpression {
     private final Set<String> used = new HashSet<>();
     private int next;
 
-    /** @param owner the object of the request that has the aliases */
+    /** Tokenizes an expression. {@code owner} is the request object that defines its aliases. */
     StandInExpression(String text, JsonNode owner) throws StandInError {
         this.text = text;
         this.names = owner.path("ExpressionAttributeNames");
@@ -42,7 +42,7 @@ final class StandInExpression {
         }
     }
 
-    /** Whether it holds for an item; null when there is none. */
+    /** Evaluates the condition for an item, which is null if it does not exist. */
     boolean holds(@Nullable JsonNode item) throws StandInError {
         boolean holds = term(item);
         while (next < tokens.size()) {
@@ -52,7 +52,7 @@ final class StandInExpression {
         return holds;
     }
 
-    /** The update "ADD #number :value", on an item that may have no such attribute. */
+    /** Applies "ADD #name :value". A missing attribute counts as zero. */
     void update(ObjectNode item) throws StandInError {
         expect("ADD");
         String name = name(take());
@@ -67,7 +67,7 @@ final class StandInExpression {
         item.putObject(name).put("N", sum.toPlainString());
     }
 
-    /** The aliases that were looked up; the caller adds up those of all expressions that share them. */
+    /** Returns the aliases that the expression used. DynamoDB rejects requests with unused aliases. */
     Set<String> used() {
         return used;
     }
@@ -141,7 +141,7 @@ final class StandInExpression {
 
     private void expect(String token) throws StandInError {
         if (!Objects.equals(take(), token)) {
-            throw StandInError.unknown("expression " + text + ", which has no " + token + " there");
+            throw StandInError.unknown("expression " + text + ": expected " + token);
         }
     }
 }

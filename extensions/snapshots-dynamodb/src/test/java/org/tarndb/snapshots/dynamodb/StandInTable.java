@@ -16,12 +16,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Items with a partition key base_uri (S) and a sort key version (N). Not thread-safe. */
+/** A fake DynamoDB table with the partition key base_uri (S) and the sort key version (N). Not thread-safe. */
 final class StandInTable {
-    /** Of a page of a query, instead of DynamoDB's megabyte; more than a transaction has actions. */
+    /** The query page size, in place of DynamoDB's 1 MB limit. It exceeds the transaction size limit. */
     private static final int PAGE_ITEMS = 110;
 
-    private static final int MOST_ACTIONS = 100;
+    private static final int MAX_ACTIONS = 100;
     private static final Set<String> ACTIONS = Set.of("Put", "Update", "Delete", "ConditionCheck");
     private static final Set<String> ACTION_FIELDS = Set.of(
             "TableName",
@@ -33,9 +33,9 @@ final class StandInTable {
             "ExpressionAttributeValues");
 
     private final Map<String, NavigableMap<BigDecimal, ObjectNode>> partitions = new HashMap<>();
-    /** What queries see instead; null: what is there. */
+    /** The stale state that queries see, or null if they see the current state. */
     private @Nullable Map<String, NavigableMap<BigDecimal, ObjectNode>> frozen;
-    /** What each token was used for. */
+    /** The transaction items of each idempotency token. */
     private final Map<String, JsonNode> tokens = new HashMap<>();
 
     ObjectNode getItem(JsonNode request) throws StandInError {
@@ -106,7 +106,6 @@ final class StandInTable {
         return forward ? version.compareTo(start) > 0 : version.compareTo(start) < 0;
     }
 
-    /** All or nothing. */
     ObjectNode transactWriteItems(JsonNode request) throws StandInError {
         checkFields(request, Set.of("TransactItems", "ClientRequestToken"));
         JsonNode actions = request.path("TransactItems");
@@ -143,7 +142,7 @@ final class StandInTable {
     }
 
     private static void checkActions(JsonNode actions) throws StandInError {
-        if (actions.isEmpty() || actions.size() > MOST_ACTIONS) {
+        if (actions.isEmpty() || actions.size() > MAX_ACTIONS) {
             throw StandInError.refused("ValidationException", "a transaction of " + actions.size() + " actions");
         }
         Set<JsonNode> keys = new HashSet<>();
@@ -212,12 +211,11 @@ final class StandInTable {
                 put(item);
             }
             default -> {
-                // a check changes nothing
+                // A ConditionCheck writes nothing.
             }
         }
     }
 
-    /** As another program writes; replaces what is there. */
     void put(ObjectNode item) throws StandInError {
         partition(item).put(StandInExpression.number(item.path("version")), item);
     }

@@ -15,51 +15,51 @@ import org.tarndb.snapshots.manifeststore.ManifestStores;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.testkit.Interleavings;
 
-/** Which table is taken, and when one is made. */
+/** Tests the validation and creation of the DynamoDB table. */
 class TableOpeningTest {
-    private final DynamoDbStandIn standIn = new DynamoDbStandIn();
+    private final DynamoDbStandIn server = new DynamoDbStandIn();
 
     @AfterEach
     void close() {
-        standIn.close();
+        server.close();
     }
 
     private void open(String options) throws IOException {
-        ManifestStores.open("dynamodb:the-table?endpoint=" + standIn.endpoint() + options, Env.system())
+        ManifestStores.open("dynamodb:the-table?endpoint=" + server.endpoint() + options, Env.system())
                 .close();
     }
 
-    private void assertRefused(String part) {
-        IOException refused = assertThrows(IOException.class, () -> open("&create=true"));
-        assertTrue(String.valueOf(refused.getMessage()).contains("the-table"), refused::toString);
-        assertTrue(String.valueOf(refused.getMessage()).contains(part), refused::toString);
+    private void assertRejected(String part) {
+        IOException error = assertThrows(IOException.class, () -> open("&create=true"));
+        assertTrue(String.valueOf(error.getMessage()).contains("the-table"), error::toString);
+        assertTrue(String.valueOf(error.getMessage()).contains(part), error::toString);
     }
 
     @Test
-    void aTableIsMadeOnRequestAlone() throws IOException {
-        IOException refused = assertThrows(IOException.class, () -> open(""));
+    void createsTableOnlyOnRequest() throws IOException {
+        IOException error = assertThrows(IOException.class, () -> open(""));
         for (String part : List.of("the-table", "base_uri (S)", "version (N)", "create=true")) {
-            assertTrue(String.valueOf(refused.getMessage()).contains(part), refused::toString);
+            assertTrue(String.valueOf(error.getMessage()).contains(part), error::toString);
         }
         open("&create=true");
         open("");
         open("&create=true");
         assertEquals(
                 "PAY_PER_REQUEST",
-                standIn.description("the-table").path("BillingMode").asText());
+                server.description("the-table").path("BillingMode").asText());
     }
 
     @Test
-    void aTableThatIsComingIsWaitedFor() throws IOException {
+    void waitsForTableBeingCreated() throws IOException {
         open("&create=true");
-        ObjectNode description = standIn.description("the-table");
-        description.put("TableStatus", "CREATING").put("StandInStatusAfter", "ACTIVE");
+        ObjectNode description = server.description("the-table");
+        description.put("TableStatus", "CREATING").put("NextStatus", "ACTIVE");
         open("");
         assertEquals("ACTIVE", description.path("TableStatus").asText());
     }
 
     @Test
-    void storesThatAreOpenedAtOnceShareOneTable() throws Exception {
+    void concurrentOpensShareOneTable() throws Exception {
         Interleavings.Action[] openers = new Interleavings.Action[4];
         Interleavings.Action opener = () -> open("&create=true");
         Arrays.fill(openers, opener);
@@ -67,45 +67,44 @@ class TableOpeningTest {
     }
 
     @Test
-    void aCreationWhoseAnswerWasLostIsNoFailure() throws IOException {
-        standIn.plan("CreateTable", 1, Fault.LOST_AFTER);
+    void toleratesLostCreateTableResponse() throws IOException {
+        server.plan("CreateTable", 1, Fault.LOST_AFTER);
         open("&create=true");
-        assertEquals(2, standIn.requests("CreateTable"));
+        assertEquals(2, server.requests("CreateTable"));
     }
 
     @Test
-    void anotherTableIsRefused() throws IOException {
+    void rejectsWrongKeysOrStatus() throws IOException {
         open("&create=true");
-        ObjectNode description = standIn.description("the-table");
+        ObjectNode description = server.description("the-table");
         ObjectNode good = description.deepCopy();
         description.withArray("KeySchema").remove(1);
-        assertRefused("base_uri (S)");
+        assertRejected("base_uri (S)");
         description.setAll(good.deepCopy());
         ((ObjectNode) description.withArray("AttributeDefinitions").get(1)).put("AttributeType", "S");
-        assertRefused("version (S)");
+        assertRejected("version (S)");
         description.setAll(good.deepCopy());
         ((ObjectNode) description.withArray("KeySchema").get(0)).put("AttributeName", "id");
-        assertRefused("id (");
+        assertRejected("id (");
         description.setAll(good.deepCopy());
         description.put("TableStatus", "DELETING");
-        assertRefused("DELETING");
+        assertRejected("DELETING");
         description.setAll(good);
         open("");
     }
 
-    /** Two regions decide each for itself. */
     @Test
-    void aGlobalTableIsRefused() throws IOException {
+    void rejectsGlobalTable() throws IOException {
         open("&create=true");
-        standIn.description("the-table").putArray("Replicas").addObject().put("RegionName", "eu-west-1");
-        assertRefused("global table");
+        server.description("the-table").putArray("Replicas").addObject().put("RegionName", "eu-west-1");
+        assertRejected("global table");
     }
 
     @Test
-    void anOutageIsNoAbsentTable() throws IOException {
-        standIn.plan("DescribeTable", 1000, Fault.THROTTLED);
-        IOException failed = assertThrows(IOException.class, () -> open("&create=true"));
-        assertTrue(String.valueOf(failed.getMessage()).contains("could not look at the table"), failed::toString);
-        assertEquals(0, standIn.requests("CreateTable"));
+    void outageIsNotTreatedAsMissingTable() throws IOException {
+        server.plan("DescribeTable", 1000, Fault.THROTTLED);
+        IOException error = assertThrows(IOException.class, () -> open("&create=true"));
+        assertTrue(String.valueOf(error.getMessage()).contains("could not read the schema"), error::toString);
+        assertEquals(0, server.requests("CreateTable"));
     }
 }

@@ -1,7 +1,4 @@
-/**
- * The manifest store against a stand-in: an HTTP server in this JVM that was written from AWS's documentation of DynamoDB's
- * API. It is not DynamoDB, and proves nothing about DynamoDB itself.
- */
+/** Tests of the DynamoDB manifest store, against an in-process fake and, in the interop tier, against moto. */
 @NullMarked
 package org.tarndb.snapshots.dynamodb;
 

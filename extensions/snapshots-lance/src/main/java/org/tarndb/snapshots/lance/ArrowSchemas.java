@@ -13,7 +13,7 @@ import org.apache.arrow.vector.types.pojo.Schema;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.storage.type.SqlType;
 
-/** Schemas of datasets. A field's metadata have the SQL type, as the comments of Iceberg's columns do. */
+/** Maps table columns to an Arrow schema. The metadata of each field records its SQL type. */
 final class ArrowSchemas {
     static final int UUID_BYTES = 16;
     private static final String SQL_TYPE = "tarn.sql-type";

@@ -22,14 +22,14 @@ import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Values;
 
-/** Puts values, which are not NULL, of one column into a vector. What its type can't hold exactly is an internal error. */
+/** Writes the non-null values of one column to an Arrow vector. Values are never rounded. */
 @FunctionalInterface
 interface ColumnWriter {
     int NANOS_PER_MICRO = 1000;
 
     void write(int row, Object value);
 
-    /** @param vector of the column's type in {@link ArrowSchemas} */
+    /** Creates a writer. The vector must have the type that {@link ArrowSchemas} assigns to the column. */
     static ColumnWriter of(FileColumn column, FieldVector vector) {
         return switch (column.fileType()) {
             case BOOLEAN -> (row, value) -> ((BitVector) vector).setSafe(row, (Boolean) value ? 1 : 0);
@@ -61,14 +61,14 @@ interface ColumnWriter {
 
     private static long micros(long nanos, FileColumn column) {
         if (nanos % NANOS_PER_MICRO != 0) {
-            throw TarnException.internal("Column " + column.name() + " of type " + column.sqlType()
-                    + " has a time with nanoseconds: " + nanos + " of the day");
+            throw TarnException.internal("column " + column.name() + " of type " + column.sqlType()
+                    + " has a sub-microsecond time value: " + nanos + " ns");
         }
         return nanos / NANOS_PER_MICRO;
     }
 
-    private static long micros(OffsetDateTime at) {
-        return Values.toMicros(at.toInstant());
+    private static long micros(OffsetDateTime timestamp) {
+        return Values.toMicros(timestamp.toInstant());
     }
 
     private static byte[] bytes(UUID value) {

@@ -16,18 +16,18 @@ import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.error.TarnException;
 
-/** Data files with all rows of a table: Lance writes them, no version refers to them yet. For one thread. */
+/** The Lance data files of one export, written before any dataset version refers to them. Not thread-safe. */
 final class DataFiles {
     private final FileSystem files;
-    private final DatasetPlace place;
+    private final DatasetPlace location;
     private @Nullable List<FragmentMetadata> fragments;
 
-    DataFiles(FileSystem files, DatasetPlace place) {
+    DataFiles(FileSystem files, DatasetPlace location) {
         this.files = files;
-        this.place = place;
+        this.location = location;
     }
 
-    /** Writes them, unless they are there. Durable on return, which Lance alone does not see to. */
+    /** Writes the files on the first call, and syncs them because Lance does not. Durable on return. */
     List<FragmentMetadata> write(BufferAllocator allocator, RowBatches rows, boolean isEmpty) {
         List<FragmentMetadata> written = fragments;
         if (written == null) {
@@ -42,12 +42,12 @@ final class DataFiles {
         try (ArrowArrayStream stream = ArrowArrayStream.allocateNew(allocator)) {
             Data.exportArrayStream(allocator, rows, stream);
             return Fragment.write()
-                    .datasetUri(place.uri())
+                    .datasetUri(location.uri())
                     .allocator(allocator)
                     .data(stream)
                     .mode(WriteMode.OVERWRITE)
                     .execute();
-        } catch (Exception e) { // native code throws what it does not declare
+        } catch (Exception e) { // Native code throws undeclared checked exceptions.
             RuntimeException cause = rows.failure();
             if (cause != null) {
                 cause.addSuppressed(e);
@@ -67,14 +67,14 @@ final class DataFiles {
 
     private void force() {
         for (DataFile file : dataFiles()) {
-            try (FileHandle handle = files.open(place.dataFile(file.getPath()), OpenMode.READ_WRITE)) {
+            try (FileHandle handle = files.open(location.dataFile(file.getPath()), OpenMode.READ_WRITE)) {
                 handle.force();
             }
         }
-        Path directory = place.directory();
-        for (Path each : List.of(place.dataFile("."), directory, directory.resolve(".."))) {
-            if (files.isDirectory(each)) {
-                files.syncDirectory(each.normalize());
+        Path directory = location.directory();
+        for (Path parent : List.of(location.dataFile("."), directory, directory.resolve(".."))) {
+            if (files.isDirectory(parent)) {
+                files.syncDirectory(parent.normalize());
             }
         }
     }
@@ -92,13 +92,13 @@ final class DataFiles {
         return bytes;
     }
 
-    /** Removes them again. */
+    /** Deletes the files. */
     void discard() {
         for (DataFile file : dataFiles()) {
             try {
-                files.delete(place.dataFile(file.getPath()));
+                files.delete(location.dataFile(file.getPath()));
             } catch (TarnException e) {
-                // no version refers to it: Lance's cleanup removes it
+                // No version refers to the file, so Lance's cleanup removes it later.
             }
         }
     }

@@ -8,7 +8,7 @@ import org.tarndb.snapshots.table.SnapshotProperties;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Which version of which table of which database a version of a dataset is: metadata of its schema. */
+/** The schema metadata that identifies the source database, table and CSN of a dataset version. */
 final class DatasetIdentity {
     private final TableExport export;
     private final FileSchema schema;
@@ -36,16 +36,16 @@ final class DatasetIdentity {
                 String.valueOf(export.publicationTables()));
     }
 
-    /** Names of columns, for Lance numbers its fields by itself. */
+    /** Lists the key columns by name, because Lance assigns its own field IDs. */
     private String rowKey() {
         return schema.keyColumns().stream().map(column -> column.name()).collect(Collectors.joining(","));
     }
 
     /**
-     * Refuses what is not an earlier version of the same table, or this one.
+     * Checks that the dataset holds the same table, at the same or an earlier CSN.
      *
-     * @param published metadata of the dataset's latest version
-     * @throws TarnException OBJECT_NOT_IN_STATE, PUBLICATION_OUTDATED
+     * @param published the metadata of the dataset's latest version
+     * @throws TarnException OBJECT_NOT_IN_STATE for a different table, or PUBLICATION_OUTDATED for a later CSN
      */
     void requireNotOther(Map<String, String> published) {
         requireSame(published, SnapshotProperties.DATABASE, export.databaseId());
@@ -55,12 +55,12 @@ final class DatasetIdentity {
                 String.valueOf(export.table().id()));
         if (csnOf(published) > export.version().csn()) {
             throw new TarnException(
-                    ErrorCode.PUBLICATION_OUTDATED,
-                    "of " + export.table().name() + " the version with CSN " + csnOf(published) + " is published at "
-                            + export.place() + ", which is newer than "
-                            + export.version().csn()
-                            + "; publish a newer one. A database that has none is a copy that lags behind or has lost commits:"
-                            + " publish it to another location");
+                            ErrorCode.PUBLICATION_OUTDATED,
+                            "a newer version of table \"" + export.table().name() + "\" is already published at "
+                                    + export.place())
+                    .withDetail("The published CSN is " + csnOf(published) + ", and this version has CSN "
+                            + export.version().csn() + ".")
+                    .withHint("If this database is an older copy, publish to another location.");
         }
     }
 
@@ -68,14 +68,15 @@ final class DatasetIdentity {
         String found = published.getOrDefault(name, "none");
         if (!found.equals(expected)) {
             throw new TarnException(
-                    ErrorCode.OBJECT_NOT_IN_STATE,
-                    "at " + export.place() + " another table than "
-                            + export.table().name() + " is published (" + name + " is " + found + ", not " + expected
-                            + "); publish to another location");
+                            ErrorCode.OBJECT_NOT_IN_STATE,
+                            "location " + export.place() + " contains a table other than \""
+                                    + export.table().name() + "\"")
+                    .withDetail("Property " + name + " is " + found + ", not " + expected + ".")
+                    .withHint("Publish to another location.");
         }
     }
 
-    /** Whether the wanted version is the one that is published. */
+    /** Returns whether the version being exported is already published. */
     boolean isPublished(Map<String, String> published) {
         return csnOf(published) == export.version().csn();
     }

@@ -6,10 +6,7 @@ import org.tarndb.snapshots.manifest.ManifestTable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/**
- * Where a dataset is: a directory of this machine. To its namespace Lance names objects by their paths from the root of the object
- * store, which is the root directory, without the slash at the beginning.
- */
+/** The local directory of a dataset. In namespace calls, Lance uses absolute paths without the leading slash. */
 final class DatasetPlace {
     private final Path directory;
     private final String base;
@@ -19,14 +16,16 @@ final class DatasetPlace {
         this.base = directory.toString().substring(1) + "/";
     }
 
-    /** @throws TarnException INVALID_PARAMETER_VALUE when it is elsewhere */
+    /**
+     * Returns the location of a table.
+     *
+     * @throws TarnException INVALID_PARAMETER_VALUE if it is not a local directory
+     */
     static DatasetPlace of(ManifestTable table) {
         URI location = table.objects().location();
         if (!"file".equals(location.getScheme())) {
-            throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    "Lance datasets are written to files of this machine, and " + table + " is elsewhere; publish to a"
-                            + " path, or leave out the option format");
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "cannot write a Lance dataset to " + table)
+                    .withHint("Publish to a local directory, or omit the \"format\" option.");
         }
         return new DatasetPlace(Path.of(location).resolve(table.prefix()));
     }
@@ -35,7 +34,7 @@ final class DatasetPlace {
         return directory;
     }
 
-    /** As Lance opens it. */
+    /** Returns the location in the form that Lance opens. */
     String uri() {
         return directory.toString();
     }
@@ -44,18 +43,20 @@ final class DatasetPlace {
         return directory.resolve("data").resolve(name);
     }
 
-    /** A path relative to the dataset as Lance names it. */
+    /** Converts a dataset-relative path to Lance's form. */
     String toLance(String path) {
         return base + path;
     }
 
-    /** @throws TarnException FEATURE_NOT_SUPPORTED when it is not in the dataset's main line */
+    /**
+     * Converts a path in Lance's form to a dataset-relative path.
+     *
+     * @throws TarnException FEATURE_NOT_SUPPORTED if the path is outside the dataset's main branch
+     */
     String fromLance(String path) {
         if (!path.startsWith(base)) {
-            throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED,
-                    "Lance wants to publish /" + path + ", which is not in " + directory
-                            + "; branches have no place in its manifest store, write to the dataset's main line");
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "Lance branches are not supported")
+                    .withDetail("Manifest /" + path + " is outside " + directory + ".");
         }
         return path.substring(base.length());
     }

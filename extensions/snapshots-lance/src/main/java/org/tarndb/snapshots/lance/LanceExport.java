@@ -25,16 +25,15 @@ import org.tarndb.txn.snapshot.PublishProgress;
 import org.tarndb.txn.snapshot.PublishedTable;
 
 /**
- * Publishes one version of one table: data files first, then a version of the dataset that has them and no others. Lance refuses
- * the version where another one has replaced the rows since the attempt began; then what is there now is looked at, and the same
- * files are published after it. For one thread, once.
+ * Publishes one version of a table: writes the data files, then commits a dataset version that contains only those
+ * files. After a conflict, it checks the dataset again and retries with the same files. Single-use and not thread-safe.
  */
 final class LanceExport {
     private static final int MAX_ATTEMPTS = 10;
-    /** What has failed is looked at here; Lance would repeat it whatever it was, with pauses of minutes. */
+    /** Disables Lance's retry loop, which retries every kind of error and can take minutes. */
     private static final int ONE_ATTEMPT = 1;
 
-    /** The namespace has one dataset, whatever its name. */
+    /** An arbitrary table ID; the namespace contains only one dataset. */
     private static final List<String> TABLE = List.of("dataset");
 
     private final TableExport export;
@@ -66,10 +65,9 @@ final class LanceExport {
         TableVersion version = export.version().table(export.table().id());
         if (version == null) {
             throw new TarnException(
-                    ErrorCode.UNDEFINED_TABLE,
-                    "the table " + export.table().name() + ", published at " + export.place()
-                            + ", is not in the version with CSN "
-                            + export.version().csn() + "; it was dropped");
+                            ErrorCode.UNDEFINED_TABLE,
+                            "table \"" + export.table().name() + "\" does not exist")
+                    .withDetail("The table was dropped before it could be published to " + export.place() + ".");
         }
         return version;
     }
@@ -81,21 +79,21 @@ final class LanceExport {
                 published = attempt();
             }
         } finally {
-            boolean isReferredTo = namespace.published() != null || !namespace.isCertain();
-            if (!isReferredTo) {
+            boolean mayBeReferenced = namespace.published() != null || !namespace.isCertain();
+            if (!mayBeReferenced) {
                 files.discard();
             }
         }
         if (published == null) {
             throw new TarnException(
-                    ErrorCode.PUBLICATION_CONFLICT,
-                    "other publications to " + export.place() + " were first " + MAX_ATTEMPTS
-                            + " times; publish again when they have ended");
+                            ErrorCode.PUBLICATION_CONFLICT,
+                            "could not publish to " + export.place() + " because of concurrent writers")
+                    .withDetail("All " + MAX_ATTEMPTS + " attempts conflicted.");
         }
         return published;
     }
 
-    /** Null when another version was published meanwhile. */
+    /** Attempts the commit. Returns null if another writer committed first. */
     private @Nullable PublishedTable attempt() {
         if (export.manifests().getLatestManifestLocation(export.place()).isEmpty()) {
             return commit(new CommitBuilder(place.uri(), allocator), 0);
@@ -117,7 +115,7 @@ final class LanceExport {
         Overwrite operation =
                 Overwrite.builder().fragments(write()).schema(schema).build();
         export.call().cancellation().throwIfCancelled();
-        tell(PublishPhase.COMMITTING, rows.size());
+        reportProgress(PublishPhase.COMMITTING, rows.size());
         try (Transaction transaction = new Transaction.Builder()
                         .readVersion(baseVersion)
                         .operation(operation)
@@ -128,46 +126,46 @@ final class LanceExport {
                         .maxRetries(ONE_ATTEMPT)
                         .execute(transaction)) {
             return result(committed.version(), files.count(), files.sizeBytes());
-        } catch (Exception e) { // native code throws what it does not declare
+        } catch (Exception e) { // Native code throws undeclared checked exceptions.
             return afterFailure(e, baseVersion);
         }
     }
 
-    private @Nullable PublishedTable afterFailure(Exception lance, long baseVersion) {
+    private @Nullable PublishedTable afterFailure(Exception lanceError, long baseVersion) {
         ManifestLocation published = namespace.published();
         if (published != null) {
             return result(published.version(), files.count(), files.sizeBytes());
         }
         TarnException failure = namespace.failure();
         if (failure != null) {
-            failure.addSuppressed(lance);
+            failure.addSuppressed(lanceError);
             throw failure;
         }
         Optional<ManifestLocation> latest = export.manifests().getLatestManifestLocation(export.place());
         if (latest.isPresent() && latest.get().version() > baseVersion) {
             return null;
         }
-        throw failed(export, lance);
+        throw failed(export, lanceError);
     }
 
-    /** What is to be said of an error of Lance's. */
-    static TarnException failed(TableExport export, Exception lance) {
+    /** Wraps an exception from Lance. */
+    static TarnException failed(TableExport export, Exception lanceError) {
         return new TarnException(
                 ErrorCode.OBJECT_STORE_FAILED,
-                "Lance could not publish " + export.table().name() + " at " + export.place() + ": " + lance.getMessage()
-                        + ". Look after the place, then publish again",
-                lance);
+                "could not publish table \"" + export.table().name() + "\" to " + export.place() + ": "
+                        + lanceError.getMessage(),
+                lanceError);
     }
 
     private List<FragmentMetadata> write() {
-        tell(PublishPhase.WRITING, 0);
+        reportProgress(PublishPhase.WRITING, 0);
         try (RowBatches batches = new RowBatches(
                 allocator,
                 schema,
                 fileRows,
                 rows,
                 limits,
-                done -> tell(PublishPhase.WRITING, done),
+                done -> reportProgress(PublishPhase.WRITING, done),
                 export.call().cancellation())) {
             return files.write(allocator, batches, rows.isEmpty());
         } catch (IOException e) {
@@ -175,7 +173,7 @@ final class LanceExport {
         }
     }
 
-    private void tell(PublishPhase phase, long rowsDone) {
+    private void reportProgress(PublishPhase phase, long rowsDone) {
         export.listener()
                 .progressed(new PublishProgress(export.table().id(), phase, rowsDone, rows.size(), files.sizeBytes()));
     }

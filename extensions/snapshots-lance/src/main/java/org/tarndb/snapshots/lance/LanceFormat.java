@@ -9,11 +9,11 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.snapshot.PublishedTable;
 
-/** Tables as Lance datasets in files of this machine. */
+/** Publishes tables as Lance datasets in local directories. Thread-safe. */
 public final class LanceFormat implements TableFormat {
     private final RowBatches.Limits limits;
 
-    /** For {@link java.util.ServiceLoader}. */
+    /** Called by {@link java.util.ServiceLoader}. */
     public LanceFormat() {
         this(RowBatches.Limits.DEFAULT);
     }
@@ -39,12 +39,10 @@ public final class LanceFormat implements TableFormat {
         } catch (TarnException e) {
             throw e;
         } catch (LinkageError e) {
-            throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED,
-                    "Lance does not run in this JVM (" + e + "). It needs the option"
-                            + " --add-opens=java.base/java.nio=ALL-UNNAMED, and Linux on x86-64 or ARM, or macOS on ARM",
-                    e);
-        } catch (Exception e) { // native code throws what it does not declare
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "could not load the Lance library: " + e, e)
+                    .withHint("Lance requires the JVM option --add-opens=java.base/java.nio=ALL-UNNAMED,"
+                            + " and Linux on x86-64 or ARM, or macOS on ARM.");
+        } catch (Exception e) { // Native code throws undeclared checked exceptions.
             throw LanceExport.failed(export, e);
         }
     }

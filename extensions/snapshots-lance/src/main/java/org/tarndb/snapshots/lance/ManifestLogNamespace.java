@@ -29,49 +29,50 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * A Lance namespace of one dataset, whose versions are those of a manifest log: Lance calls it to read a version and to commit one.
- * Whatever its table is called, that dataset is meant. Thread-safe.
+ * A Lance namespace that reads and commits the versions of one dataset through a {@link ManifestLog}. Table IDs in
+ * requests are ignored. Thread-safe.
  *
- * <p>Once it is not known whether a version was published, all commits through this namespace fail: Lance would repeat the change.
- * Look at the dataset through another one then.
+ * <p>After a commit with an unknown outcome, all further commits fail, because Lance could apply the same change twice.
+ * Create a new namespace to inspect the dataset and continue.
  */
 public final class ManifestLogNamespace implements LanceNamespace {
     private final ManifestTable table;
     private final ManifestLog log;
-    private final DatasetPlace place;
+    private final DatasetPlace dataset;
     private final StagedManifests staged;
     private volatile @Nullable ManifestLocation published;
     private volatile @Nullable TarnException failure;
 
     /**
-     * @param table in files of this machine, with one of Lance's naming schemes
-     * @param log stays the caller's to close, as do the stores
+     * Creates a namespace.
+     *
+     * @param table a table in a local directory, with one of Lance's naming schemes
+     * @param log the manifest log; the caller remains responsible for closing its stores
      */
     public ManifestLogNamespace(ManifestTable table, ManifestLog log, Env env) {
         this.table = table;
         this.log = log;
-        this.place = DatasetPlace.of(table);
+        this.dataset = DatasetPlace.of(table);
         this.staged = new StagedManifests(table, log, env);
     }
 
-    /** What was published last through this namespace. */
+    /** Returns the last version committed through this namespace, or null. */
     @Nullable
     ManifestLocation published() {
         return published;
     }
 
-    /** Why the last commit failed, of which Lance gives no more than a text; null when it did not, or for a conflict. */
+    /** Returns the error of the last commit, or null after a success or conflict. Lance propagates only the message. */
     @Nullable
     TarnException failure() {
         return failure;
     }
 
-    /** Whether it is known of every commit what became of it. */
+    /** Returns whether the outcome of every commit is known. */
     boolean isCertain() {
         return staged.isCertain();
     }
 
-    /** It needs no properties. */
     @Override
     public void initialize(Map<String, String> properties, BufferAllocator allocator) {}
 
@@ -82,15 +83,15 @@ public final class ManifestLogNamespace implements LanceNamespace {
 
     @Override
     public DeclareTableResponse declareTable(DeclareTableRequest request) {
-        return new DeclareTableResponse().location(place.uri()).managedVersioning(true);
+        return new DeclareTableResponse().location(dataset.uri()).managedVersioning(true);
     }
 
     @Override
     public DescribeTableResponse describeTable(DescribeTableRequest request) {
-        if (ask(staged::latest).isEmpty()) {
-            throw new Refusal(ErrorCode.TABLE_NOT_FOUND, "There is no dataset at " + table);
+        if (translateErrors(staged::latest).isEmpty()) {
+            throw new NamespaceException(ErrorCode.TABLE_NOT_FOUND, "dataset " + table + " does not exist");
         }
-        return new DescribeTableResponse().location(place.uri()).managedVersioning(true);
+        return new DescribeTableResponse().location(dataset.uri()).managedVersioning(true);
     }
 
     @Override
@@ -98,18 +99,20 @@ public final class ManifestLogNamespace implements LanceNamespace {
         boolean descending = Boolean.TRUE.equals(request.getDescending());
         Integer limit = request.getLimit();
         if (descending && limit != null && limit == 1 && request.getPageToken() == null) {
-            List<TableVersion> latest =
-                    ask(staged::latest).map(this::toLance).map(List::of).orElse(List.of());
+            List<TableVersion> latest = translateErrors(staged::latest)
+                    .map(this::toLance)
+                    .map(List::of)
+                    .orElse(List.of());
             return new ListTableVersionsResponse().versions(latest);
         }
-        List<Long> versions = new ArrayList<>(ask(() -> log.versions(table)));
+        List<Long> versions = new ArrayList<>(translateErrors(() -> log.versions(table)));
         if (descending) {
             Collections.reverse(versions);
         }
         return page(versions, request.getPageToken(), limit == null ? Integer.MAX_VALUE : limit);
     }
 
-    /** A page's token is the last version of the page before. */
+    /** Returns one page. The token is the last version of the previous page. */
     private ListTableVersionsResponse page(List<Long> versions, @Nullable String token, int limit) {
         int from = token == null ? 0 : versions.indexOf(Long.valueOf(token)) + 1;
         ListTableVersionsResponse response = new ListTableVersionsResponse();
@@ -119,7 +122,7 @@ public final class ManifestLogNamespace implements LanceNamespace {
                 response.setPageToken(String.valueOf(found.get(limit - 1).getVersion()));
                 break;
             }
-            ask(() -> log.getManifestLocation(table, version))
+            translateErrors(() -> log.getManifestLocation(table, version))
                     .map(this::toLance)
                     .ifPresent(found::add);
         }
@@ -130,54 +133,55 @@ public final class ManifestLogNamespace implements LanceNamespace {
     public DescribeTableVersionResponse describeTableVersion(DescribeTableVersionRequest request) {
         Long version = request.getVersion();
         Optional<ManifestLocation> found =
-                ask(version == null ? staged::latest : () -> log.getManifestLocation(table, version));
+                translateErrors(version == null ? staged::latest : () -> log.getManifestLocation(table, version));
         return new DescribeTableVersionResponse()
                 .version(found.map(this::toLance)
-                        .orElseThrow(() -> new Refusal(
-                                ErrorCode.TABLE_VERSION_NOT_FOUND, "There is no version " + version + " of " + table)));
+                        .orElseThrow(() -> new NamespaceException(
+                                ErrorCode.TABLE_VERSION_NOT_FOUND,
+                                "version " + version + " of " + table + " does not exist")));
     }
 
-    /** Durable on return. */
+    /** Commits a version. Durable on return. */
     @Override
     public CreateTableVersionResponse createTableVersion(CreateTableVersionRequest request) {
         long version = request.getVersion();
         try {
-            String path = place.fromLance(request.getManifestPath());
+            String path = dataset.fromLance(request.getManifestPath());
             Optional<ManifestLocation> location = staged.publish(version, path, request.getManifestSize());
             failure = null;
             published = location.orElse(published);
             return new CreateTableVersionResponse()
                     .version(location.map(this::toLance)
-                            .orElseThrow(() -> new Refusal(
+                            .orElseThrow(() -> new NamespaceException(
                                     ErrorCode.CONCURRENT_MODIFICATION,
-                                    "Version " + version + " of " + table + " is another writer's")));
+                                    "version " + version + " of " + table + " was committed by another writer")));
         } catch (TarnException e) {
             failure = e;
-            throw new Refusal(ErrorCode.INTERNAL, String.valueOf(e.getMessage()));
+            throw new NamespaceException(ErrorCode.INTERNAL, String.valueOf(e.getMessage()));
         }
     }
 
-    private <T> T ask(Supplier<T> question) {
+    private <T> T translateErrors(Supplier<T> operation) {
         try {
-            return question.get();
+            return operation.get();
         } catch (TarnException e) {
-            throw new Refusal(ErrorCode.INTERNAL, String.valueOf(e.getMessage()));
+            throw new NamespaceException(ErrorCode.INTERNAL, String.valueOf(e.getMessage()));
         }
     }
 
     private TableVersion toLance(ManifestLocation location) {
         return new TableVersion()
                 .version(location.version())
-                .manifestPath(place.toLance(location.path()))
+                .manifestPath(dataset.toLance(location.path()))
                 .manifestSize(location.sizeBytes())
                 .eTag(location.eTag());
     }
 
-    /** An answer to Lance. It has no stack trace, which Lance would print. */
-    private static final class Refusal extends LanceNamespaceException {
+    /** An error returned to Lance. It has no stack trace, because Lance would print it. */
+    private static final class NamespaceException extends LanceNamespaceException {
         private static final long serialVersionUID = 1L;
 
-        Refusal(ErrorCode code, String message) {
+        NamespaceException(ErrorCode code, String message) {
             super(code, message);
         }
 

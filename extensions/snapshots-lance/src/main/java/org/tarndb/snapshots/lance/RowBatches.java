@@ -18,21 +18,21 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
 
 /**
- * The rows of a table as batches of vectors, in the order of the row key. Lance pulls them, and copies each before it asks for the
- * next: memory is bounded by one batch. For one thread.
+ * Reads a table as Arrow batches in row key order. Lance copies each batch before it requests the next, so only one
+ * batch is in memory. Not thread-safe.
  */
 final class RowBatches extends ArrowReader {
-    /** Told how many rows were read. */
+    /** Receives the total number of rows read so far. */
     @FunctionalInterface
     interface Progress {
         void rows(long done);
     }
 
     /**
-     * When a batch ends.
+     * Batch size limits.
      *
-     * @param rows at most
-     * @param bytes it ends with the row that reaches so many, as the table has them
+     * @param rows the maximum number of rows
+     * @param bytes the total encoded row size at which a batch ends
      */
     record Limits(int rows, long bytes) {
         static final Limits DEFAULT = new Limits(4096, 4 << 20);
@@ -65,7 +65,7 @@ final class RowBatches extends ArrowReader {
         this.cancellation = cancellation;
     }
 
-    /** What ended the reading too early; Lance hands on no more than its text. */
+    /** Returns the exception that ended the read, or null. Lance propagates only the message. */
     @Nullable
     RuntimeException failure() {
         return failure;
@@ -75,7 +75,7 @@ final class RowBatches extends ArrowReader {
     public boolean loadNextBatch() {
         try {
             VectorSchemaRoot root = getVectorSchemaRoot();
-            root.clear(); // the buffers of the last batch are Lance's
+            root.clear(); // Lance now owns the previous batch's buffers.
             root.allocateNew();
             int rows = fill(writers(root));
             root.setRowCount(rows);
@@ -112,14 +112,14 @@ final class RowBatches extends ArrowReader {
                 Object value = values[i];
                 if (value != null) {
                     writers.get(i).write(rows, value);
-                } // else NULL, which a new vector has everywhere
+                } // A new vector is initially all NULL.
             }
             rows++;
         }
         return rows;
     }
 
-    /** Of rows as the table has them. */
+    /** Returns the encoded size of the rows read so far. */
     @Override
     public long bytesRead() {
         return bytesRead;

@@ -19,19 +19,19 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Publishes manifests that Lance has staged. They are put again under a staging name of ours, for Lance deletes its own whenever it
- * is told of an error, and a version that is claimed must be there to be finished. Thread-safe.
+ * Commits manifests that Lance has staged. Each is copied to a new staging path first, because Lance deletes its own
+ * copy after any error, and a claimed version must remain readable. Thread-safe.
  */
 final class StagedManifests {
     private final ManifestTable table;
     private final ManifestLog log;
     private final OutcomeVerification verification;
-    /** Attempts that have not come to a certain end. */
-    private final AtomicInteger uncertain = new AtomicInteger();
-    /** The version that Lance was told of last: what it writes next is made from it, or from a later one. */
-    private volatile @Nullable ManifestLocation shown;
-    /** Set once it is not known whether a version was published. */
-    private volatile @Nullable TarnException unknown;
+    /** The number of commits that are running or have an unknown outcome. */
+    private final AtomicInteger unresolvedCommits = new AtomicInteger();
+    /** The last version returned to Lance. Its next commit is based on this version or a later one. */
+    private volatile @Nullable ManifestLocation lastReturned;
+    /** The error of the first commit with an unknown outcome. */
+    private volatile @Nullable TarnException unknownOutcome;
 
     StagedManifests(ManifestTable table, ManifestLog log, Env env) {
         this.table = table;
@@ -41,26 +41,25 @@ final class StagedManifests {
 
     Optional<ManifestLocation> latest() {
         Optional<ManifestLocation> latest = log.getLatestManifestLocation(table);
-        shown = latest.orElse(null);
+        lastReturned = latest.orElse(null);
         return latest;
     }
 
-    /** Whether it is known of every attempt what became of it. */
+    /** Returns whether the outcome of every commit is known. */
     boolean isCertain() {
-        return uncertain.get() == 0;
+        return unresolvedCommits.get() == 0;
     }
 
     /**
-     * Publishes a version. Durable on return.
+     * Commits a version. Durable on return.
      *
-     * @param path of the staged manifest, relative to the table
-     * @param sizeBytes of it
-     * @return empty when another writer has the version, whose manifest is in its place then
-     * @throws TarnException when it is not published; PUBLICATION_OUTCOME_UNKNOWN, also for each later call: Lance would make the
-     *     same change a second time
+     * @param path the staging path, relative to the table
+     * @param sizeBytes the expected size of the manifest
+     * @return the committed manifest, or empty if another writer won the version
+     * @throws TarnException if the commit fails. After PUBLICATION_OUTCOME_UNKNOWN, every later call fails too.
      */
     Optional<ManifestLocation> publish(long version, String path, long sizeBytes) {
-        TarnException before = unknown;
+        TarnException before = unknownOutcome;
         if (before != null) {
             throw before;
         }
@@ -68,10 +67,10 @@ final class StagedManifests {
         ManifestDraft draft = draft(version, content(path, sizeBytes));
         Optional<ManifestLocation> published = put(draft);
         if (published.isPresent()) {
-            shown = published.get();
+            lastReturned = published.get();
             discard(path);
         } else {
-            // Lance finds the winner by listing objects: it has to be in its place, or the loop would never see it.
+            // Finalize the winner's manifest, because Lance discovers it only by listing objects.
             log.getManifestLocation(table, version);
         }
         return published;
@@ -81,10 +80,10 @@ final class StagedManifests {
         OptionalLong staged = table.naming().stagedVersionOf(path);
         if (staged.isEmpty() || staged.getAsLong() != version) {
             throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED,
-                    "Lance has staged version " + Long.toUnsignedString(version) + " of " + table + " at " + path
-                            + ", which is no name of the scheme " + table.naming()
-                            + "; migrate the dataset's manifest paths to V2 first");
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "invalid staging path \"" + path + "\" for version " + Long.toUnsignedString(version)
+                                    + " of " + table)
+                    .withHint("Migrate the dataset's manifest paths to the naming scheme " + table.naming() + ".");
         }
     }
 
@@ -96,19 +95,20 @@ final class StagedManifests {
     }
 
     private ManifestLocation predecessor(long version) {
-        ManifestLocation last = shown;
+        ManifestLocation last = lastReturned;
         if (last != null && last.version() == version - 1) {
             return last;
         }
         return log.getManifestLocation(table, version - 1)
                 .orElseThrow(() -> new TarnException(
-                        ErrorCode.PUBLICATION_TARGET_REPLACED,
-                        "Cannot publish version " + version + " of " + table
-                                + ": there is no version before it. Open the dataset again"));
+                                ErrorCode.PUBLICATION_TARGET_REPLACED,
+                                "cannot publish version " + version + " of " + table
+                                        + " because the previous version does not exist")
+                        .withHint("Reopen the dataset."));
     }
 
     private Optional<ManifestLocation> put(ManifestDraft draft) {
-        uncertain.incrementAndGet();
+        unresolvedCommits.incrementAndGet();
         PutResult result;
         try {
             result = log.put(List.of(draft), Cancellation.never());
@@ -116,12 +116,12 @@ final class StagedManifests {
                 result = decide(draft, undecided);
             }
         } catch (TarnException e) {
-            if (e != unknown) {
-                uncertain.decrementAndGet();
+            if (e != unknownOutcome) {
+                unresolvedCommits.decrementAndGet();
             }
             throw e;
         }
-        uncertain.decrementAndGet();
+        unresolvedCommits.decrementAndGet();
         return result instanceof PutResult.Committed committed
                 ? Optional.of(committed.locations().get(0))
                 : Optional.empty();
@@ -131,7 +131,7 @@ final class StagedManifests {
         try {
             return verification.decide(List.of(draft), undecided);
         } catch (TarnException e) {
-            unknown = e;
+            unknownOutcome = e;
             throw e;
         }
     }
@@ -143,15 +143,14 @@ final class StagedManifests {
         } catch (IOException e) {
             throw new TarnException(
                     ErrorCode.OBJECT_STORE_FAILED,
-                    "Cannot read " + path + " of " + table + ", which Lance has staged: " + e.getMessage()
-                            + ". Look after the object store, then try again",
+                    "could not read staged manifest \"" + path + "\" of " + table + ": " + e.getMessage(),
                     e);
         }
         if (content.length != sizeBytes) {
             throw new TarnException(
                     ErrorCode.SNAPSHOT_CORRUPTED,
-                    path + " of " + table + " has " + content.length + " bytes, and Lance has staged " + sizeBytes
-                            + "; look after the object store, then try again");
+                    "staged manifest \"" + path + "\" of " + table + " has " + content.length + " bytes, expected "
+                            + sizeBytes);
         }
         return content;
     }
@@ -160,7 +159,7 @@ final class StagedManifests {
         try {
             table.objects().delete(table.prefix() + path);
         } catch (IOException e) {
-            // nobody needs it: an OrphanCollector removes it
+            // Orphan collection removes the file later.
         }
     }
 }

@@ -1,11 +1,10 @@
 /**
- * Tables as Lance datasets. Lance's own library writes data files and manifests; which manifest is a version's is decided by our
- * {@link org.tarndb.snapshots.manifest.ManifestLog}, which it asks through {@link
- * org.tarndb.snapshots.lance.ManifestLogNamespace}.
+ * Publishes tables as Lance datasets. The Lance library writes data files and manifests, and commits them through
+ * {@link org.tarndb.snapshots.lance.ManifestLogNamespace} to Tarn's manifest protocol.
  *
- * <p>Lance 7.0.0 takes every error of its external manifest store for a conflict: it deletes the manifest that it has staged and
- * tries again. So what it has staged is never what a row refers to, and a namespace that does not know what became of a version
- * publishes no other.
+ * <p>Lance 7.0.0 treats every error from an external manifest store as a conflict: it deletes its staged manifest and
+ * retries. Therefore a manifest row never refers to Lance's staged copy, and a namespace rejects all commits after one
+ * with an unknown outcome.
  */
 @NullMarked
 package org.tarndb.snapshots.lance;

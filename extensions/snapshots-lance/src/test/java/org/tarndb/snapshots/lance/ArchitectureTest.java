@@ -5,14 +5,13 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.testkit.ArchitectureSuite;
 
-/** What this module may know. */
 class ArchitectureTest extends ArchitectureSuite {
     ArchitectureTest() {
         super("org.tarndb.snapshots.lance");
     }
 
     @Test
-    void itKnowsNeitherIcebergNorParquetNorWhichStoresThereAre() {
+    void doesNotDependOnIcebergParquetOrConcreteStores() {
         noClasses()
                 .should()
                 .dependOnClassesThat()

@@ -24,11 +24,11 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.Values;
 
-/** What a dataset holds, as Lance alone reads it by its path, back in the values of SQL by the table of docs/snapshots-tables.md. */
+/** Reads a dataset with the Lance library and converts its values back to SQL values. */
 final class DatasetRows {
     private DatasetRows() {}
 
-    /** Rows as text, in the dataset's order. */
+    /** Returns the rows as text, in dataset order. */
     static List<String> read(BufferAllocator allocator, String path, TableDef table) throws IOException {
         try (Dataset dataset = Dataset.open(path, allocator)) {
             return read(dataset, table);
@@ -83,7 +83,7 @@ final class DatasetRows {
         };
     }
 
-    /** A table's own rows in the same form. */
+    /** Formats the rows of the source table in the same way. */
     static List<String> expected(List<@Nullable Object[]> rows, TableDef table) {
         return rows.stream().map(row -> Rows.text(expected(row, table))).toList();
     }
@@ -92,9 +92,10 @@ final class DatasetRows {
         List<@Nullable Object> values = new ArrayList<>();
         for (int i = 0; i < row.length; i++) {
             if (table.columns().get(i).type().kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE) {
-                OffsetDateTime at = (OffsetDateTime) row[i];
-                values.add(at == null ? null : at.withOffsetSameInstant(ZoneOffset.UTC));
-                values.add(at == null ? null : (long) at.getOffset().getTotalSeconds());
+                OffsetDateTime timestamp = (OffsetDateTime) row[i];
+                values.add(timestamp == null ? null : timestamp.withOffsetSameInstant(ZoneOffset.UTC));
+                values.add(
+                        timestamp == null ? null : (long) timestamp.getOffset().getTotalSeconds());
             } else {
                 values.add(row[i]);
             }

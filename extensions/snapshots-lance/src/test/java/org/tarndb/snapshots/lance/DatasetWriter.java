@@ -21,7 +21,7 @@ import org.lance.namespace.LanceNamespace;
 import org.lance.operation.Append;
 import org.lance.operation.Overwrite;
 
-/** A program that writes numbers to a dataset with Lance's own library, through a namespace. */
+/** An independent Lance client that writes numbers to a dataset through a namespace. */
 final class DatasetWriter {
     private static final List<String> TABLE = List.of("numbers");
     private static final Schema SCHEMA =
@@ -62,7 +62,7 @@ final class DatasetWriter {
                 .build();
     }
 
-    /** Makes the dataset. */
+    /** Creates the dataset and returns its version. */
     long create(long... numbers) {
         try (Transaction transaction = creation(fragments(allocator, path, WriteMode.CREATE, numbers));
                 Dataset created = new CommitBuilder(path, allocator)
@@ -74,7 +74,7 @@ final class DatasetWriter {
         }
     }
 
-    /** Makes a dataset as somebody does who knows no manifest store. */
+    /** Creates a dataset without using a manifest store. */
     static void createWithoutNamespace(BufferAllocator allocator, String path, long... numbers) {
         try (Transaction transaction = creation(fragments(allocator, path, WriteMode.CREATE, numbers))) {
             new CommitBuilder(path, allocator).execute(transaction).close();
@@ -95,11 +95,7 @@ final class DatasetWriter {
         }
     }
 
-    /**
-     * Appends to what may not be the latest version.
-     *
-     * @param attempts that Lance makes
-     */
+    /** Appends to a possibly stale version, letting Lance try up to {@code attempts} times. */
     long append(Dataset base, int attempts, long... numbers) {
         try (Transaction transaction = new Transaction.Builder()
                         .readVersion(base.version())
@@ -117,14 +113,14 @@ final class DatasetWriter {
         }
     }
 
-    /** The numbers as this program sees them. */
+    /** Returns the numbers in the latest version, read through the namespace. */
     List<Long> numbers() throws IOException {
         try (Dataset dataset = open()) {
             return numbers(dataset);
         }
     }
 
-    /** In ascending order. */
+    /** Returns the numbers in ascending order. */
     static List<Long> numbers(Dataset dataset) throws IOException {
         List<Long> numbers = new ArrayList<>();
         try (ArrowReader reader = dataset.sql("SELECT * FROM dataset").intoBatchRecords()) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 
-/** The files of this machine; remembers which were forced to the disk, and which directories. */
+/** Wraps the local file system and records which files and directories were synced. */
 final class ForcedFiles {
     private final Set<Path> paths = ConcurrentHashMap.newKeySet();
 

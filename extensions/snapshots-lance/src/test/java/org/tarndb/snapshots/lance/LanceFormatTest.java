@@ -49,7 +49,7 @@ import org.tarndb.txn.snapshot.PublishListener;
 import org.tarndb.txn.snapshot.PublishedTable;
 import org.tarndb.txn.snapshot.SnapshotCall;
 
-/** Tables as datasets, read again by Lance alone, by their paths. */
+/** Publishes tables as Lance datasets and reads them back with the Lance library. */
 class LanceFormatTest {
     private static final long SEED = 20_261_201;
 
@@ -82,13 +82,13 @@ class LanceFormatTest {
 
     private PublishedTable publish(DatabaseVersion version, TableDef table) {
         LocalObjectStore objects = new LocalObjectStore(env, directory);
-        ManifestTable place =
+        ManifestTable location =
                 new ManifestTable(objects.uriOf(name) + "/", objects, name + "/", ManifestNaming.LANCE_V2);
         try (ExternalManifestStore rows =
                 new FaultyManifestStore(new DirectoryManifestStore(env, directory.resolve("rows")), faults)) {
             ManifestLog log = withStore
-                    ? new ExternalManifestLog(rows, env.entropy(), (at, of, step, cause) -> {})
-                    : new ObjectStoreOnlyLog((at, of, step, cause) -> {});
+                    ? new ExternalManifestLog(rows, env.entropy(), (target, number, step, cause) -> {})
+                    : new ObjectStoreOnlyLog((target, number, step, cause) -> {});
             return format.publish(new TableExport(
                     new SnapshotCall(env, warning -> {}, cancellation),
                     "db",
@@ -96,7 +96,7 @@ class LanceFormatTest {
                     1,
                     version,
                     table,
-                    place,
+                    location,
                     log,
                     listener));
         }
@@ -119,12 +119,12 @@ class LanceFormatTest {
         }
     }
 
-    private List<String> files(String below) throws IOException {
-        Path at = path().resolve(below);
-        if (!Files.isDirectory(at)) {
+    private List<String> files(String subdirectory) throws IOException {
+        Path parent = path().resolve(subdirectory);
+        if (!Files.isDirectory(parent)) {
             return List.of();
         }
-        try (Stream<Path> all = Files.list(at)) {
+        try (Stream<Path> all = Files.list(parent)) {
             return all.map(file -> file.getFileName().toString()).sorted().toList();
         }
     }
@@ -153,7 +153,7 @@ class LanceFormatTest {
     }
 
     @Test
-    void everyTypeIsHeldExactly() throws IOException {
+    void preservesValuesOfEveryType() throws IOException {
         format = new LanceFormat(new RowBatches.Limits(70, 8 << 10));
         Random random = new Random(SEED);
         TableDef table = SampleTables.ofAllTypes();
@@ -182,7 +182,7 @@ class LanceFormatTest {
     }
 
     @Test
-    void aRowOfNullsAloneAndATableWithoutKeyAndOneWithoutRows() throws IOException {
+    void publishesEmptyKeylessTableAndAllNullRow() throws IOException {
         TableDef keyed = SampleTables.ofAllTypes();
         TableDef table =
                 new TableDef(2, new TableName("PUBLIC", "U"), keyed.columns().subList(1, 6), List.of(), "", List.of());
@@ -199,7 +199,7 @@ class LanceFormatTest {
     }
 
     @Test
-    void eachVersionStaysReadable() throws IOException {
+    void earlierVersionsStayReadable() throws IOException {
         define(50);
         List<List<String>> versions = new ArrayList<>();
         for (int version = 1; version <= 4; version++) {
@@ -211,8 +211,8 @@ class LanceFormatTest {
         try (Dataset dataset = Dataset.open(path().toString(), allocator)) {
             assertEquals(4, dataset.version());
             for (int version = 1; version <= 4; version++) {
-                try (Dataset at = dataset.checkoutVersion(version)) {
-                    assertEquals(versions.get(version - 1), DatasetRows.read(at, database.table(1)));
+                try (Dataset checkout = dataset.checkoutVersion(version)) {
+                    assertEquals(versions.get(version - 1), DatasetRows.read(checkout, database.table(1)));
                 }
             }
         }
@@ -220,7 +220,7 @@ class LanceFormatTest {
     }
 
     @Test
-    void anotherSchemaIsJustAnotherVersion() throws IOException {
+    void publishesSchemaChange() throws IOException {
         define(10);
         publish(1);
         TableDef wider = TableAlterations.withColumn(
@@ -232,7 +232,7 @@ class LanceFormatTest {
     }
 
     @Test
-    void readersAreToldWhatItIs() throws IOException {
+    void metadataIdentifiesSourceTable() throws IOException {
         define(1);
         publish(1);
         try (Dataset dataset = Dataset.open(path().toString(), allocator)) {
@@ -246,9 +246,9 @@ class LanceFormatTest {
         }
     }
 
-    /** Lance leaves it to the operating system when its files reach the disk. */
+    /** Lance does not sync the files that it writes. */
     @Test
-    void dataFilesAreForcedWithTheirDirectories() throws IOException {
+    void syncsDataFilesAndDirectories() throws IOException {
         ForcedFiles forced = new ForcedFiles();
         env = env.withFiles(forced.files());
         define(5);
@@ -261,7 +261,7 @@ class LanceFormatTest {
     }
 
     @Test
-    void theSameVersionIsNotPublishedTwice() throws IOException {
+    void doesNotRepublishSameVersion() throws IOException {
         define(5);
         publish(1);
         List<String> before = files("data");
@@ -272,7 +272,7 @@ class LanceFormatTest {
     }
 
     @Test
-    void anotherTableAndAnOlderVersionAreRefused() throws IOException {
+    void rejectsDifferentTableAndOlderVersion() throws IOException {
         define(5);
         DatabaseVersion older = database.version();
         database.define(table(2, "U"));
@@ -283,7 +283,7 @@ class LanceFormatTest {
     }
 
     @Test
-    void aPathMayHaveAnyCharacters() throws IOException {
+    void acceptsSpecialCharactersInPath() throws IOException {
         name = "\u00e4 b#%41?.lance";
         define(3);
         publish(1);
@@ -293,7 +293,7 @@ class LanceFormatTest {
     }
 
     @Test
-    void aPathMayGoThroughASymbolicLink() throws IOException {
+    void acceptsSymbolicLinkInPath() throws IOException {
         Path real = Files.createDirectory(directory.resolve("real"));
         Files.createSymbolicLink(directory.resolve("link"), real);
         name = "link/t.lance";
@@ -305,7 +305,7 @@ class LanceFormatTest {
     }
 
     @Test
-    void aPlaceThatCantBeWrittenIsAnError() throws IOException {
+    void failsForUnwritableLocation() throws IOException {
         Files.createFile(directory.resolve("file"));
         name = "file/t.lance";
         define(3);
@@ -313,7 +313,7 @@ class LanceFormatTest {
     }
 
     @Test
-    void withoutAManifestStoreTheObjectsDecide() throws IOException {
+    void publishesWithoutManifestStore() throws IOException {
         withStore = false;
         define(3);
         publish(1);
@@ -323,7 +323,7 @@ class LanceFormatTest {
     }
 
     @Test
-    void aCancelInTheMiddleLeavesNoVersion() throws IOException {
+    void cancellationLeavesNoVersionOrFiles() throws IOException {
         format = new LanceFormat(new RowBatches.Limits(10, 1 << 20));
         define(100);
         cancellation = new Cancellation();
@@ -342,11 +342,12 @@ class LanceFormatTest {
     }
 
     @Test
-    void whoListensIsToldOfEachBatch() {
+    void reportsProgressForEachBatch() {
         format = new LanceFormat(new RowBatches.Limits(10, 1 << 20));
         define(25);
-        List<String> told = new ArrayList<>();
-        listener = at -> told.add(at.tableId() + " " + at.phase() + " " + at.rowsDone() + "/" + at.rowsTotal());
+        List<String> events = new ArrayList<>();
+        listener = event ->
+                events.add(event.tableId() + " " + event.phase() + " " + event.rowsDone() + "/" + event.rowsTotal());
         PublishedTable published = publish(1);
         assertTrue(published.bytes() > 0);
         assertEquals(
@@ -356,25 +357,24 @@ class LanceFormatTest {
                         "1 WRITING 20/25",
                         "1 WRITING 25/25",
                         "1 COMMITTING 25/25"),
-                told.stream().distinct().toList());
+                events.stream().distinct().toList());
     }
 
-    /** The claim meets a version that another publication has made meanwhile. */
     @Test
-    void aNewerPublicationThatWasFasterStays() throws IOException {
+    void doesNotOverwriteConcurrentNewerVersion() throws IOException {
         define(5);
         publish(1);
         database.put(1, 5L, "five");
-        DatabaseVersion mine = database.version();
+        DatabaseVersion older = database.version();
         database.put(1, 6L, "six");
         faults.before(Operation.ROW_ADD, "@2", 1, () -> publish(1));
-        assertEquals(ErrorCode.PUBLICATION_OUTDATED, code(() -> publish(mine, database.table(1))));
+        assertEquals(ErrorCode.PUBLICATION_OUTDATED, code(() -> publish(older, database.table(1))));
         assertRows(1);
-        assertEquals(2, files("data").size(), "the loser's are gone");
+        assertEquals(2, files("data").size(), "the losing writer's files are deleted");
     }
 
     @Test
-    void anOlderPublicationThatWasFasterIsFollowed() throws IOException {
+    void retriesAfterConcurrentOlderVersion() throws IOException {
         define(5);
         publish(1);
         database.put(1, 5L, "five");
@@ -387,7 +387,7 @@ class LanceFormatTest {
     }
 
     @Test
-    void theFirstVersionMayBeAnothersToo() throws IOException {
+    void retriesAfterConcurrentDatasetCreation() throws IOException {
         define(5);
         DatabaseVersion older = database.version();
         database.put(1, 6L, "six");
@@ -396,9 +396,9 @@ class LanceFormatTest {
         assertRows(1);
     }
 
-    /** Claimed and not published: the next publication finishes it. */
+    /** The version is claimed but not finalized, so the next publisher finalizes it. */
     @Test
-    void anUnknownOutcomeIsSaidAndNothingIsDeleted() throws IOException {
+    void unknownOutcomeKeepsDataFiles() throws IOException {
         define(5);
         publish(1);
         database.put(1, 6L, "six");
@@ -417,7 +417,7 @@ class LanceFormatTest {
     }
 
     @Test
-    void aStoreThatDoesNotAnswerIsAnErrorAndLeavesNothing() throws IOException {
+    void manifestStoreOutageLeavesNoFiles() throws IOException {
         define(5);
         publish(1);
         database.put(1, 6L, "six");

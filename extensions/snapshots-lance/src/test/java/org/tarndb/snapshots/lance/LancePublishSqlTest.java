@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.lance.Dataset;
 import org.tarndb.snapshots.testkit.SqlClient;
 
-/** PUBLISH TABLE with format = 'lance', from the statement to what Lance reads. */
+/** Tests PUBLISH TABLE with {@code format = 'lance'} end to end. */
 class LancePublishSqlTest {
     @TempDir
     Path directory;
@@ -47,7 +47,7 @@ class LancePublishSqlTest {
         return " TO '" + directory.resolve(name) + "' WITH (format = 'lance'";
     }
 
-    /** As Lance reads them, in the form of {@link SqlClient#query}. */
+    /** Reads the rows with Lance, in the format of {@link SqlClient#query}. */
     private List<String> rows(String name) throws IOException {
         List<String> rows = new ArrayList<>();
         try (Dataset dataset = Dataset.open(directory.resolve(name).toString(), allocator);
@@ -73,7 +73,7 @@ class LancePublishSqlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", ", manifest_store = 'directory:DIR/rows'", ", manifest_store = 'jdbc:tarn:DIR/db'"})
-    void aTableIsPublishedAgainAndAgain(String store) throws SQLException, IOException {
+    void publishesSuccessiveVersions(String store) throws SQLException, IOException {
         String options = store.replace("DIR", directory.toString()) + ")";
         for (int version = 1; version <= 3; version++) {
             sql.run("UPDATE t SET name = 'of version " + version + "' WHERE id = 1");
@@ -85,20 +85,20 @@ class LancePublishSqlTest {
     }
 
     @Test
-    void tablesThatArePublishedTogetherSaySo() throws SQLException, IOException {
+    void tablesPublishedTogetherShareMetadata() throws SQLException, IOException {
         sql.run("CREATE TABLE u AS SELECT id FROM t");
         assertEquals(2, sql.query("PUBLISH TABLE t, u" + to("both") + ")").size());
         assertEquals(sql.query("SELECT * FROM t ORDER BY id"), rows("both/t"));
-        Map<String, String> one = metadata("both/t");
-        Map<String, String> other = metadata("both/u");
+        Map<String, String> first = metadata("both/t");
+        Map<String, String> second = metadata("both/u");
         for (String name : List.of("tarn.csn", "tarn.publication-id", "tarn.publication-tables", "tarn.database-id")) {
-            assertEquals(one.get(name), other.get(name), name);
+            assertEquals(first.get(name), second.get(name), name);
         }
-        assertEquals("2", one.get("tarn.publication-tables"));
+        assertEquals("2", first.get("tarn.publication-tables"));
     }
 
     @Test
-    void aPublicationFollowsItsTable() throws Exception {
+    void publicationPublishesLaterChanges() throws Exception {
         sql.run("CREATE PUBLICATION p FOR TABLE t TO '" + directory.resolve("t.lance")
                 + "' EVERY INTERVAL '1' SECOND WITH (format = 'lance')");
         sql.awaitPublished(3);
@@ -110,7 +110,7 @@ class LancePublishSqlTest {
     }
 
     @Test
-    void aPublicationThatCantRunIsRefusedAtOnce() {
+    void rejectsPublicationWithUnsupportedOptions() {
         sql.fails("22023", "CREATE PUBLICATION p FOR TABLE t" + to("t") + ", sort_by = 'name')");
         sql.fails(
                 "0A000",
@@ -122,7 +122,7 @@ class LancePublishSqlTest {
     }
 
     @Test
-    void whatIsOnlyForIcebergSaysSo() throws SQLException {
+    void rejectsIcebergOnlyStatements() throws SQLException {
         sql.query("PUBLISH TABLE t" + to("t.lance") + ")");
         String from = " FROM '" + directory.resolve("t.lance") + "'";
         for (String statement : List.of(
@@ -135,7 +135,7 @@ class LancePublishSqlTest {
     }
 
     @Test
-    void aPlaceHasTablesOfOneFormat() throws SQLException, IOException {
+    void rejectsMixingFormatsAtOneLocation() throws SQLException, IOException {
         String store = "manifest_store = 'directory:" + directory.resolve("rows") + "')";
         sql.query("PUBLISH TABLE t" + to("t") + ", " + store);
         sql.fails("55000", "PUBLISH TABLE t TO '" + directory.resolve("t") + "' WITH (" + store);
@@ -150,7 +150,7 @@ class LancePublishSqlTest {
     }
 
     @Test
-    void aFormatThatIsNotThereIsNamed() {
+    void unknownFormatErrorListsAvailableFormats() {
         String message =
                 sql.fails("0A000", "PUBLISH TABLE t TO '" + directory.resolve("t") + "' WITH (format = 'delta')");
         assertTrue(message.contains("[iceberg, lance]"), message);

@@ -22,10 +22,11 @@ import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.memory.RootAllocator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.lance.Dataset;
 import org.lance.namespace.errors.ErrorCode;
 import org.lance.namespace.errors.LanceNamespaceException;
@@ -49,7 +50,8 @@ import org.tarndb.snapshots.testkit.StoreCall.Operation;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.TarnException;
 
-/** Lance itself, writing and reading datasets whose versions our manifest stores decide. */
+/** Tests the Lance library as a client of Tarn's manifest stores. */
+@Tag("both-tiers")
 class ManifestLogNamespaceTest {
     private static final String NAME = "numbers.lance";
 
@@ -62,25 +64,25 @@ class ManifestLogNamespaceTest {
 
     @AfterEach
     void close() throws Exception {
-        for (AutoCloseable each : opened) {
-            each.close();
+        for (AutoCloseable resource : opened) {
+            resource.close();
         }
         assertEquals(0, allocator.getAllocatedMemory());
         allocator.close();
     }
 
-    /** A program with stores that have faults of their own. */
-    private final class Program {
+    /** A Lance client with its own fault injection. */
+    private final class Client {
         final ScriptedFaults faults = new ScriptedFaults();
         final ExternalManifestLog log;
         final ManifestTable table;
         final ManifestLogNamespace namespace;
         final DatasetWriter writer;
 
-        Program(ExternalManifestStore rows) {
+        Client(ExternalManifestStore rows) {
             LocalObjectStore objects = new LocalObjectStore(env, directory);
             log = new ExternalManifestLog(
-                    new FaultyManifestStore(rows, faults), env.entropy(), (at, of, step, cause) -> {});
+                    new FaultyManifestStore(rows, faults), env.entropy(), (target, number, step, cause) -> {});
             table = new ManifestTable(
                     objects.uriOf(NAME) + "/",
                     new FaultyObjectStore(objects, faults),
@@ -97,15 +99,15 @@ class ManifestLogNamespaceTest {
         return rows;
     }
 
-    private Program program() throws IOException {
-        return new Program(rows(StoreKind.DIRECTORY));
+    private Client client() throws IOException {
+        return new Client(rows(StoreKind.DIRECTORY));
     }
 
     private String path() {
         return directory.resolve(NAME).toString();
     }
 
-    /** As somebody sees them who knows no manifest store. */
+    /** Reads the dataset directly, without a manifest store. */
     private List<Long> plainNumbers() throws IOException {
         try (Dataset dataset = Dataset.open(path(), allocator)) {
             return DatasetWriter.numbers(dataset);
@@ -118,7 +120,7 @@ class ManifestLogNamespaceTest {
         }
     }
 
-    /** The names of Lance's second scheme, and its hint. */
+    /** Returns the manifest names of Lance's V2 naming scheme, and the version hint. */
     private static List<String> expectedFiles(int versions) {
         List<String> names = new ArrayList<>();
         for (int version = versions; version >= 1; version--) {
@@ -129,22 +131,22 @@ class ManifestLogNamespaceTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void appendsOfFourThreadsAllLand(StoreKind kind) throws Exception {
+    @MethodSource("org.tarndb.snapshots.lance.StoreKind#inCurrentTier")
+    void commitsAllConcurrentAppends(StoreKind kind) throws Exception {
         ExternalManifestStore rows = rows(kind);
-        new Program(rows).writer.create(0);
+        new Client(rows).writer.create(0);
         int threads = 4;
-        int each = 2;
-        CyclicBarrier together = new CyclicBarrier(threads);
+        int appendsPerThread = 2;
+        CyclicBarrier barrier = new CyclicBarrier(threads);
         ExecutorService pool = Executors.newFixedThreadPool(threads);
         List<Future<List<Long>>> appends = new ArrayList<>();
         for (int thread = 0; thread < threads; thread++) {
-            DatasetWriter writer = new Program(rows).writer;
-            long first = 1 + (long) thread * each;
+            DatasetWriter writer = new Client(rows).writer;
+            long first = 1 + (long) thread * appendsPerThread;
             appends.add(pool.submit(() -> {
                 List<Long> versions = new ArrayList<>();
-                for (long n = first; n < first + each; n++) {
-                    together.await();
+                for (long n = first; n < first + appendsPerThread; n++) {
+                    barrier.await();
                     versions.add(writer.append(n));
                 }
                 return versions;
@@ -155,7 +157,7 @@ class ManifestLogNamespaceTest {
             versions.addAll(append.get());
         }
         pool.shutdown();
-        int last = 1 + threads * each;
+        int last = 1 + threads * appendsPerThread;
         versions.sort(null);
         assertEquals(LongStream.rangeClosed(1, last).boxed().toList(), versions);
         assertEquals(LongStream.range(0, last).boxed().toList(), plainNumbers());
@@ -164,12 +166,12 @@ class ManifestLogNamespaceTest {
     }
 
     private void assertRowsAgreeWithFiles(ExternalManifestStore rows, int versions) throws IOException {
-        Program reader = new Program(rows);
+        Client reader = new Client(rows);
         List<ManifestRow> all = rows.list(reader.table.base());
         assertEquals(versions, all.size());
         for (ManifestRow row : all) {
             assertEquals(ManifestNaming.LANCE_V2.finalPath(row.version()), row.path());
-            // read compares the bytes with the row's hash
+            // Reading also verifies the content against the row's hash.
             assertEquals(
                     row.sizeBytes(),
                     reader.log
@@ -185,24 +187,24 @@ class ManifestLogNamespaceTest {
 
     @Test
     void earlierVersionsStayReadable() throws IOException {
-        Program program = program();
-        program.writer.create(0);
-        program.writer.append(1);
-        program.writer.append(2);
-        try (Dataset latest = program.writer.open();
+        Client client = client();
+        client.writer.create(0);
+        client.writer.append(1);
+        client.writer.append(2);
+        try (Dataset latest = client.writer.open();
                 Dataset two = latest.checkoutVersion(2)) {
             assertEquals(List.of(0L, 1L, 2L), DatasetWriter.numbers(latest));
             assertEquals(List.of(0L, 1L), DatasetWriter.numbers(two));
         }
     }
 
-    /** Lance has made its manifest for version 2, and another writer is faster: it rebases by itself. */
+    /** Another writer commits version 2 after Lance has staged its manifest for that version. */
     @ParameterizedTest
-    @EnumSource
-    void aConflictIsRebasedAndTriedAgain(StoreKind kind) throws IOException {
+    @MethodSource("org.tarndb.snapshots.lance.StoreKind#inCurrentTier")
+    void rebasesAndRetriesAfterConflict(StoreKind kind) throws IOException {
         ExternalManifestStore rows = rows(kind);
-        Program slow = new Program(rows);
-        Program fast = new Program(rows);
+        Client slow = new Client(rows);
+        Client fast = new Client(rows);
         slow.writer.create(0);
         slow.faults.before(Operation.ROW_ADD, "@2", 1, () -> assertEquals(2, fast.writer.append(1)));
         assertEquals(3, slow.writer.append(2));
@@ -211,14 +213,14 @@ class ManifestLogNamespaceTest {
         assertEquals(expectedFiles(3), versionFiles());
     }
 
-    /** The faster writer dies after its claim: the loser finishes its version, which Lance would not find otherwise. */
+    /** The winner crashes after its claim. The loser must finalize that version so that Lance can find it. */
     @Test
-    void aConflictWithAVersionThatIsPendingIsRebasedToo() throws IOException {
+    void rebasesOnClaimedButUnfinalizedVersion() throws IOException {
         ExternalManifestStore rows = rows(StoreKind.DIRECTORY);
-        Program slow = new Program(rows);
-        Program dying = new Program(rows);
+        Client slow = new Client(rows);
+        Client crashing = new Client(rows);
         slow.writer.create(0);
-        slow.faults.before(Operation.ROW_ADD, "@2", 1, () -> appendAndDieBeforeW3(dying, 1));
+        slow.faults.before(Operation.ROW_ADD, "@2", 1, () -> appendAndCrashAfterClaim(crashing, 1));
         try (Dataset base = slow.writer.open()) {
             assertEquals(3, slow.writer.append(base, 3, 2));
         }
@@ -226,86 +228,88 @@ class ManifestLogNamespaceTest {
         assertEquals(expectedFiles(3), versionFiles());
     }
 
-    private static void appendAndDieBeforeW3(Program dying, long number) {
-        dying.faults.fail(Operation.PUT_IF_ABSENT, "_versions", ScriptedFaults.ALWAYS);
-        try (Dataset base = dying.writer.open()) {
-            assertThrows(RuntimeException.class, () -> dying.writer.append(base, 1, number));
+    private static void appendAndCrashAfterClaim(Client crashing, long number) {
+        crashing.faults.fail(Operation.PUT_IF_ABSENT, "_versions", ScriptedFaults.ALWAYS);
+        try (Dataset base = crashing.writer.open()) {
+            assertThrows(RuntimeException.class, () -> crashing.writer.append(base, 1, number));
         }
     }
 
     @ParameterizedTest
-    @EnumSource
-    void aReaderFinishesWhatItsWriterClaimed(StoreKind kind) throws IOException {
+    @MethodSource("org.tarndb.snapshots.lance.StoreKind#inCurrentTier")
+    void readerFinalizesClaimedVersion(StoreKind kind) throws IOException {
         ExternalManifestStore rows = rows(kind);
-        Program dying = new Program(rows);
-        dying.writer.create(0);
-        appendAndDieBeforeW3(dying, 1);
-        assertEquals(List.of(0L), plainNumbers(), "nobody has helped yet");
-        ManifestRow pending = rows.get(dying.table.base(), 2).orElseThrow();
+        Client crashing = new Client(rows);
+        crashing.writer.create(0);
+        appendAndCrashAfterClaim(crashing, 1);
+        assertEquals(List.of(0L), plainNumbers(), "version 2 is not finalized yet");
+        ManifestRow pending = rows.get(crashing.table.base(), 2).orElseThrow();
         assertTrue(ManifestNaming.LANCE_V2.stagedVersionOf(pending.path()).isPresent(), pending.path());
-        assertEquals(List.of(0L, 1L), new Program(rows).writer.numbers());
+        assertEquals(List.of(0L, 1L), new Client(rows).writer.numbers());
         assertEquals(List.of(0L, 1L), plainNumbers());
         assertEquals(expectedFiles(2), versionFiles());
-        assertEquals(3, new Program(rows).writer.append(2));
+        assertEquals(3, new Client(rows).writer.append(2));
         assertRowsAgreeWithFiles(rows, 3);
     }
 
-    /** Lance deletes what it has staged when it is told of an error: that must not be what the row refers to. */
+    /** Lance deletes its staged manifest after an error, so the row must refer to a separate copy. */
     @Test
-    void aVersionThatIsClaimedIsReadableWhateverLanceDeletes() throws IOException {
-        Program dying = program();
-        dying.writer.create(0);
-        appendAndDieBeforeW3(dying, 1);
+    void claimedVersionSurvivesLanceCleanup() throws IOException {
+        Client crashing = client();
+        crashing.writer.create(0);
+        appendAndCrashAfterClaim(crashing, 1);
         List<String> staged = versionFiles().stream()
                 .filter(name -> name.contains(".manifest-"))
                 .toList();
-        assertEquals(1, staged.size(), "of ours; Lance's own is gone: " + staged);
-        dying.faults.heal();
+        assertEquals(1, staged.size(), "only Tarn's staged copy remains: " + staged);
+        crashing.faults.heal();
         assertEquals(
                 2,
-                dying.log.getLatestManifestLocation(dying.table).orElseThrow().version());
+                crashing.log
+                        .getLatestManifestLocation(crashing.table)
+                        .orElseThrow()
+                        .version());
     }
 
     @Test
-    void anAnswerThatIsLostIsNoConflict() throws IOException {
-        Program program = program();
-        program.writer.create(0);
-        program.faults.loseAnswer(Operation.ROW_ADD, "@2", 1);
-        assertEquals(2, program.writer.append(1));
+    void lostResponseIsNotTreatedAsConflict() throws IOException {
+        Client client = client();
+        client.writer.create(0);
+        client.faults.loseAnswer(Operation.ROW_ADD, "@2", 1);
+        assertEquals(2, client.writer.append(1));
         assertEquals(List.of(0L, 1L), plainNumbers());
         assertEquals(expectedFiles(2), versionFiles());
     }
 
-    /** Lance would append the same rows again. */
+    /** A retry would append the same rows twice. */
     @Test
-    void whereTheOutcomeIsUnknownNothingIsRepeated() throws IOException {
+    void doesNotRetryAfterUnknownOutcome() throws IOException {
         ExternalManifestStore rows = rows(StoreKind.DIRECTORY);
-        Program program = new Program(rows);
-        program.writer.create(0);
-        program.faults.loseAnswer(Operation.ROW_ADD, "@2", 1);
-        program.faults.fail(Operation.ROW_GET, "@2", ScriptedFaults.ALWAYS);
-        try (Dataset base = program.writer.open()) {
-            assertThrows(RuntimeException.class, () -> program.writer.append(base, 3, 1));
-            program.faults.heal();
-            assertThrows(RuntimeException.class, () -> program.writer.append(base, 1, 1));
+        Client client = new Client(rows);
+        client.writer.create(0);
+        client.faults.loseAnswer(Operation.ROW_ADD, "@2", 1);
+        client.faults.fail(Operation.ROW_GET, "@2", ScriptedFaults.ALWAYS);
+        try (Dataset base = client.writer.open()) {
+            assertThrows(RuntimeException.class, () -> client.writer.append(base, 3, 1));
+            client.faults.heal();
+            assertThrows(RuntimeException.class, () -> client.writer.append(base, 1, 1));
         }
-        assertEquals("PUBLICATION_OUTCOME_UNKNOWN", failure(program));
-        assertEquals(2, new Program(rows).writer.open().version());
+        assertEquals("PUBLICATION_OUTCOME_UNKNOWN", failure(client));
+        assertEquals(2, new Client(rows).writer.open().version());
         assertEquals(List.of(0L, 1L), plainNumbers());
     }
 
-    /** Nothing was published, for certain: Lance may well try again. */
     @Test
-    void aStoreThatDoesNotAnswerOnceIsTriedAgain() throws IOException {
-        Program program = program();
-        program.writer.create(0);
-        try (Dataset base = program.writer.open()) {
+    void retriesAfterFailureBeforeClaim() throws IOException {
+        Client client = client();
+        client.writer.create(0);
+        try (Dataset base = client.writer.open()) {
             AtomicInteger failures = new AtomicInteger();
-            program.faults.before(Operation.HEAD, "_versions", 1, () -> {
+            client.faults.before(Operation.HEAD, "_versions", 1, () -> {
                 failures.incrementAndGet();
-                throw new IOException("The test fails it");
+                throw new IOException("injected failure");
             });
-            assertEquals(2, program.writer.append(base, 5, 1));
+            assertEquals(2, client.writer.append(base, 5, 1));
             assertEquals(1, failures.get());
         }
         assertEquals(List.of(0L, 1L), plainNumbers());
@@ -313,12 +317,12 @@ class ManifestLogNamespaceTest {
     }
 
     @Test
-    void aDatasetMadeAnewRefusesTheWritersOfTheOldOne() throws IOException {
+    void recreatedDatasetRejectsStaleWriter() throws IOException {
         ExternalManifestStore rows = rows(StoreKind.DIRECTORY);
-        Program late = new Program(rows);
+        Client late = new Client(rows);
         late.writer.create(0);
         try (Dataset base = late.writer.open()) {
-            Program other = new Program(rows);
+            Client other = new Client(rows);
             other.log.delete(other.table);
             other.writer.create(100);
             assertThrows(RuntimeException.class, () -> late.writer.append(base, 1, 1));
@@ -328,24 +332,24 @@ class ManifestLogNamespaceTest {
     }
 
     @Test
-    void aDatasetThatLanceMadeAloneIsAdopted() throws IOException {
+    void adoptsDatasetCreatedWithoutManifestStore() throws IOException {
         DatasetWriter.createWithoutNamespace(allocator, path(), 0);
-        Program program = program();
-        assertEquals(List.of(0L), program.writer.numbers());
-        assertEquals(2, program.writer.append(1));
+        Client client = client();
+        assertEquals(List.of(0L), client.writer.numbers());
+        assertEquals(2, client.writer.append(1));
         assertEquals(List.of(0L, 1L), plainNumbers());
         assertEquals(expectedFiles(2), versionFiles());
-        assertEquals(List.of(1L, 2L), program.log.versions(program.table));
+        assertEquals(List.of(1L, 2L), client.log.versions(client.table));
     }
 
     @Test
-    void versionsAreListedInPages() throws IOException {
-        Program program = program();
-        program.writer.create(0);
+    void listsVersionsInPages() throws IOException {
+        Client client = client();
+        client.writer.create(0);
         for (long n = 1; n <= 4; n++) {
-            program.writer.append(n);
+            client.writer.append(n);
         }
-        ManifestLogNamespace namespace = program.namespace;
+        ManifestLogNamespace namespace = client.namespace;
         assertEquals(
                 List.of(1L, 2L, 3L, 4L, 5L), versions(namespace.listTableVersions(new ListTableVersionsRequest())));
         ListTableVersionsRequest request =
@@ -375,9 +379,9 @@ class ManifestLogNamespaceTest {
     }
 
     @Test
-    void absenceAndAnOutageAreTwoThings() throws IOException {
-        Program program = program();
-        ManifestLogNamespace namespace = program.namespace;
+    void distinguishesMissingDatasetFromOutage() throws IOException {
+        Client client = client();
+        ManifestLogNamespace namespace = client.namespace;
         assertEquals(true, namespace.declareTable(new DeclareTableRequest()).getManagedVersioning());
         assertEquals(ErrorCode.TABLE_NOT_FOUND, code(() -> namespace.describeTable(new DescribeTableRequest())));
         assertEquals(
@@ -389,15 +393,15 @@ class ManifestLogNamespaceTest {
         assertEquals(
                 ErrorCode.TABLE_VERSION_NOT_FOUND,
                 code(() -> namespace.describeTableVersion(new DescribeTableVersionRequest().version(7L))));
-        program.writer.create(0);
-        program.faults.fail(Operation.ROW_LATEST, "", ScriptedFaults.ALWAYS);
+        client.writer.create(0);
+        client.faults.fail(Operation.ROW_LATEST, "", ScriptedFaults.ALWAYS);
         assertEquals(ErrorCode.INTERNAL, code(() -> namespace.describeTable(new DescribeTableRequest())));
     }
 
     @Test
-    void whatIsNoManifestOfTheDatasetIsRefused() throws IOException {
-        Program program = program();
-        program.writer.create(0);
+    void rejectsInvalidStagingPaths() throws IOException {
+        Client client = client();
+        client.writer.create(0);
         String base = path().substring(1) + "/";
         for (String staged : List.of(
                 base + "tree/b/" + ManifestNaming.LANCE_V2.stagingPath(2, new UUID(1, 2)),
@@ -409,15 +413,15 @@ class ManifestLogNamespaceTest {
                     .version(2L)
                     .manifestPath(staged)
                     .manifestSize(1L);
-            assertEquals(ErrorCode.INTERNAL, code(() -> program.namespace.createTableVersion(request)), staged);
-            assertEquals("FEATURE_NOT_SUPPORTED", failure(program), staged);
+            assertEquals(ErrorCode.INTERNAL, code(() -> client.namespace.createTableVersion(request)), staged);
+            assertEquals("FEATURE_NOT_SUPPORTED", failure(client), staged);
         }
         assertEquals(expectedFiles(1), versionFiles());
     }
 
-    /** Of our table of errors: Lance is told no more than a text. */
-    private static @Nullable String failure(Program program) {
-        TarnException failure = program.namespace.failure();
+    /** Returns the Tarn error code of the last commit, which Lance does not propagate. */
+    private static @Nullable String failure(Client client) {
+        TarnException failure = client.namespace.failure();
         return failure == null ? null : failure.code().name();
     }
 

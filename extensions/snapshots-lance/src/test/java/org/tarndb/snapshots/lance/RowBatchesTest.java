@@ -23,7 +23,7 @@ import org.tarndb.storage.type.SqlType;
 class RowBatchesTest {
     private static final int ROWS = 1000;
 
-    /** Rows of 10 KB. */
+    /** Creates a table with rows of 10 KB. */
     private static SampleDatabase database() {
         SampleDatabase database = new SampleDatabase();
         database.define(new TableDef(
@@ -57,7 +57,7 @@ class RowBatchesTest {
     }
 
     @Test
-    void aBatchEndsAtItsRows() throws IOException {
+    void limitsRowsPerBatch() throws IOException {
         try (BufferAllocator allocator = new RootAllocator()) {
             List<Integer> sizes = sizes(allocator, new RowBatches.Limits(300, Long.MAX_VALUE));
             assertEquals(List.of(300, 300, 300, 100), sizes);
@@ -65,13 +65,13 @@ class RowBatchesTest {
     }
 
     @Test
-    void memoryIsThatOfOneBatchHoweverWideTheRows() throws IOException {
+    void limitsMemoryForWideRows() throws IOException {
         try (BufferAllocator allocator = new RootAllocator()) {
             List<Integer> sizes = sizes(allocator, new RowBatches.Limits(4096, 100_000));
             assertEquals(ROWS, sizes.stream().mapToInt(Integer::intValue).sum());
             assertTrue(sizes.stream().allMatch(size -> size <= 10), sizes::toString);
             long peak = allocator.getPeakMemoryAllocation();
-            assertTrue(peak < 1 << 20, peak + " bytes at most, of 10,000,000");
+            assertTrue(peak < 1 << 20, "peak allocation: " + peak);
         }
     }
 }

@@ -1,9 +1,8 @@
 package org.tarndb.snapshots.lance;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.tarndb.snapshots.manifest.ExternalManifestStore;
@@ -11,8 +10,10 @@ import org.tarndb.snapshots.manifeststore.DirectoryManifestStore;
 import org.tarndb.snapshots.manifeststore.JdbcManifestStore;
 import org.tarndb.snapshots.manifeststore.JdbcManifestStoreOptions;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.testkit.ExternalPrograms;
+import org.tarndb.storage.testkit.PostgresServer;
 
-/** The kinds of manifest stores; each test has rows of its own. */
+/** The manifest stores under test. Each call opens an empty store. */
 enum StoreKind {
     DIRECTORY {
         @Override
@@ -29,33 +30,21 @@ enum StoreKind {
     POSTGRESQL {
         @Override
         ExternalManifestStore open(Path directory) throws IOException {
-            return jdbc(Server.INSTANCE.getJdbcUrl("postgres", "postgres"), "manifests_" + COUNT.incrementAndGet());
+            return jdbc(PostgresServer.url(), "manifests_" + COUNT.incrementAndGet());
         }
     };
 
     private static final AtomicInteger COUNT = new AtomicInteger();
 
-    /** @param directory for what it keeps in files */
+    /** Opens a store that keeps its files, if any, under the directory. */
     abstract ExternalManifestStore open(Path directory) throws IOException;
+
+    static List<StoreKind> inCurrentTier() {
+        return ExternalPrograms.ENABLED ? List.of(POSTGRESQL) : List.of(DIRECTORY, TARN);
+    }
 
     private static ExternalManifestStore jdbc(String url, String table) throws IOException {
         return JdbcManifestStore.open(
                 url, new Properties(), JdbcManifestStoreOptions.defaults().withTable(table));
-    }
-
-    /** One server for the JVM; it ends with it. */
-    private static final class Server {
-        static final EmbeddedPostgres INSTANCE = start();
-
-        private static EmbeddedPostgres start() {
-            try {
-                return EmbeddedPostgres.builder()
-                        .setServerConfig("fsync", "off")
-                        .setServerConfig("synchronous_commit", "on")
-                        .start();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 }

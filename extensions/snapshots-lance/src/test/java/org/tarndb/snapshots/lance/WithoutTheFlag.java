@@ -5,7 +5,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** A program that publishes as a Lance dataset. Its argument is the place. */
+/** A program that publishes a Lance dataset twice to the path in its argument, and prints one line per attempt. */
 final class WithoutTheFlag {
     private WithoutTheFlag() {}
 
@@ -18,7 +18,8 @@ final class WithoutTheFlag {
                     sql.executeQuery("PUBLISH TABLE t TO '" + arguments[0] + "' WITH (format = 'lance')");
                     System.out.println("published");
                 } catch (SQLException e) {
-                    System.out.println(e.getSQLState() + " " + e.getMessage());
+                    System.out.println(e.getSQLState() + " "
+                            + String.valueOf(e.getMessage()).replace('\n', ' '));
                 }
             }
         }

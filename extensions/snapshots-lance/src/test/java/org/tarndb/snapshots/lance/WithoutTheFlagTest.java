@@ -10,13 +10,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A JVM that lacks the option is told of it, each time. */
+/** Tests the error in a JVM that lacks the {@code --add-opens} option that Arrow needs. */
 class WithoutTheFlagTest {
     @TempDir
     Path directory;
 
     @Test
-    void theErrorSaysWhatToAdd() throws IOException, InterruptedException {
+    void errorNamesRequiredJvmOption() throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",

@@ -10,34 +10,35 @@ import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 
 /**
- * Calls of the SDK that another thread can break off. One that waits for an answer does not react to an interrupt: what ends it
- * is that its connection is closed. The SDK sends a request in the thread that called, by which the request finds its call.
- * Thread-safe.
+ * Runs SDK calls so that another thread can cancel them. Thread-safe.
+ *
+ * <p>A thread that waits for a response ignores interrupts, so cancellation aborts the HTTP request instead. The SDK
+ * sends requests on the calling thread, so a thread-local variable links each request to its call.
  */
 final class BreakableCalls {
     private final ThreadLocal<Call> running = new ThreadLocal<>();
 
-    /** What calls the SDK. */
+    /** An operation that calls the SDK. */
     @FunctionalInterface
     interface Action<T> {
         T run() throws IOException;
     }
 
     /**
-     * Runs what may be broken off.
+     * Runs a cancellable operation.
      *
-     * @throws org.tarndb.storage.error.TarnException the reason of the work's cancellation
+     * @throws org.tarndb.storage.error.TarnException if the operation is canceled
      */
     <T> T run(BreakOff breakOff, Action<T> action) throws IOException {
         return run(breakOff, breakOff.work(), action);
     }
 
-    /** Runs what removes something; also within what is being broken off. */
+    /** Runs a cleanup operation, which may continue after the main work has been canceled. */
     <T> T cleanUp(BreakOff breakOff, Action<T> action) throws IOException {
         return run(breakOff, breakOff.cleanup(), action);
     }
 
-    /** Within an action that runs: what removes the traces of its work. */
+    /** Runs a cleanup operation on behalf of the current thread's call. */
     <T> T cleanUp(Action<T> action) throws IOException {
         Call call = running.get();
         return cleanUp(call == null ? BreakOff.NEVER : call.breakOff, action);
@@ -63,9 +64,9 @@ final class BreakableCalls {
     }
 
     /**
-     * A request is about to be sent by this thread.
+     * Registers the request that the current thread is about to send.
      *
-     * @throws SdkClientException when its call has been broken off; the SDK sends nothing again after it
+     * @throws SdkClientException if the call has been canceled; the SDK does not retry this exception
      */
     void begin(ExecutableHttpRequest request) {
         Call call = running.get();
@@ -74,7 +75,7 @@ final class BreakableCalls {
         }
     }
 
-    /** Set when the call that this thread runs is broken off. */
+    /** Returns a signal that is set when the current thread's call is canceled. */
     Signal ended() {
         Call call = running.get();
         return call == null ? new Signal() : call.ended;
@@ -93,7 +94,7 @@ final class BreakableCalls {
 
         synchronized void begin(ExecutableHttpRequest next) {
             if (ended.isSet()) {
-                throw SdkClientException.create("it was broken off");
+                throw SdkClientException.create("request was canceled");
             }
             request = next;
         }

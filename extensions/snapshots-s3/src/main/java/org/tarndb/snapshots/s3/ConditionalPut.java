@@ -12,68 +12,66 @@ import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
- * A put with {@code If-None-Match: *}. By the answer:
+ * A PUT with {@code If-None-Match: *}. Thread-safe. Responses are interpreted as follows:
  *
  * <ul>
- *   <li>412: there is an object. It is another writer's, for no request of ours that may have put it was sent before.
- *   <li>409 (ConditionalRequestConflict): nothing was put; sent again, a few times, as other 409 are.
- *   <li>503 (SlowDown): nothing was put as S3 means it, and it is sent again. But there are servers that say so of a write that some
- *       of their disks took, so as the last answer it leaves the outcome open.
- *   <li>Anything else, or none: see {@link WriteOutcomes}.
+ *   <li>412: another writer created the object.
+ *   <li>409: the request is retried. ConditionalRequestConflict also guarantees that nothing was written.
+ *   <li>503 (SlowDown): the request is retried. If the last attempt also gets this response, the outcome is unknown,
+ *       because some S3-compatible servers send it after a partial write.
+ *   <li>Any other error, or no response: the request is not retried, and {@link WriteOutcomes} classifies it.
  * </ul>
- *
- * Thread-safe.
  */
 final class ConditionalPut {
     private static final int ATTEMPTS = 6;
     private static final long FIRST_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private final S3Client once;
+    private final S3Client client;
     private final BreakableCalls calls;
     private final WriteOutcomes writes;
     private final Env env;
 
     ConditionalPut(S3Clients clients, Env env) {
-        this.once = clients.once();
+        this.client = clients.once();
         this.calls = clients.calls();
         this.writes = clients.writes();
         this.env = env;
     }
 
-    /** @return the answer; empty when there is an object */
+    /** Creates the object and returns the response, or an empty value if the object already exists. */
     Optional<PutObjectResponse> put(PutObjectRequest request, byte[] content, URI object) throws IOException {
         PutObjectRequest conditional = request.toBuilder().ifNoneMatch("*").build();
-        return writes.of("put, if absent,", object, () -> untilAnswered(conditional, content));
+        return writes.of("create", object, () -> putWithRetries(conditional, content));
     }
 
-    private Optional<PutObjectResponse> untilAnswered(PutObjectRequest request, byte[] content) {
+    private Optional<PutObjectResponse> putWithRetries(PutObjectRequest request, byte[] content) {
         for (int attempt = 1; ; attempt++) {
             try {
-                return Optional.of(once.putObject(request, RequestBody.fromBytes(content)));
+                return Optional.of(client.putObject(request, RequestBody.fromBytes(content)));
             } catch (S3Exception e) {
                 if (e.statusCode() == S3Failures.PRECONDITION_FAILED) {
                     return Optional.empty();
                 }
-                if (saysNothingWasPut(e)) {
+                if (guaranteesNoWrite(e)) {
                     writes.lastDidNothing();
                 }
-                if (!mayBeSentAgain(e) || attempt == ATTEMPTS) {
+                if (!isRetryable(e) || attempt == ATTEMPTS) {
                     throw e;
                 }
-                pauseAfter(attempt);
+                backOff(attempt);
             }
         }
     }
 
-    private static boolean saysNothingWasPut(S3Exception e) {
+    private static boolean guaranteesNoWrite(S3Exception e) {
         return S3Failures.code(e).equals("ConditionalRequestConflict");
     }
 
-    private static boolean mayBeSentAgain(S3Exception e) {
+    private static boolean isRetryable(S3Exception e) {
         return e.statusCode() == S3Failures.CONFLICT || S3Failures.code(e).equals("SlowDown");
     }
 
-    private void pauseAfter(int attempt) {
+    private void backOff(int attempt) {
         long nanos = Math.floorMod(env.entropy().nextLong(), FIRST_DELAY_NANOS << (attempt - 1));
         env.waits().awaitUninterruptibly(calls.ended(), env.clock().deadlineAfter(nanos));
     }

@@ -18,11 +18,11 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.UploadPartResponse;
 
 /**
- * Puts a large file in parts; nobody sees the object before the last step. Where a step fails, the parts are taken back, so
- * that nobody pays for them. For one thread.
+ * A multipart upload of a large file. The object becomes visible only when the upload completes. A failed upload is
+ * aborted, because S3 charges for stored parts. Not thread-safe.
  */
 final class MultipartPut {
-    /** S3: an upload has no more parts. */
+    /** S3's limit on the number of parts in an upload. */
     private static final int MAX_PARTS = 10_000;
 
     private final S3Client client;
@@ -41,7 +41,7 @@ final class MultipartPut {
         this.object = object;
     }
 
-    /** @param options their parts are made larger where there would be too many */
+    /** Uploads the file, increasing the configured part size if necessary to stay within {@link #MAX_PARTS}. */
     CompleteMultipartUploadResponse put(FileHandle file, long sizeBytes, S3Options options) throws IOException {
         int partBytes = Math.toIntExact(Math.max(options.partSizeBytes(), (sizeBytes + MAX_PARTS - 1) / MAX_PARTS));
         String uploadId;
@@ -50,7 +50,7 @@ final class MultipartPut {
                             create -> create.bucket(bucket).key(key).checksumAlgorithm(ChecksumAlgorithm.CRC32))
                     .uploadId();
         } catch (SdkException e) {
-            throw S3Failures.failed("begin to put", object, e);
+            throw S3Failures.failed("start uploading", object, e);
         }
         try {
             List<CompletedPart> parts = putParts(uploadId, file, sizeBytes, partBytes, options.timeoutOf(partBytes));
@@ -62,7 +62,7 @@ final class MultipartPut {
                             .uploadId(uploadId)
                             .multipartUpload(upload -> upload.parts(parts))));
         } catch (SdkException e) {
-            IOException failure = S3Failures.failed("put a part of", object, e);
+            IOException failure = S3Failures.failed("upload a part of", object, e);
             abort(uploadId, failure);
             throw failure;
         } catch (IOException | TarnException e) {
@@ -78,7 +78,7 @@ final class MultipartPut {
         for (long position = 0; position < sizeBytes; position += buffer.length) {
             int length = (int) Math.min(buffer.length, sizeBytes - position);
             if (file.read(position, buffer, 0, length) != length) {
-                throw new EOFException("the file for " + object + " became shorter while it was put");
+                throw new EOFException("source file was truncated during upload to " + object);
             }
             parts.add(putPart(uploadId, parts.size() + 1, buffer, length, timeout));
         }
@@ -93,7 +93,7 @@ final class MultipartPut {
                         .uploadId(uploadId)
                         .partNumber(number)
                         .checksumCRC32(crc32)
-                        .overrideConfiguration(own -> own.apiCallAttemptTimeout(timeout)),
+                        .overrideConfiguration(config -> config.apiCallAttemptTimeout(timeout)),
                 RequestBody.fromContentProvider(
                         () -> new ByteArrayInputStream(buffer, 0, length), length, "application/octet-stream"));
         return CompletedPart.builder()

@@ -4,11 +4,11 @@ import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.zip.CRC32;
 
-/** What goes with bytes so that the server can compare: {@code x-amz-checksum-crc32}. */
+/** Computes the {@code x-amz-checksum-crc32} header, which lets the server verify an upload. */
 final class S3Checksums {
     private S3Checksums() {}
 
-    /** The CRC-32 (ISO/HDLC), big-endian, in Base64. */
+    /** Returns the CRC-32 (ISO/HDLC) as Base64-encoded big-endian bytes. */
     static String crc32(byte[] content, int length) {
         CRC32 crc = new CRC32();
         crc.update(content, 0, length);

@@ -1,11 +1,15 @@
 package org.tarndb.snapshots.s3;
 
+import java.io.IOException;
 import java.time.Duration;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.http.ExecutableHttpRequest;
+import software.amazon.awssdk.http.HttpExecuteRequest;
+import software.amazon.awssdk.http.HttpExecuteResponse;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
@@ -14,24 +18,23 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
 /**
- * Two clients over one HTTP client.
+ * Two S3 clients that share one HTTP client.
  *
- * @param repeating sends a request again that failed; for what may happen twice
- * @param once sends a request once; for conditional puts. If it sent one again whose answer was lost, the second answer would
- *     be that the object is there, and the winner would take itself for the loser. It asks before it sends the bytes
- *     (Expect: 100-continue, RFC 9110, section 10.1.1): a server that says no at once and closes the connection would
- *     otherwise be heard by chance only
- * @param calls within which requests of both can be broken off
- * @param writes whether what failed may have been done, of both
+ * @param repeating retries failed requests; used for idempotent operations
+ * @param once never retries; used for conditional writes, where a retry after a lost response would make the winner
+ *     appear to have lost. It sends {@code Expect: 100-continue} (RFC 9110, section 10.1.1) so that an early rejection
+ *     is not lost when the server closes the connection.
+ * @param calls cancels requests of both clients
+ * @param writes tracks whether a failed write may have taken effect
  */
 record S3Clients(S3Client repeating, S3Client once, SdkHttpClient http, BreakableCalls calls, WriteOutcomes writes)
         implements AutoCloseable {
     private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(10);
 
-    /** From here on a round trip costs little beside the bytes. */
+    /** The upload size above which the extra round trip of {@code Expect: 100-continue} is negligible. */
     private static final long EXPECT_CONTINUE_BYTES = 1 << 20;
 
-    static S3Clients open(S3Options options, S3Location at) {
+    static S3Clients open(S3Options options, S3Location location) {
         BreakableCalls calls = new BreakableCalls();
         SdkHttpClient apache = Apache5HttpClient.builder()
                 .connectionTimeout(CONNECTION_TIMEOUT)
@@ -51,12 +54,13 @@ record S3Clients(S3Client repeating, S3Client once, SdkHttpClient http, Breakabl
                     writes);
         } catch (SdkException e) {
             http.close();
-            // What the SDK says of a region that it does not find are names of its classes.
-            String reason = options.region() == null
-                    ? "no region is configured; give the option region, or set AWS_REGION"
-                    : "option region: " + e.getMessage();
+            // The SDK's message for a missing region only lists class names.
+            String reason =
+                    options.region() == null ? "No region is configured." : "The region is invalid: " + e.getMessage();
             throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE, "there can be no client for " + at.uri() + ": " + reason, e);
+                            ErrorCode.INVALID_PARAMETER_VALUE, "could not create an S3 client for " + location.uri(), e)
+                    .withDetail(reason)
+                    .withHint("Set the \"region\" option or the AWS_REGION environment variable.");
         }
     }
 
@@ -66,7 +70,7 @@ record S3Clients(S3Client repeating, S3Client once, SdkHttpClient http, Breakabl
                 .httpClient(http)
                 .overrideConfiguration(configuration ->
                         configuration.retryStrategy(retries).apiCallAttemptTimeout(options.requestTimeout()))
-                // Requests bring their own in a header, which servers take that know no trailers.
+                // Checksums are sent in a header, because some servers do not support the SDK's trailers.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .serviceConfiguration(service -> service.expectContinueThresholdInBytes(expectContinueBytes))
                 .forcePathStyle(options.pathStyle());
@@ -86,5 +90,36 @@ record S3Clients(S3Client repeating, S3Client once, SdkHttpClient http, Breakabl
         repeating.close();
         once.close();
         http.close();
+    }
+
+    /** An HTTP client that registers each request for cancellation and records its outcome. */
+    record BreakableHttpClient(SdkHttpClient http, BreakableCalls calls, WriteOutcomes writes)
+            implements SdkHttpClient {
+        @Override
+        public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
+            ExecutableHttpRequest prepared = http.prepareRequest(request);
+            return new ExecutableHttpRequest() {
+                @Override
+                public HttpExecuteResponse call() throws IOException {
+                    calls.begin(prepared);
+                    return writes.send(prepared);
+                }
+
+                @Override
+                public void abort() {
+                    prepared.abort();
+                }
+            };
+        }
+
+        @Override
+        public String clientName() {
+            return http.clientName();
+        }
+
+        @Override
+        public void close() {
+            http.close();
+        }
     }
 }

@@ -5,7 +5,7 @@ import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** What failures of requests say. */
+/** Converts SDK exceptions to {@link IOException}s. */
 final class S3Failures {
     static final int NOT_FOUND = 404;
     static final int CONFLICT = 409;
@@ -15,26 +15,27 @@ final class S3Failures {
     private S3Failures() {}
 
     /**
-     * The server's code for an error, such as "NoSuchKey"; empty where it gave none, as for HEAD. A status alone says little:
-     * 404 is also what a missing bucket gets.
+     * Returns the server's error code, such as "NoSuchKey", or an empty string if there is none, as for HEAD. The HTTP
+     * status is ambiguous: a missing bucket and a missing key both return 404.
      */
     static String code(S3Exception e) {
         AwsErrorDetails details = e.awsErrorDetails();
         return details == null || details.errorCode() == null ? "" : details.errorCode();
     }
 
-    /** @param object its URI, or that of a prefix */
-    static IOException failed(String what, Object object, SdkException e) {
-        return failed(what, object, "", e);
+    /** Creates a "could not ..." exception for an operation on an object or prefix. */
+    static IOException failed(String operation, Object object, SdkException e) {
+        return failed(operation, object, "", e);
     }
 
-    /** @param remark behind what failed */
-    static IOException failed(String what, Object object, String remark, SdkException e) {
-        return new IOException(message(what, object, remark, e), e);
+    static IOException failed(String operation, Object object, String remark, SdkException e) {
+        return new IOException(message(operation, object, remark, e), e);
     }
 
-    /** The SDK's messages have no secrets: it signs with them and sends the signature. */
-    static String message(String what, Object object, String remark, SdkException e) {
-        return "could not " + what + " " + object + remark + ": " + e.getMessage();
+    /**
+     * Formats a failure. SDK messages are safe to include, because requests carry signatures and never the secret key.
+     */
+    static String message(String operation, Object object, String remark, SdkException e) {
+        return "could not " + operation + " " + object + remark + ": " + e.getMessage();
     }
 }

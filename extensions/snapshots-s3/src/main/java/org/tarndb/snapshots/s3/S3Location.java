@@ -6,10 +6,10 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * A place in a bucket.
+ * A bucket and a key prefix.
  *
- * @param uri ends with a slash
- * @param prefix of all objects' keys in the bucket: empty, or ends with a slash
+ * @param uri the location, ending with a slash
+ * @param prefix the prefix of every key; empty or ending with a slash
  */
 record S3Location(URI uri, String bucket, String prefix) {
     static final String SCHEME = "s3";
@@ -18,9 +18,8 @@ record S3Location(URI uri, String bucket, String prefix) {
         String bucket = location.getRawAuthority();
         String path = location.getPath();
         if (bucket == null || bucket.contains("@") || bucket.contains(":") || path == null) {
-            throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    "a location in S3 is written s3://bucket/path/, without user info and port");
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "invalid S3 location")
+                    .withHint("Use the form s3://bucket/path/, without user information or a port.");
         }
         String directory = path.endsWith("/") ? path : path + "/";
         String prefix = directory.substring(1);
@@ -35,11 +34,11 @@ record S3Location(URI uri, String bucket, String prefix) {
         try {
             Keys.check(prefix);
         } catch (IllegalArgumentException e) {
-            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "'" + prefix + "' is no path in a bucket", e);
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "invalid S3 path \"" + prefix + "\"", e);
         }
     }
 
-    /** The key in the bucket. */
+    /** Returns the key relative to the bucket. */
     String full(String key) {
         return prefix + Keys.check(key);
     }

@@ -15,10 +15,10 @@ import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 
-/** A ranged GET for each part, but for what lies in the object's last bytes, which are there from the beginning. */
+/** Reads an object with ranged GET requests. The tail of the object is fetched on open and served from memory. */
 final class S3ObjectReader implements ObjectReader {
     private final S3Client client;
-    private final GetObjectRequest whole;
+    private final GetObjectRequest baseRequest;
     private final URI object;
     private final long sizeBytes;
     private final byte[] tail;
@@ -27,23 +27,22 @@ final class S3ObjectReader implements ObjectReader {
     /**
      * The last bytes of an object.
      *
-     * @param sizeBytes of the object
+     * @param sizeBytes the size of the whole object
      */
     record Tail(long sizeBytes, byte[] bytes) {
         static final Tail EMPTY = new Tail(0, new byte[0]);
 
-        /** A store that takes no ranges gives all of it. */
+        /** Parses a response. A server that does not support ranges returns the whole object. */
         static Tail of(GetObjectResponse response, byte[] bytes) {
-            String range = response.contentRange(); // bytes 100-199/200 (RFC 9110, section 14.4)
+            String range = response.contentRange(); // The format is "bytes 100-199/200" (RFC 9110, section 14.4).
             return new Tail(
                     range == null ? bytes.length : Long.parseLong(range.substring(range.indexOf('/') + 1)), bytes);
         }
     }
 
-    /** @param whole asks for all of it */
-    S3ObjectReader(S3Client client, GetObjectRequest whole, URI object, Tail tail, S3Options options) {
+    S3ObjectReader(S3Client client, GetObjectRequest baseRequest, URI object, Tail tail, S3Options options) {
         this.client = client;
-        this.whole = whole;
+        this.baseRequest = baseRequest;
         this.object = object;
         this.sizeBytes = tail.sizeBytes();
         this.tail = tail.bytes();
@@ -60,13 +59,13 @@ final class S3ObjectReader implements ObjectReader {
         Objects.checkFromIndexSize(offset, length, target.length);
         if (position < 0 || length > sizeBytes - position) {
             throw new EOFException(
-                    object + " has " + sizeBytes + " bytes, " + length + " were asked for at " + position);
+                    object + " has " + sizeBytes + " bytes, " + length + " were requested at offset " + position);
         }
         long tailStart = sizeBytes - tail.length;
         if (position >= tailStart) {
             System.arraycopy(tail, Math.toIntExact(position - tailStart), target, offset, length);
         } else {
-            // Up to the tail, and then the rest of it: nothing is asked for twice.
+            // Fetch only the bytes before the cached tail.
             int missing = (int) Math.min(length, tailStart - position);
             get(position, target, offset, missing);
             System.arraycopy(tail, 0, target, offset + missing, length - missing);
@@ -77,9 +76,9 @@ final class S3ObjectReader implements ObjectReader {
         if (length == 0) {
             return;
         }
-        GetObjectRequest request = whole.toBuilder()
+        GetObjectRequest request = baseRequest.toBuilder()
                 .range("bytes=" + position + "-" + (position + length - 1))
-                .overrideConfiguration(own -> own.apiCallAttemptTimeout(options.timeoutOf(length)))
+                .overrideConfiguration(config -> config.apiCallAttemptTimeout(options.timeoutOf(length)))
                 .build();
         try {
             client.getObject(request, into(target, offset, length));
@@ -90,12 +89,12 @@ final class S3ObjectReader implements ObjectReader {
         }
     }
 
-    /** A connection that breaks in the middle is a reason to ask again. */
+    /** Returns a transformer that fills the buffer and makes the SDK retry a truncated response. */
     private static ResponseTransformer<GetObjectResponse, Integer> into(byte[] target, int offset, int length) {
         return (response, stream) -> {
             if (response.contentLength() != length) {
                 throw SdkException.builder()
-                        .message("asked for " + length + " bytes, the store answered with " + response.contentLength())
+                        .message("requested " + length + " bytes but received " + response.contentLength())
                         .build();
             }
             return read(stream, target, offset, length);
@@ -106,18 +105,17 @@ final class S3ObjectReader implements ObjectReader {
         try {
             int count = stream.readNBytes(target, offset, length);
             if (count < length) {
-                throw new EOFException("the answer ended after " + count + " of " + length + " bytes");
+                throw new EOFException("response ended after " + count + " of " + length + " bytes");
             }
             return count;
         } catch (IOException e) {
             throw RetryableException.builder()
-                    .message("the answer could not be read: " + e.getMessage())
+                    .message("could not read response: " + e.getMessage())
                     .cause(e)
                     .build();
         }
     }
 
-    /** There is nothing to let go of. */
     @Override
     public void close() {}
 }

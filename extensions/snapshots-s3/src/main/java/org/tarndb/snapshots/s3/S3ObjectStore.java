@@ -39,25 +39,25 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
- * Objects below a prefix of a bucket. S3 is strongly consistent and shows no object in part; what a put returned from is
- * durable. Times have whole seconds, as in HTTP. Thread-safe.
+ * An object store under a prefix of an S3 bucket. Writes are atomic, strongly consistent and durable on return.
+ * Timestamps have a resolution of one second, as in HTTP. Thread-safe.
  */
 final class S3ObjectStore implements ObjectStore {
-    /** Of what is read as a whole, roughly: its size is not known before. */
-    private static final long LARGEST_WHOLE = 64 << 20;
+    /** The size assumed for the timeout of a whole-object read, whose actual size is not known in advance. */
+    private static final long ASSUMED_OBJECT_BYTES = 64 << 20;
 
     private static final int TAIL_BYTES = 1 << 16;
 
-    private final S3Location at;
+    private final S3Location location;
     private final S3Clients clients;
     private final S3Client client;
     private final ConditionalPut conditionalPut;
     private final S3Options options;
     private final Env env;
 
-    /** @param clients closed with the store */
-    S3ObjectStore(S3Location at, S3Clients clients, S3Options options, Env env) {
-        this.at = at;
+    /** Creates a store that takes ownership of the clients. */
+    S3ObjectStore(S3Location location, S3Clients clients, S3Options options, Env env) {
+        this.location = location;
         this.clients = clients;
         this.client = clients.repeating();
         this.conditionalPut = new ConditionalPut(clients, env);
@@ -67,7 +67,7 @@ final class S3ObjectStore implements ObjectStore {
 
     @Override
     public URI location() {
-        return at.uri();
+        return location.uri();
     }
 
     @Override
@@ -75,74 +75,75 @@ final class S3ObjectStore implements ObjectStore {
         PutObjectRequest request = putRequest(key, content);
         PutObjectResponse response =
                 clients.writes().of("put", uriOf(key), () -> client.putObject(request, RequestBody.fromBytes(content)));
-        return written(key, content.length, response);
+        return uploadInfo(key, content.length, response);
     }
 
     @Override
     public Optional<ObjectInfo> putIfAbsent(String key, byte[] content) throws IOException {
         return conditionalPut
                 .put(putRequest(key, content), content, uriOf(key))
-                .map(response -> written(key, content.length, response));
+                .map(response -> uploadInfo(key, content.length, response));
     }
 
     private PutObjectRequest putRequest(String key, byte[] content) {
         return PutObjectRequest.builder()
-                .bucket(at.bucket())
-                .key(at.full(key))
+                .bucket(location.bucket())
+                .key(location.full(key))
                 .contentLength((long) content.length)
                 .checksumCRC32(S3Checksums.crc32(content, content.length))
-                .overrideConfiguration(own -> own.apiCallAttemptTimeout(options.timeoutOf(content.length)))
+                .overrideConfiguration(config -> config.apiCallAttemptTimeout(options.timeoutOf(content.length)))
                 .build();
     }
 
     @Override
     public ObjectInfo putFile(String key, Path file) throws IOException {
-        String full = at.full(key);
+        String fullKey = location.full(key);
         try (FileHandle handle = env.files().open(file, OpenMode.READ)) {
             long sizeBytes = handle.size();
             if (sizeBytes <= options.partSizeBytes()) {
                 byte[] content = new byte[(int) sizeBytes];
                 if (handle.read(0, content, 0, content.length) != content.length) {
-                    throw new IOException("the file " + file + " became shorter while it was put to " + uriOf(key));
+                    throw new IOException("file " + file + " was truncated during upload to " + uriOf(key));
                 }
                 return put(key, content);
             }
             CompleteMultipartUploadResponse response =
-                    new MultipartPut(clients, at.bucket(), full, uriOf(key)).put(handle, sizeBytes, options);
+                    new MultipartPut(clients, location.bucket(), fullKey, uriOf(key)).put(handle, sizeBytes, options);
             return new ObjectInfo(key, sizeBytes, dateOf(response.sdkHttpResponse()), response.eTag());
         } catch (TarnException e) {
-            throw new IOException("could not read " + file + " to put it to " + uriOf(key), e);
+            throw new IOException("could not read " + file + " for upload to " + uriOf(key), e);
         }
     }
 
     @Override
     public Optional<ObjectInfo> head(String key) throws IOException {
-        String full = at.full(key);
+        String fullKey = location.full(key);
         try {
             HeadObjectResponse response =
-                    client.headObject(head -> head.bucket(at.bucket()).key(full));
+                    client.headObject(head -> head.bucket(location.bucket()).key(fullKey));
             return Optional.of(info(key, response.contentLength(), response.lastModified(), response.eTag()));
         } catch (NoSuchKeyException e) {
             return Optional.empty();
         } catch (S3Exception e) {
-            // An answer to HEAD has no body, so there may be no code; a bucket that is not there was noticed at the
-            // opening.
+            // A HEAD response has no body and may lack an error code. A missing bucket is detected when the store is
+            // opened.
             if (e.statusCode() == S3Failures.NOT_FOUND && !S3Failures.code(e).equals("NoSuchBucket")) {
                 return Optional.empty();
             }
-            throw S3Failures.failed("look for", uriOf(key), e);
+            throw S3Failures.failed("read metadata of", uriOf(key), e);
         } catch (SdkException e) {
-            throw S3Failures.failed("look for", uriOf(key), e);
+            throw S3Failures.failed("read metadata of", uriOf(key), e);
         }
     }
 
     @Override
     public byte[] get(String key) throws IOException {
-        String full = at.full(key);
+        String fullKey = location.full(key);
         try {
-            return client.getObjectAsBytes(get -> get.bucket(at.bucket())
-                            .key(full)
-                            .overrideConfiguration(own -> own.apiCallAttemptTimeout(options.timeoutOf(LARGEST_WHOLE))))
+            return client.getObjectAsBytes(get -> get.bucket(location.bucket())
+                            .key(fullKey)
+                            .overrideConfiguration(
+                                    config -> config.apiCallAttemptTimeout(options.timeoutOf(ASSUMED_OBJECT_BYTES))))
                     .asByteArrayUnsafe();
         } catch (NoSuchKeyException e) {
             throw new ObjectNotFoundException(uriOf(key));
@@ -151,25 +152,27 @@ final class S3ObjectStore implements ObjectStore {
         }
     }
 
-    /** Begins with the end of the object: a small one is whole then, and there a Parquet file says what is in it. */
+    /** Opens an object and fetches its tail, which covers a small object entirely and holds a Parquet file's footer. */
     @Override
     public ObjectReader open(String key) throws IOException {
-        GetObjectRequest whole =
-                GetObjectRequest.builder().bucket(at.bucket()).key(at.full(key)).build();
+        GetObjectRequest request = GetObjectRequest.builder()
+                .bucket(location.bucket())
+                .key(location.full(key))
+                .build();
         try {
             ResponseBytes<GetObjectResponse> end = client.getObject(
-                    whole.toBuilder().range("bytes=-" + TAIL_BYTES).build(), ResponseTransformer.toBytes());
+                    request.toBuilder().range("bytes=-" + TAIL_BYTES).build(), ResponseTransformer.toBytes());
             return new S3ObjectReader(
                     client,
-                    whole,
+                    request,
                     uriOf(key),
                     S3ObjectReader.Tail.of(end.response(), end.asByteArrayUnsafe()),
                     options);
         } catch (NoSuchKeyException e) {
             throw new ObjectNotFoundException(uriOf(key));
         } catch (S3Exception e) {
-            if (e.statusCode() == S3Failures.RANGE_NOT_SATISFIABLE) { // of an empty object there is no end
-                return new S3ObjectReader(client, whole, uriOf(key), S3ObjectReader.Tail.EMPTY, options);
+            if (e.statusCode() == S3Failures.RANGE_NOT_SATISFIABLE) { // An empty object satisfies no range.
+                return new S3ObjectReader(client, request, uriOf(key), S3ObjectReader.Tail.EMPTY, options);
             }
             throw S3Failures.failed("read", uriOf(key), e);
         } catch (SdkException e) {
@@ -180,38 +183,38 @@ final class S3ObjectStore implements ObjectStore {
     @Override
     public List<ObjectInfo> list(String prefix) throws IOException {
         ListObjectsV2Request request = ListObjectsV2Request.builder()
-                .bucket(at.bucket())
-                .prefix(at.prefix() + prefix)
+                .bucket(location.bucket())
+                .prefix(location.prefix() + prefix)
                 .maxKeys(options.listPageSize())
                 .build();
         List<ObjectInfo> found = new ArrayList<>();
         try {
             for (S3Object object : client.listObjectsV2Paginator(request).contents()) {
-                String key = object.key().substring(at.prefix().length());
+                String key = object.key().substring(location.prefix().length());
                 if (isKey(key)) {
                     found.add(info(key, object.size(), object.lastModified(), object.eTag()));
                 }
             }
         } catch (SdkException e) {
-            throw S3Failures.failed("list", at.uri() + prefix, e);
+            throw S3Failures.failed("list", location.uri() + prefix, e);
         }
         return found;
     }
 
-    /** Consoles make objects such as "a/", to show a directory that is empty. */
+    /** Excludes keys such as "a/", which S3 consoles create to represent empty directories. */
     private static boolean isKey(String key) {
         return !key.isEmpty() && !key.endsWith("/");
     }
 
     @Override
     public void delete(String key) throws IOException {
-        String full = at.full(key);
+        String fullKey = location.full(key);
         clients.writes()
                 .of(
                         "delete",
                         uriOf(key),
                         () -> client.deleteObject(
-                                delete -> delete.bucket(at.bucket()).key(full)));
+                                delete -> delete.bucket(location.bucket()).key(fullKey)));
     }
 
     @Override
@@ -224,31 +227,117 @@ final class S3ObjectStore implements ObjectStore {
         clients.close();
     }
 
-    private ObjectInfo written(String key, long sizeBytes, PutObjectResponse response) {
+    private ObjectInfo uploadInfo(String key, long sizeBytes, PutObjectResponse response) {
         return new ObjectInfo(key, sizeBytes, dateOf(response.sdkHttpResponse()), response.eTag());
     }
 
-    /** @param modified where the server does not say it, the object is taken for new: nobody deletes it for its age */
+    /** Treats an object without a modification time as new, so that age-based cleanup never deletes it. */
     private ObjectInfo info(String key, long sizeBytes, @Nullable Instant modified, @Nullable String eTag) {
         Instant time = modified == null ? env.clock().now() : modified;
         return new ObjectInfo(key, sizeBytes, time.truncatedTo(ChronoUnit.SECONDS), eTag);
     }
 
-    /** An answer to a put does not say when it was, but what the store's clock shows. */
+    /** Returns the server's clock from the Date header, because a PUT response has no modification time. */
     private Instant dateOf(SdkHttpResponse response) {
         Instant now = env.clock().now();
         return response.firstMatchingHeader("Date")
-                .map(text -> parsed(text, now))
+                .map(text -> parseDate(text, now))
                 .orElse(now)
                 .truncatedTo(ChronoUnit.SECONDS);
     }
 
-    private static Instant parsed(String date, Instant otherwise) {
+    private static Instant parseDate(String date, Instant fallback) {
         try {
             return ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME)
                     .toInstant();
         } catch (DateTimeException e) {
-            return otherwise;
+            return fallback;
+        }
+    }
+
+    /** A view of an S3 store whose calls can be canceled. Thread-safe. */
+    record BreakableStore(S3ObjectStore store, BreakableCalls calls, BreakOff breakOff) implements ObjectStore {
+        @Override
+        public URI location() {
+            return store.location();
+        }
+
+        @Override
+        public ObjectInfo put(String key, byte[] content) throws IOException {
+            return calls.run(breakOff, () -> store.put(key, content));
+        }
+
+        @Override
+        public ObjectInfo putFile(String key, Path file) throws IOException {
+            return calls.run(breakOff, () -> store.putFile(key, file));
+        }
+
+        @Override
+        public Optional<ObjectInfo> putIfAbsent(String key, byte[] content) throws IOException {
+            return calls.run(breakOff, () -> store.putIfAbsent(key, content));
+        }
+
+        @Override
+        public Optional<ObjectInfo> head(String key) throws IOException {
+            return calls.run(breakOff, () -> store.head(key));
+        }
+
+        @Override
+        public byte[] get(String key) throws IOException {
+            return calls.run(breakOff, () -> store.get(key));
+        }
+
+        @Override
+        public ObjectReader open(String key) throws IOException {
+            return new Reader(calls.run(breakOff, () -> store.open(key)));
+        }
+
+        @Override
+        public List<ObjectInfo> list(String prefix) throws IOException {
+            return calls.run(breakOff, () -> store.list(prefix));
+        }
+
+        @Override
+        public void delete(String key) throws IOException {
+            calls.cleanUp(breakOff, () -> {
+                store.delete(key);
+                return true;
+            });
+        }
+
+        @Override
+        public ObjectStore brokenOffBy(BreakOff other) {
+            return store.brokenOffBy(other);
+        }
+
+        /** Does nothing, because the view does not own the store. */
+        @Override
+        public void close() {}
+
+        private final class Reader implements ObjectReader {
+            private final ObjectReader reader;
+
+            Reader(ObjectReader reader) {
+                this.reader = reader;
+            }
+
+            @Override
+            public long sizeBytes() {
+                return reader.sizeBytes();
+            }
+
+            @Override
+            public void readFully(long position, byte[] target, int offset, int length) throws IOException {
+                calls.run(breakOff, () -> {
+                    reader.readFully(position, target, offset, length);
+                    return true;
+                });
+            }
+
+            @Override
+            public void close() throws IOException {
+                reader.close();
+            }
         }
     }
 }

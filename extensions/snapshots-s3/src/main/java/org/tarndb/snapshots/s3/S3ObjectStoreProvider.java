@@ -8,26 +8,25 @@ import org.tarndb.snapshots.objectstore.ObjectStoreProvider;
 import org.tarndb.storage.env.Env;
 
 /**
- * Stores at {@code s3://bucket/prefix/}. Credentials come from the SDK's default chain (system properties, environment,
- * profiles, container and instance), and from nowhere else.
+ * Opens object stores at {@code s3://bucket/prefix/}. Credentials come only from the AWS SDK's default provider chain.
+ * The options are:
  *
- * <table>
- *   <caption>Options</caption>
- *   <tr><td>{@code endpoint}</td><td>URL of another service than AWS's</td></tr>
- *   <tr><td>{@code region}</td><td>by default the SDK's chain; with an endpoint, us-east-1</td></tr>
- *   <tr><td>{@code path_style}</td><td>{@code true}: the bucket is in the path, not in the host's name</td></tr>
- *   <tr><td>{@code part_size}</td><td>bytes of a part of a large file, at least 5 MiB; by default 16 MiB. Files that are not
- *       larger go in one piece. One part is held in memory</td></tr>
- *   <tr><td>{@code request_timeout}</td><td>seconds without an answer after which an attempt is given up; by default 30. With bytes
- *       it may take longer, a second for each 128 KiB</td></tr>
- *   <tr><td>{@code attempts}</td><td>how often a request is sent that may happen twice; by default 3</td></tr>
- * </table>
+ * <ul>
+ *   <li>{@code endpoint}: the URL of an S3-compatible service.
+ *   <li>{@code region}: defaults to the SDK's region chain, or to us-east-1 if an endpoint is set.
+ *   <li>{@code path_style}: if true, the bucket name goes in the path instead of the host name.
+ *   <li>{@code part_size}: the multipart upload part size in bytes; at least 5 MiB, 16 MiB by default. One part is held
+ *       in memory.
+ *   <li>{@code request_timeout}: the timeout of one attempt in seconds, 30 by default. One second is added for every
+ *       128 KiB transferred.
+ *   <li>{@code attempts}: the maximum number of attempts for an idempotent request, 3 by default.
+ * </ul>
  *
- * <p>The principal needs s3:GetObject, s3:PutObject, s3:DeleteObject, s3:AbortMultipartUpload, and s3:ListBucket, without which
- * S3 does not tell that an object is absent.
+ * <p>The principal needs s3:GetObject, s3:PutObject, s3:DeleteObject, s3:AbortMultipartUpload and s3:ListBucket.
+ * Without s3:ListBucket, S3 reports a missing object as access denied.
  */
 public final class S3ObjectStoreProvider implements ObjectStoreProvider {
-    /** For {@link java.util.ServiceLoader}. */
+    /** Called by {@link java.util.ServiceLoader}. */
     public S3ObjectStoreProvider() {}
 
     @Override
@@ -43,8 +42,8 @@ public final class S3ObjectStoreProvider implements ObjectStoreProvider {
 
     @Override
     public ObjectStore open(URI location, Map<String, String> options, Env env) {
-        S3Location at = S3Location.of(location);
+        S3Location s3Location = S3Location.of(location);
         S3Options parsed = S3Options.of(options);
-        return new S3ObjectStore(at, S3Clients.open(parsed, at), parsed, env);
+        return new S3ObjectStore(s3Location, S3Clients.open(parsed, s3Location), parsed, env);
     }
 }

@@ -9,7 +9,7 @@ import org.tarndb.snapshots.option.OptionValues;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** See {@link S3ObjectStoreProvider}. */
+/** The parsed options that {@link S3ObjectStoreProvider} documents. */
 record S3Options(
         @Nullable URI endpoint,
         @Nullable String region,
@@ -26,7 +26,7 @@ record S3Options(
     private static final String ATTEMPTS = "attempts";
     private static final Set<String> NAMES = Set.of(ENDPOINT, REGION, PATH_STYLE, PART_SIZE, REQUEST_TIMEOUT, ATTEMPTS);
 
-    /** S3: all parts but the last have at least this size. */
+    /** S3's minimum size for every part except the last. */
     private static final int MIN_PART_BYTES = 5 << 20;
 
     private static final int DEFAULT_PART_BYTES = 16 << 20;
@@ -35,13 +35,13 @@ record S3Options(
     private static final int DEFAULT_ATTEMPTS = 3;
     private static final int MAX_ATTEMPTS = 100;
 
-    /** A network that is slower than that is not waited for. */
+    /** The transfer rate below which a request times out. */
     private static final long SLOWEST_BYTES_PER_SECOND = 128 << 10;
-    /** S3: a page has no more. */
+    /** S3's maximum number of keys in a listing page. */
     private static final int LIST_PAGE_SIZE = 1000;
 
     static S3Options of(Map<String, String> options) {
-        OptionValues.requireKnown("an object store in S3", options.keySet(), NAMES);
+        OptionValues.requireKnown("an S3 object store", options.keySet(), NAMES);
         return new S3Options(
                 OptionValues.endpoint(ENDPOINT, options.get(ENDPOINT)),
                 options.get(REGION),
@@ -57,7 +57,7 @@ record S3Options(
         return new S3Options(endpoint, region, pathStyle, partSizeBytes, requestTimeout, attempts, size);
     }
 
-    /** For one attempt of a request that sends or gets so many bytes. */
+    /** Returns the timeout for one attempt of a request that transfers the given number of bytes. */
     Duration timeoutOf(long bytes) {
         return requestTimeout.plusSeconds(bytes / SLOWEST_BYTES_PER_SECOND);
     }
@@ -69,9 +69,9 @@ record S3Options(
                 return bytes;
             }
         } catch (NumberFormatException e) {
-            throw invalid("the option part_size is a number of bytes, not '" + text + "'");
+            throw invalid("option \"part_size\" must be a number of bytes, not \"" + text + "\"");
         }
-        throw invalid("the option part_size is at least " + MIN_PART_BYTES + " bytes, not " + text);
+        throw invalid("option \"part_size\" must be at least " + MIN_PART_BYTES + " bytes, not " + text);
     }
 
     private static TarnException invalid(String message) {

@@ -13,71 +13,71 @@ import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteResponse;
 
 /**
- * Whether a write that failed may have been done: by what became of each of its requests. The SDK sends a request in the thread
- * that called, by which it is known whose it is. Thread-safe.
+ * Determines whether a failed write may have taken effect, from the responses to all of its attempts. The SDK sends
+ * requests on the calling thread, so a thread-local variable links them to the write. Thread-safe.
  */
 final class WriteOutcomes {
     private final ThreadLocal<Write> running = new ThreadLocal<>();
 
     private static final class Write {
-        boolean mayBeDone;
-        /** As it was before the last request. */
-        boolean mayHaveBeenDone;
+        boolean maybeApplied;
+        /** The value of {@code maybeApplied} before the latest attempt. */
+        boolean maybeAppliedEarlier;
     }
 
     /**
-     * Sends requests that write together.
+     * Runs a write, including its retries.
      *
-     * @param what is done, for the message
-     * @throws NotWrittenException when no request left this machine, or the server refused each
+     * @param operation the verb for the error message
+     * @throws NotWrittenException if every attempt either failed to connect or was rejected by the server
      */
-    <T> T of(String what, URI object, Supplier<T> requests) throws IOException {
+    <T> T of(String operation, URI object, Supplier<T> requests) throws IOException {
         Write write = new Write();
         running.set(write);
         try {
             return requests.get();
         } catch (SdkException e) {
-            if (write.mayBeDone) {
-                throw S3Failures.failed(what, object, "; whether it happened is not known", e);
+            if (write.maybeApplied) {
+                throw S3Failures.failed(operation, object, " (outcome unknown)", e);
             }
-            throw new NotWrittenException(S3Failures.message(what, object, "", e), e);
+            throw new NotWrittenException(S3Failures.message(operation, object, "", e), e);
         } finally {
             running.remove();
         }
     }
 
-    /** Sends one request, of a write or not. */
+    /** Sends a request, and records its outcome if it belongs to a write. */
     HttpExecuteResponse send(ExecutableHttpRequest request) throws IOException {
         Write write = running.get();
         return write == null ? request.call() : send(request, write);
     }
 
-    /** The answer to the last request says that it did nothing, though its status alone does not. Of a write that is running. */
+    /** Records that the latest attempt had no effect, when its error code proves this and its status does not. */
     void lastDidNothing() {
         Write write = running.get();
-        write.mayBeDone = write.mayHaveBeenDone;
+        write.maybeApplied = write.maybeAppliedEarlier;
     }
 
     private static HttpExecuteResponse send(ExecutableHttpRequest request, Write write) throws IOException {
-        boolean before = write.mayBeDone;
-        write.mayHaveBeenDone = before;
-        write.mayBeDone = true; // until it is known that it was not
+        boolean before = write.maybeApplied;
+        write.maybeAppliedEarlier = before;
+        write.maybeApplied = true; // Until the response proves otherwise.
         try {
             HttpExecuteResponse response = request.call();
-            write.mayBeDone = before || !isRefusal(response.httpResponse().statusCode());
+            write.maybeApplied = before || !isRejection(response.httpResponse().statusCode());
             return response;
         } catch (ConnectException | NoRouteToHostException | UnknownHostException | ConnectTimeoutException e) {
-            write.mayBeDone = before;
+            write.maybeApplied = before;
             throw e;
         }
     }
 
     /**
-     * The server has looked at the request and done nothing, or sent it elsewhere, where the SDK does not follow. Not so 408 and
-     * 499, of servers that have not heard it all or were left; nor 409 and 412, which say that somebody else
-     * has written, perhaps an earlier request of this write.
+     * Returns whether the status proves that the request had no effect. This includes redirects, which the SDK does not
+     * follow. It excludes 408 and 499 (an interrupted request), and 409 and 412 (a conflict, possibly with an earlier
+     * attempt of the same write).
      */
-    private static boolean isRefusal(int status) {
+    private static boolean isRejection(int status) {
         return switch (status) {
             case 408, S3Failures.CONFLICT, S3Failures.PRECONDITION_FAILED, 499 -> false;
             case 301, 307, 308 -> true;

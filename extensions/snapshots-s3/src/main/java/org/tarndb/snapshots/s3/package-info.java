@@ -1,10 +1,13 @@
 /**
- * Objects in S3 and in what speaks its protocol, through the AWS SDK, by {@link
- * org.tarndb.snapshots.s3.S3ObjectStoreProvider}.
+ * An object store for Amazon S3 and compatible services, opened by
+ * {@link org.tarndb.snapshots.s3.S3ObjectStoreProvider}. It maintains three invariants:
  *
- * <p>What must be right here: a put that may have happened is never sent again by itself where the second answer would tell
- * the opposite ({@code If-None-Match}: S3, "Conditional writes"); bytes carry a checksum that the server compares; nothing
- * says that an object is absent but the server's own answer.
+ * <ul>
+ *   <li>A conditional write whose response is lost is never retried automatically (see "Conditional writes" in the S3
+ *       user guide).
+ *   <li>Every upload carries a checksum that the server verifies.
+ *   <li>An object is reported as missing only if the server says so.
+ * </ul>
  */
 @NullMarked
 package org.tarndb.snapshots.s3;

@@ -18,19 +18,19 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Predicate;
 
 /**
- * Passes requests of HTTP/1.1 on to a server, one for each connection. It can be told what to do with the next requests of a
- * kind: to pass them on and drop the answer, or to answer itself; and to fall silent.
+ * An HTTP/1.1 proxy that injects faults: it can drop responses, return errors or stop responding. It handles one
+ * request per connection.
  */
 final class DroppingProxy implements AutoCloseable {
     private final ServerSocket listener;
     private final int serverPort;
     private final List<String> requestLines = new CopyOnWriteArrayList<>();
-    /** Of the next chosen requests: what is answered instead, or "" where the answer is dropped. */
+    /** Responses for the next matching requests. An empty string forwards the request and drops the response. */
     private final Queue<String> plan = new ConcurrentLinkedQueue<>();
 
-    private volatile Predicate<String> chosen = line -> false;
-    private volatile int silentFrom = Integer.MAX_VALUE;
-    private volatile CountDownLatch silenced = new CountDownLatch(1);
+    private volatile Predicate<String> matcher = line -> false;
+    private volatile int hangFrom = Integer.MAX_VALUE;
+    private volatile CountDownLatch hanging = new CountDownLatch(1);
     private final List<Socket> unanswered = new CopyOnWriteArrayList<>();
 
     DroppingProxy(int serverPort) throws IOException {
@@ -45,56 +45,55 @@ final class DroppingProxy implements AutoCloseable {
         return listener.getLocalPort();
     }
 
-    /** The next requests with this method are done by the server, but their answers are lost. */
+    /** Forwards the next requests with this method but drops their responses. */
     void dropAnswers(int count, String method) {
-        choose(method, Collections.nCopies(count, ""));
+        schedule(method, Collections.nCopies(count, ""));
     }
 
-    /** The next requests with this method do not reach the server. */
+    /** Returns an error for the next requests with this method, without forwarding them. */
     void answerInstead(int count, String method, int status, String code) {
-        choose(method, Collections.nCopies(count, errorAnswer(status, code)));
+        schedule(method, Collections.nCopies(count, errorResponse(status, code)));
     }
 
-    private static String errorAnswer(int status, String code) {
-        String body = "<Error><Code>" + code + "</Code><Message>as planned</Message></Error>";
+    private static String errorResponse(int status, String code) {
+        String body = "<Error><Code>" + code + "</Code><Message>injected failure</Message></Error>";
         return "HTTP/1.1 " + status
                 + " Planned\r\nContent-Type: application/xml\r\nConnection: close\r\nContent-Length: " + body.length()
                 + "\r\n\r\n" + body;
     }
 
-    /** The next request with this method is done and its answer lost; the one after it does not reach the server. */
+    /** Drops the response to the next request with this method, and returns an error for the following one. */
     void dropAnswerAndAnswerInstead(String method, int status, String code) {
-        choose(method, List.of("", errorAnswer(status, code)));
+        schedule(method, List.of("", errorResponse(status, code)));
     }
 
     /**
-     * From now on this many requests are passed on, and those that follow are neither passed on nor answered: their connections
-     * stay open.
+     * Forwards the given number of requests, then leaves all later ones open and unanswered.
      *
-     * @return is counted down by the first of them
+     * @return a latch that opens when the first request hangs
      */
     CountDownLatch fallSilentAfter(int requests) {
         requestLines.clear();
-        silenced = new CountDownLatch(1);
-        silentFrom = requests;
-        return silenced;
+        hanging = new CountDownLatch(1);
+        hangFrom = requests;
+        return hanging;
     }
 
-    /** The requests since the last plan: method and target. */
+    /** Returns the method and target of each request since a fault was last configured. */
     List<String> requests() {
         return requestLines.stream()
                 .map(line -> line.substring(0, line.lastIndexOf(' ')))
                 .toList();
     }
 
-    private void choose(String method, List<String> answers) {
+    private void schedule(String method, List<String> responses) {
         requestLines.clear();
         plan.clear();
-        plan.addAll(answers);
-        chosen = line -> line.startsWith(method + " ");
+        plan.addAll(responses);
+        matcher = line -> line.startsWith(method + " ");
     }
 
-    /** How many requests with this method came since the last plan. */
+    /** Counts the requests with this method since a fault was last configured. */
     long requests(String method) {
         return requestLines.stream()
                 .filter(line -> line.startsWith(method + " "))
@@ -104,8 +103,8 @@ final class DroppingProxy implements AutoCloseable {
     @Override
     public void close() throws IOException {
         listener.close();
-        for (Socket each : unanswered) {
-            each.close();
+        for (Socket socket : unanswered) {
+            socket.close();
         }
     }
 
@@ -117,7 +116,7 @@ final class DroppingProxy implements AutoCloseable {
                 thread.setDaemon(true);
                 thread.start();
             } catch (IOException e) {
-                return; // closed
+                return; // The listener was closed.
             }
         }
     }
@@ -133,14 +132,14 @@ final class DroppingProxy implements AutoCloseable {
                     .lines()
                     .findFirst()
                     .orElse("");
-            if (isSilent(line)) {
+            if (shouldHang(line)) {
                 unanswered.add(client);
-                silenced.countDown();
+                hanging.countDown();
                 return;
             }
-            String planned = chosen.test(line) ? plan.poll() : null;
+            String planned = matcher.test(line) ? plan.poll() : null;
             byte[] response =
-                    planned == null || planned.isEmpty() ? ask(request) : planned.getBytes(StandardCharsets.UTF_8);
+                    planned == null || planned.isEmpty() ? forward(request) : planned.getBytes(StandardCharsets.UTF_8);
             if (planned == null || !planned.isEmpty()) {
                 OutputStream out = client.getOutputStream();
                 out.write(response);
@@ -148,16 +147,16 @@ final class DroppingProxy implements AutoCloseable {
             }
             client.close();
         } catch (IOException e) {
-            // the client sees it too
+            // The client sees the broken connection and reports it.
         }
     }
 
-    private synchronized boolean isSilent(String line) {
+    private synchronized boolean shouldHang(String line) {
         requestLines.add(line);
-        return requestLines.size() > silentFrom;
+        return requestLines.size() > hangFrom;
     }
 
-    private byte[] ask(byte[] request) throws IOException {
+    private byte[] forward(byte[] request) throws IOException {
         try (Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort)) {
             server.getOutputStream().write(request);
             server.getOutputStream().flush();
@@ -165,7 +164,7 @@ final class DroppingProxy implements AutoCloseable {
         }
     }
 
-    /** One request, which asks the server to close the connection afterwards, and for no leave to send its body. */
+    /** Reads one request, removing its Expect header and adding {@code Connection: close}. */
     private static byte[] read(InputStream in, OutputStream out) throws IOException {
         ByteArrayOutputStream head = new ByteArrayOutputStream();
         while (!head.toString(StandardCharsets.ISO_8859_1).endsWith("\r\n\r\n")) {
@@ -175,7 +174,7 @@ final class DroppingProxy implements AutoCloseable {
             }
             head.write(next);
         }
-        StringBuilder kept = new StringBuilder();
+        StringBuilder headers = new StringBuilder();
         int length = 0;
         for (String line :
                 head.toString(StandardCharsets.ISO_8859_1).strip().lines().toList()) {
@@ -187,12 +186,12 @@ final class DroppingProxy implements AutoCloseable {
                 out.write("HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1));
                 out.flush();
             } else if (!lower.startsWith("connection:")) {
-                kept.append(line).append("\r\n");
+                headers.append(line).append("\r\n");
             }
         }
-        kept.append("Connection: close\r\n\r\n");
+        headers.append("Connection: close\r\n\r\n");
         ByteArrayOutputStream request = new ByteArrayOutputStream();
-        request.write(kept.toString().getBytes(StandardCharsets.ISO_8859_1));
+        request.write(headers.toString().getBytes(StandardCharsets.ISO_8859_1));
         request.write(in.readNBytes(length));
         return request.toByteArray();
     }

@@ -1,11 +1,11 @@
 package org.tarndb.snapshots.s3;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.tarndb.storage.testkit.ExternalPrograms;
+import org.tarndb.storage.testkit.PostgresServer;
 
-/** What may decide between publishers, as the option {@code manifest_store} of SQL. */
+/** The manifest stores that the S3 tests use. */
 enum ManifestDatabase {
     OBJECT_STORE {
         @Override
@@ -28,27 +28,17 @@ enum ManifestDatabase {
     POSTGRESQL {
         @Override
         String option() {
-            return Server.INSTANCE.getJdbcUrl("postgres", "postgres");
+            return PostgresServer.url();
         }
     };
 
     private static final AtomicInteger COUNT = new AtomicInteger();
 
-    /** A new database, or one that is used with other locations alone. */
+    /** Returns the value of the {@code manifest_store} option. */
     abstract String option();
 
-    /** One server for the JVM; it ends with it. */
-    private static final class Server {
-        static final EmbeddedPostgres INSTANCE = start();
-
-        private static EmbeddedPostgres start() {
-            try {
-                return EmbeddedPostgres.builder()
-                        .setServerConfig("synchronous_commit", "on")
-                        .start();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
+    /** Returns the stores for the current test tier. */
+    static List<ManifestDatabase> inCurrentTier() {
+        return ExternalPrograms.ENABLED ? List.of(OBJECT_STORE, POSTGRESQL) : List.of(OBJECT_STORE, TARN, H2);
     }
 }

@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What statements ask of S3, request by request: each one costs money and a round trip. The numbers are in docs/snapshots.md. */
+/** Verifies the exact S3 requests of each statement, because every request costs money and a round trip. */
 class RequestCountsTest {
     private static final Pattern OBJECT = Pattern.compile("/metadata/(.*)|/(data)/.*");
 
-    /** In few words: what is done to which kind of object. */
-    private static String brief(String request) {
+    /** Reduces a request to its method and the kind of object. */
+    private static String summarize(String request) {
         String method = request.substring(0, request.indexOf(' '));
         if (request.contains("list-type")) {
             return "LIST";
@@ -43,7 +43,7 @@ class RequestCountsTest {
             sql = new SqlOnS3(manifests.option(), S3Server.INSTANCE.newLocation(), proxy.port());
             sql.run("CREATE TABLE other (id INT PRIMARY KEY)", "CREATE TABLE t (id INT PRIMARY KEY, x INT)");
             sql.run("INSERT INTO t VALUES (1, 0), (2, 0), (3, 0), (4, 0), (5, 0), (6, 0), (7, 0), (8, 0), (9, 0)");
-            sql.run("PUBLISH TABLE other TO '" + sql.uri("other") + "'" + sql.with()); // the store is probed
+            sql.run("PUBLISH TABLE other TO '" + sql.uri("other") + "'" + sql.with()); // Triggers the one-time probe.
         }
 
         String by(String statement) throws SQLException {
@@ -54,7 +54,7 @@ class RequestCountsTest {
                     assertNotNull(rows.getObject(1));
                 }
             }
-            return proxy.requests().stream().map(RequestCountsTest::brief).collect(Collectors.joining(", "));
+            return proxy.requests().stream().map(RequestCountsTest::summarize).collect(Collectors.joining(", "));
         }
 
         String byPublishing() throws SQLException {
@@ -65,8 +65,8 @@ class RequestCountsTest {
             return by("SHOW SNAPSHOTS FROM '" + sql.uri("t") + "'" + sql.with());
         }
 
-        String byReading(String what) throws SQLException {
-            return by("SELECT " + what + " FROM " + sql.snapshot("t", ""));
+        String byReading(String selectList) throws SQLException {
+            return by("SELECT " + selectList + " FROM " + sql.snapshot("t", ""));
         }
 
         @Override
@@ -77,42 +77,42 @@ class RequestCountsTest {
     }
 
     @Test
-    void whereTheObjectStoreDecides() throws Exception {
-        try (Asked asked = new Asked(ManifestDatabase.OBJECT_STORE)) {
-            assertEquals("LIST, PUT data, PUT manifest, PUT list, LIST, PUT v1, PUT hint", asked.byPublishing());
-            assertEquals("LIST, GET v1", asked.byPublishing());
-            asked.sql.run("UPDATE t SET x = 1 WHERE id = 1");
+    void requestsWithoutManifestStore() throws Exception {
+        try (Asked requests = new Asked(ManifestDatabase.OBJECT_STORE)) {
+            assertEquals("LIST, PUT data, PUT manifest, PUT list, LIST, PUT v1, PUT hint", requests.byPublishing());
+            assertEquals("LIST, GET v1", requests.byPublishing());
+            requests.sql.run("UPDATE t SET x = 1 WHERE id = 1");
             assertEquals(
                     "LIST, GET v1, GET list, GET manifest, PUT data, PUT data,"
                             + " PUT manifest, PUT manifest, PUT list, LIST, GET v1, PUT v2, PUT hint",
-                    asked.byPublishing());
-            assertEquals("LIST, GET v2", asked.byShowing());
-            String open = "LIST, GET v2, "; // the query is planned with what is there, and read with what is there then
+                    requests.byPublishing());
+            assertEquals("LIST, GET v2", requests.byShowing());
+            String open = "LIST, GET v2, "; // The snapshot is opened twice: for planning and for execution.
             assertEquals(
                     open + open + "GET list, GET manifest, GET manifest, GET manifest, GET data",
-                    asked.byReading("count(*)"));
+                    requests.byReading("count(*)"));
             assertEquals(
                     open + open + "GET list, GET manifest, GET manifest, GET manifest, GET data, GET data, GET data",
-                    asked.byReading("sum(x)"));
+                    requests.byReading("sum(x)"));
         }
     }
 
-    /** Which needs no list, and a staging object. */
+    /** A manifest store replaces most listings but adds a staging object. */
     @Test
-    void whereAManifestStoreDecides() throws Exception {
-        try (Asked asked = new Asked(ManifestDatabase.H2)) {
+    void requestsWithManifestStore() throws Exception {
+        try (Asked requests = new Asked(ManifestDatabase.H2)) {
             assertEquals(
                     "LIST, PUT data, PUT manifest, PUT list, HEAD v1, PUT v1 staged, PUT v1, HEAD v1, DELETE v1 staged,"
                             + " PUT hint",
-                    asked.byPublishing());
-            assertEquals("HEAD v1, GET v1", asked.byPublishing());
-            asked.sql.run("UPDATE t SET x = 1 WHERE id = 1");
+                    requests.byPublishing());
+            assertEquals("HEAD v1, GET v1", requests.byPublishing());
+            requests.sql.run("UPDATE t SET x = 1 WHERE id = 1");
             assertEquals(
                     "HEAD v1, GET v1, GET list, GET manifest, PUT data, PUT data,"
                             + " PUT manifest, PUT manifest, PUT list, HEAD v1, HEAD v2, PUT v2 staged, PUT v2, HEAD v2,"
                             + " DELETE v2 staged, PUT hint",
-                    asked.byPublishing());
-            assertEquals("HEAD v2, GET v2", asked.byShowing());
+                    requests.byPublishing());
+            assertEquals("HEAD v2, GET v2", requests.byShowing());
         }
     }
 }

@@ -35,7 +35,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Answers that are lost, and answers that say no. */
+/** Tests lost responses and error responses from S3. */
 class S3FailureTest {
     private static final byte[] CONTENT = "content".getBytes(UTF_8);
 
@@ -55,14 +55,14 @@ class S3FailureTest {
         proxy.close();
     }
 
-    /** If anything below sent the put again, the answer would be "there is one". */
+    /** A retry in any layer would report that the object already exists. */
     @ParameterizedTest
     @ValueSource(ints = {0, 7, 100_000})
-    void aLostAnswerToAConditionalPutIsUnknownAndTheRequestIsNotRepeated(int sizeBytes) throws IOException {
+    void lostConditionalPutResponseIsUnknownAndNotRetried(int sizeBytes) throws IOException {
         byte[] content = new byte[sizeBytes];
         proxy.dropAnswers(1, "PUT");
         IOException unknown = assertThrows(IOException.class, () -> store.putIfAbsent("k", content));
-        assertTrue(String.valueOf(unknown.getMessage()).contains("not known"), unknown::toString);
+        assertTrue(String.valueOf(unknown.getMessage()).contains("outcome unknown"), unknown::toString);
         assertTrue(
                 String.valueOf(unknown.getMessage()).contains(store.uriOf("k").toString()), unknown::toString);
         assertEquals(1, proxy.requests("PUT"));
@@ -72,9 +72,9 @@ class S3FailureTest {
         }
     }
 
-    /** The header is optional. An age that is not known is that of a new object: it is not collected. */
+    /** Last-Modified is optional. An object of unknown age must not be garbage-collected. */
     @Test
-    void anObjectWithoutATimeIsNew() throws IOException {
+    void treatsObjectWithoutModificationTimeAsNew() throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             exchange.getResponseHeaders().add("Content-Length", "7");
@@ -93,7 +93,7 @@ class S3FailureTest {
     }
 
     @Test
-    void withoutARegionNoClassOfTheSdkIsNamed() {
+    void missingRegionErrorOmitsSdkClassNames() {
         String property = "aws.disableEc2Metadata";
         String earlier = System.getProperty(property);
         System.setProperty(property, "true");
@@ -113,9 +113,9 @@ class S3FailureTest {
         }
     }
 
-    /** It answers before it has read the bytes, and closes the connection. */
+    /** The server responds and closes the connection before it reads the request body. */
     @Test
-    void aServerThatSaysNoAtOnceIsHeard() throws IOException {
+    void receivesEarlyRejectionOfLargeUpload() throws IOException {
         try (ObjectStore direct = S3Server.INSTANCE.open(store.location())) {
             byte[] content = new byte[3_000_000];
             direct.put("k", content);
@@ -127,10 +127,10 @@ class S3FailureTest {
 
     @ParameterizedTest
     @CsvSource({"500, InternalError", "502, BadGateway", "504, GatewayTimeout", "503, ServiceUnavailable"})
-    void anErrorThatMayHaveDoneItIsUnknown(int status, String code) throws IOException {
+    void serverErrorHasUnknownOutcome(int status, String code) throws IOException {
         proxy.answerInstead(1, "PUT", status, code);
         IOException unknown = assertThrows(IOException.class, () -> store.putIfAbsent("k", CONTENT));
-        assertTrue(String.valueOf(unknown.getMessage()).contains("not known"), unknown::toString);
+        assertTrue(String.valueOf(unknown.getMessage()).contains("outcome unknown"), unknown::toString);
         assertEquals(1, proxy.requests("PUT"));
     }
 
@@ -144,26 +144,25 @@ class S3FailureTest {
         "404, NoSuchBucket",
         "405, MethodNotAllowed"
     })
-    void aPutThatIsRefusedIsSurelyNotWritten(int status, String code) throws IOException {
+    void rejectedPutIsReportedAsNotWritten(int status, String code) throws IOException {
         proxy.answerInstead(1, "PUT", status, code);
-        assertSurelyNot(assertThrows(NotWrittenException.class, () -> store.putIfAbsent("k", CONTENT)));
+        assertOutcomeKnown(assertThrows(NotWrittenException.class, () -> store.putIfAbsent("k", CONTENT)));
         proxy.answerInstead(1, "PUT", status, code);
-        assertSurelyNot(assertThrows(NotWrittenException.class, () -> store.put("k", CONTENT)));
+        assertOutcomeKnown(assertThrows(NotWrittenException.class, () -> store.put("k", CONTENT)));
         assertEquals(1, proxy.requests("PUT"));
         assertTrue(store.head("k").isEmpty());
     }
 
-    /** Not from a server that has heard the request in part, or passed it on; nor where somebody has written. */
     @ParameterizedTest
     @CsvSource({"408, RequestTimeout", "409, OperationAborted", "499, ClientClosedRequest", "500, InternalError"})
-    void anAnswerThatLeavesItOpenIsUnknown(int status, String code) {
+    void ambiguousStatusHasUnknownOutcome(int status, String code) {
         proxy.answerInstead(1000, "PUT", status, code);
         assertUnknown(assertThrows(IOException.class, () -> store.putIfAbsent("k", CONTENT)));
     }
 
-    /** The first request may have done it, whatever becomes of the next. */
+    /** The first attempt may have succeeded, regardless of the response to the retry. */
     @Test
-    void aPutWhoseFirstAnswerWasLostIsUnknownThoughTheNextIsRefused() throws IOException {
+    void lostResponseFollowedByRejectionHasUnknownOutcome() throws IOException {
         proxy.dropAnswerAndAnswerInstead("PUT", 403, "AccessDenied");
         assertUnknown(assertThrows(IOException.class, () -> store.put("k", CONTENT)));
         assertEquals(2, proxy.requests("PUT"));
@@ -171,14 +170,14 @@ class S3FailureTest {
     }
 
     @Test
-    void withoutCredentialsNothingIsSent() {
+    void sendsNothingWithoutCredentials() {
         String id = System.clearProperty("aws.accessKeyId");
         System.setProperty("aws.disableEc2Metadata", "true");
-        try (ObjectStore nobody =
+        try (ObjectStore anonymous =
                 new S3ObjectStoreProvider().open(store.location(), S3Server.optionsAt(proxy.port()), Env.system())) {
-            assertSurelyNot(assertThrows(NotWrittenException.class, () -> nobody.putIfAbsent("k", CONTENT)));
-            assertSurelyNot(assertThrows(NotWrittenException.class, () -> nobody.put("k", CONTENT)));
-            assertSurelyNot(assertThrows(NotWrittenException.class, () -> nobody.delete("k")));
+            assertOutcomeKnown(assertThrows(NotWrittenException.class, () -> anonymous.putIfAbsent("k", CONTENT)));
+            assertOutcomeKnown(assertThrows(NotWrittenException.class, () -> anonymous.put("k", CONTENT)));
+            assertOutcomeKnown(assertThrows(NotWrittenException.class, () -> anonymous.delete("k")));
             assertEquals(0, proxy.requests("PUT"));
         } finally {
             System.setProperty("aws.accessKeyId", id);
@@ -188,13 +187,13 @@ class S3FailureTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "no-such-host.invalid"})
-    void whereNoServerIsReachedNothingIsWritten(String host) throws IOException {
+    void connectionFailureIsReportedAsNotWritten(String host) throws IOException {
         Map<String, String> options = S3Server.optionsAt(0);
         options.put("endpoint", "http://" + host + ":" + closedPort());
         try (ObjectStore unreachable = new S3ObjectStoreProvider().open(store.location(), options, Env.system())) {
-            assertSurelyNot(assertThrows(NotWrittenException.class, () -> unreachable.putIfAbsent("k", CONTENT)));
-            assertSurelyNot(assertThrows(NotWrittenException.class, () -> unreachable.put("k", CONTENT)));
-            assertSurelyNot(assertThrows(NotWrittenException.class, () -> unreachable.delete("k")));
+            assertOutcomeKnown(assertThrows(NotWrittenException.class, () -> unreachable.putIfAbsent("k", CONTENT)));
+            assertOutcomeKnown(assertThrows(NotWrittenException.class, () -> unreachable.put("k", CONTENT)));
+            assertOutcomeKnown(assertThrows(NotWrittenException.class, () -> unreachable.delete("k")));
         }
     }
 
@@ -204,25 +203,25 @@ class S3FailureTest {
         }
     }
 
-    private static void assertSurelyNot(IOException failure) {
-        assertFalse(String.valueOf(failure.getMessage()).contains("not known"), failure::toString);
+    private static void assertOutcomeKnown(IOException failure) {
+        assertFalse(String.valueOf(failure.getMessage()).contains("outcome unknown"), failure::toString);
     }
 
     private static void assertUnknown(IOException failure) {
         assertFalse(failure instanceof NotWrittenException, failure::toString);
-        assertTrue(String.valueOf(failure.getMessage()).contains("not known"), failure::toString);
+        assertTrue(String.valueOf(failure.getMessage()).contains("outcome unknown"), failure::toString);
     }
 
     @ParameterizedTest
     @CsvSource({"409, ConditionalRequestConflict", "503, SlowDown"})
-    void aPutThatWasTurnedAwayIsSentAgain(int status, String code) throws IOException {
+    void retriesPutAfterConflictOrThrottling(int status, String code) throws IOException {
         proxy.answerInstead(3, "PUT", status, code);
         assertTrue(store.putIfAbsent("k", CONTENT).isPresent());
         assertEquals(4, proxy.requests("PUT"));
     }
 
     @Test
-    void aServerThatSlowsDownForeverMayHaveWritten() throws IOException {
+    void persistentThrottlingHasUnknownOutcome() throws IOException {
         proxy.answerInstead(1000, "PUT", 503, "SlowDown");
         IOException unknown = assertThrows(IOException.class, () -> store.putIfAbsent("k", CONTENT));
         assertFalse(unknown instanceof NotWrittenException, unknown::toString);
@@ -230,15 +229,15 @@ class S3FailureTest {
     }
 
     @Test
-    void aPutThatIsTurnedAwayForeverIsSurelyNotWritten() throws IOException {
+    void persistentConflictIsReportedAsNotWritten() throws IOException {
         proxy.answerInstead(1000, "PUT", 409, "ConditionalRequestConflict");
-        assertSurelyNot(assertThrows(NotWrittenException.class, () -> store.putIfAbsent("k", CONTENT)));
+        assertOutcomeKnown(assertThrows(NotWrittenException.class, () -> store.putIfAbsent("k", CONTENT)));
         assertEquals(6, proxy.requests("PUT"));
         assertTrue(store.head("k").isEmpty());
     }
 
     @Test
-    void whatMayHappenTwiceIsRepeated() throws IOException {
+    void retriesIdempotentRequests() throws IOException {
         proxy.dropAnswers(1, "PUT");
         store.put("k", CONTENT);
         proxy.dropAnswers(1, "GET");
@@ -252,34 +251,34 @@ class S3FailureTest {
 
     @ParameterizedTest
     @CsvSource({"403, AccessDenied", "404, NoSuchBucket", "400, InvalidRequest"})
-    void onlyTheAnswerThatItIsAbsentSaysSo(int status, String code) {
+    void failedGetIsNotReportedAsMissingObject(int status, String code) {
         proxy.answerInstead(1000, "GET", status, code);
-        IOException failed = assertThrows(IOException.class, () -> store.get("k"));
-        assertFalse(failed instanceof ObjectNotFoundException, failed::toString);
+        IOException error = assertThrows(IOException.class, () -> store.get("k"));
+        assertFalse(error instanceof ObjectNotFoundException, error::toString);
         assertThrows(IOException.class, () -> store.list(""));
     }
 
     @Test
-    void anOutageOfHeadIsNoAbsence() {
+    void failedHeadIsNotReportedAsMissingObject() {
         proxy.answerInstead(1000, "HEAD", 403, "AccessDenied");
         assertThrows(IOException.class, () -> store.head("k"));
     }
 
     @Test
-    void aServerThatIsNotThereIsAnErrorThatNamesTheObject() throws IOException {
+    void connectionErrorNamesObject() throws IOException {
         try (ObjectStore unreachable =
                 new S3ObjectStoreProvider().open(store.location(), S3Server.optionsAt(closedPort()), Env.system())) {
-            IOException failed = assertThrows(IOException.class, () -> unreachable.head("a/b"));
+            IOException error = assertThrows(IOException.class, () -> unreachable.head("a/b"));
             assertTrue(
-                    String.valueOf(failed.getMessage())
+                    String.valueOf(error.getMessage())
                             .contains(store.uriOf("a/b").toString()),
-                    failed::toString);
+                    error::toString);
             assertThrows(IOException.class, () -> unreachable.list(""));
         }
     }
 
     @Test
-    void credentialsThatAreRefusedAreNotTold() throws Exception {
+    void authenticationErrorOmitsSecretKey() throws Exception {
         S3Proxy other = S3Proxy.builder()
                 .blobStore(new TransientNio2BlobStore())
                 .endpoint(URI.create("http://127.0.0.1:0"))
@@ -288,11 +287,11 @@ class S3FailureTest {
         other.start();
         try {
             Map<String, String> options = S3Server.optionsAt(other.getPort());
-            try (ObjectStore refused =
+            try (ObjectStore unauthorized =
                     new S3ObjectStoreProvider().open(S3Server.INSTANCE.newLocation(), options, Env.system())) {
-                IOException failed = assertThrows(IOException.class, () -> refused.put("k", CONTENT));
+                IOException error = assertThrows(IOException.class, () -> unauthorized.put("k", CONTENT));
                 StringWriter text = new StringWriter();
-                failed.printStackTrace(new PrintWriter(text));
+                error.printStackTrace(new PrintWriter(text));
                 assertTrue(text.toString().contains("403"), text.toString());
                 assertFalse(text.toString().contains(S3Server.SECRET_KEY), text.toString());
             }

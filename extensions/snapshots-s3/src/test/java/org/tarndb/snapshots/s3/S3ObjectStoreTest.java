@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +33,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Interleavings;
 
-/** What is S3's own. */
+/** Tests S3-specific behavior: locations, options, paging and multipart uploads. */
+@Tag("both-tiers")
 class S3ObjectStoreTest {
     private static final int MIB = 1 << 20;
 
@@ -40,7 +42,7 @@ class S3ObjectStoreTest {
     Path scratch;
 
     @Test
-    void itIsFoundByItsScheme() throws IOException {
+    void opensStoreByUriScheme() throws IOException {
         URI location = S3Server.INSTANCE.newLocation();
         try (ObjectStore store = ObjectStores.open(location, S3Server.INSTANCE.options(), Env.system())) {
             assertEquals(location, store.location());
@@ -49,32 +51,32 @@ class S3ObjectStoreTest {
     }
 
     @Test
-    void aBucketThatIsNotThereIsRefusedAtTheOpening() {
+    void rejectsMissingBucketOnOpen() {
         URI location = URI.create("s3://no-such-bucket/x/");
-        IOException refused = assertThrows(
+        IOException error = assertThrows(
                 IOException.class, () -> ObjectStores.open(location, S3Server.INSTANCE.options(), Env.system()));
-        assertTrue(String.valueOf(refused.getMessage()).contains("no-such-bucket"), refused::toString);
+        assertTrue(String.valueOf(error.getMessage()).contains("no-such-bucket"), error::toString);
     }
 
-    /** Reaches for nothing: there is no such bucket. */
     @Test
-    void anOptionThatIsNoneIsToldBeforeTheOpening() {
+    void validatesOptionsWithoutConnecting() {
         URI location = URI.create("s3://no-such-bucket/x/");
         ObjectStores.check(location, Map.of("region", "eu-west-1"));
         for (Map<String, String> options : List.of(Map.of("nonsense", "x"), Map.of("part_size", "1"))) {
-            TarnException refused = assertThrows(TarnException.class, () -> ObjectStores.check(location, options));
-            assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, refused.code());
-            String message = String.valueOf(refused.getMessage());
+            TarnException error = assertThrows(TarnException.class, () -> ObjectStores.check(location, options));
+            assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, error.code());
+            String message = String.valueOf(error.getMessage());
             assertTrue(message.contains("part_size"), message);
         }
     }
 
     @Test
-    void aListHasAllPages() throws IOException {
+    void listsAllPages() throws IOException {
         URI location = S3Server.INSTANCE.newLocation();
         S3Options options = S3Options.of(S3Server.INSTANCE.options()).withListPageSize(3);
-        S3Location at = S3Location.of(location);
-        try (ObjectStore store = new S3ObjectStore(at, S3Clients.open(options, at), options, Env.system())) {
+        S3Location s3Location = S3Location.of(location);
+        try (ObjectStore store =
+                new S3ObjectStore(s3Location, S3Clients.open(options, s3Location), options, Env.system())) {
             Set<String> keys = new TreeSet<>();
             for (int i = 0; i < 10; i++) {
                 keys.add("a/" + i);
@@ -88,7 +90,7 @@ class S3ObjectStoreTest {
     }
 
     @Test
-    void aLargeFileIsPutInParts() throws IOException {
+    void uploadsLargeFileInParts() throws IOException {
         Map<String, String> options = new HashMap<>(S3Server.INSTANCE.options());
         options.put("part_size", String.valueOf(5 * MIB));
         byte[] content = new byte[11 * MIB + 1];
@@ -98,7 +100,7 @@ class S3ObjectStoreTest {
                 new S3ObjectStoreProvider().open(S3Server.INSTANCE.newLocation(), options, Env.system())) {
             ObjectInfo info = store.putFile("data/large", file);
             assertEquals(content.length, info.sizeBytes());
-            // S3's ETag of an upload in parts ends with their number.
+            // The ETag of a multipart upload ends with the number of parts.
             assertTrue(String.valueOf(info.eTag()).contains("-3"), info::toString);
             assertArrayEquals(content, store.get("data/large"));
             try (ObjectReader reader = store.open("data/large")) {
@@ -110,19 +112,19 @@ class S3ObjectStoreTest {
     }
 
     @Test
-    void ofRacingProcessesOneWins() throws Exception {
+    void exactlyOneConcurrentConditionalPutWins() throws Exception {
         URI location = S3Server.INSTANCE.newLocation();
         for (int race = 0; race < 10; race++) {
             String key = "metadata/v" + race + ".metadata.json";
             AtomicInteger wins = new AtomicInteger();
             Interleavings.Action[] racers = new Interleavings.Action[8];
             for (int i = 0; i < racers.length; i++) {
-                byte[] own = ("racer " + i).getBytes(UTF_8);
+                byte[] content = ("racer " + i).getBytes(UTF_8);
                 racers[i] = () -> {
                     try (ObjectStore store = S3Server.INSTANCE.open(location)) {
-                        if (store.putIfAbsent(key, own).isPresent()) {
+                        if (store.putIfAbsent(key, content).isPresent()) {
                             wins.incrementAndGet();
-                            assertArrayEquals(own, store.get(key));
+                            assertArrayEquals(content, store.get(key));
                         }
                     }
                 };
@@ -133,7 +135,7 @@ class S3ObjectStoreTest {
     }
 
     @Test
-    void aLocationWithoutAPathIsTheBucket() throws IOException {
+    void locationWithoutPathIsBucketRoot() throws IOException {
         String key = "whole-bucket/x";
         try (ObjectStore store = S3Server.INSTANCE.open(URI.create("s3://" + S3Server.BUCKET))) {
             store.put(key, new byte[1]);
@@ -147,12 +149,12 @@ class S3ObjectStoreTest {
     @ValueSource(
             strings = {"s3:///path/", "s3://key:hunter2@bucket/", "s3://bucket:80/", "s3://bucket/a//b/", "s3://b/../c/"
             })
-    void aWrongLocationIsRefused(String location) {
-        TarnException refused = assertThrows(
+    void rejectsInvalidLocation(String location) {
+        TarnException error = assertThrows(
                 TarnException.class,
                 () -> ObjectStores.openToRead(URI.create(location), Map.of("region", "us-east-1"), Env.system()));
-        assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, refused.code());
-        assertTrue(!String.valueOf(refused.getMessage()).contains("hunter2"), refused::toString);
+        assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, error.code());
+        assertTrue(!String.valueOf(error.getMessage()).contains("hunter2"), error::toString);
     }
 
     @ParameterizedTest
@@ -165,12 +167,12 @@ class S3ObjectStoreTest {
         "part_size, 16MB",
         "secret_key, hunter2"
     })
-    void aWrongOptionIsRefused(String name, String value) {
-        TarnException refused = assertThrows(
+    void rejectsInvalidOption(String name, String value) {
+        TarnException error = assertThrows(
                 TarnException.class,
                 () -> ObjectStores.openToRead(URI.create("s3://bucket/"), Map.of(name, value), Env.system()));
-        assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, refused.code());
-        assertTrue(String.valueOf(refused.getMessage()).contains(name), refused::toString);
-        assertTrue(!String.valueOf(refused.getMessage()).contains("hunter2"), refused::toString);
+        assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, error.code());
+        assertTrue(String.valueOf(error.getMessage()).contains(name), error::toString);
+        assertTrue(!String.valueOf(error.getMessage()).contains("hunter2"), error::toString);
     }
 }

@@ -17,15 +17,17 @@ import java.util.regex.Pattern;
 import org.gaul.s3proxy.S3Proxy;
 import org.gaul.s3proxy.auth.AuthenticationType;
 import org.gaul.s3proxy.nio2blob.TransientNio2BlobStore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.snapshots.testkit.SqlClient;
 
-/** Published tables in S3, from the statement to the objects and back, with each manifest store. */
+/** Tests the snapshot statements end to end on S3, with each manifest store. */
+@Tag("both-tiers")
 class S3SqlTest {
     private static final String ROWS = "SELECT id, name FROM ";
 
@@ -37,8 +39,8 @@ class S3SqlTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void aTableIsPublishedReadTaggedAndExpired(ManifestDatabase manifests) throws Exception {
+    @MethodSource("org.tarndb.snapshots.s3.ManifestDatabase#inCurrentTier")
+    void publishesReadsTagsAndExpiresTable(ManifestDatabase manifests) throws Exception {
         try (SqlOnS3 sql = new SqlOnS3(manifests.option())) {
             fill(sql);
             String publish = "PUBLISH TABLE t TO '" + sql.uri("t") + "'" + sql.with();
@@ -46,7 +48,7 @@ class S3SqlTest {
             assertEquals(List.of("T|" + sql.uri("t") + "|1|1|10"), withoutBytes(sql.query(publish)));
             sql.run("UPDATE t SET name = 'changed' WHERE id = 2", "DELETE FROM t WHERE id = 3");
             List<String> second = sql.query(ROWS + "t ORDER BY id");
-            // A file with the new row, and one with the positions of two old ones.
+            // One data file for the new row, and one position delete file for the two old rows.
             assertEquals(List.of("T|" + sql.uri("t") + "|2|2|9"), withoutBytes(sql.query(publish)));
             assertEquals(List.of("T|" + sql.uri("t") + "|2|0|9"), withoutBytes(sql.query(publish)));
             assertEquals(second, sql.query(ROWS + sql.snapshot("t", "") + " ORDER BY id"));
@@ -68,8 +70,8 @@ class S3SqlTest {
                             "VERSIONS", "EXPIRE SNAPSHOTS FROM '" + sql.uri("t") + "' RETAIN 1 VERSIONS" + sql.with()));
             assertEquals(first, sql.query(ROWS + sql.snapshot("t", ", 'kept'") + " ORDER BY id"));
             assertEquals(List.of("all"), sql.query("SELECT DISTINCT name FROM " + sql.snapshot("t", "")));
-            SQLException gone = assertThrows(SQLException.class, () -> sql.query(ROWS + sql.snapshot("t", ", 2")));
-            assertEquals("42704", gone.getSQLState(), gone.toString());
+            SQLException expired = assertThrows(SQLException.class, () -> sql.query(ROWS + sql.snapshot("t", ", 2")));
+            assertEquals("42704", expired.getSQLState(), expired.toString());
             assertNothingIsStaged(URI.create(sql.uri("") + "/"));
         }
     }
@@ -89,8 +91,8 @@ class S3SqlTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"OBJECT_STORE", "POSTGRESQL"})
-    void aPublicationFollowsTheTable(ManifestDatabase manifests) throws Exception {
+    @MethodSource("org.tarndb.snapshots.s3.ManifestDatabase#inCurrentTier")
+    void publicationPublishesLaterChanges(ManifestDatabase manifests) throws Exception {
         try (SqlOnS3 sql = new SqlOnS3(manifests.option())) {
             fill(sql);
             sql.run("CREATE PUBLICATION p FOR TABLE t TO '" + sql.uri("t")
@@ -103,9 +105,9 @@ class S3SqlTest {
         }
     }
 
-    /** A server that was started again, for instance. */
     @Test
-    void aConnectionToTheManifestStoreThatBrokeIsReplaced() throws SQLException {
+    @Tag("interop")
+    void replacesBrokenManifestStoreConnection() throws SQLException {
         String url = ManifestDatabase.POSTGRESQL.option();
         try (SqlOnS3 sql = new SqlOnS3(url);
                 SqlClient server = new SqlClient(url)) {
@@ -113,7 +115,7 @@ class S3SqlTest {
             String publish = "PUBLISH TABLE t TO '" + sql.uri("t") + "'" + sql.with();
             sql.run(publish);
             String others = " FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()";
-            assertEquals(List.of("true"), server.query("SELECT count(*) > 0" + others), "one is kept");
+            assertEquals(List.of("true"), server.query("SELECT count(*) > 0" + others), "an idle connection is cached");
             server.query("SELECT pg_terminate_backend(pid)" + others);
             sql.run("UPDATE t SET name = 'changed' WHERE id = 2", publish);
             server.query("SELECT pg_terminate_backend(pid)" + others);
@@ -121,30 +123,29 @@ class S3SqlTest {
         }
     }
 
-    /** Each statement, in words, and what its failure says. */
+    /** Asserts that every snapshot statement fails with the SQLSTATE and message fragment, and leaks no secret. */
     private static void assertFails(SqlOnS3 sql, String with, String sqlState, String part) {
         for (String statement : List.of(
                 "PUBLISH TABLE t TO '" + sql.uri("t") + "'" + with,
                 "SHOW SNAPSHOTS FROM '" + sql.uri("t") + "'" + with,
                 "CREATE TAG x ON '" + sql.uri("t") + "'" + with,
                 "EXPIRE SNAPSHOTS FROM '" + sql.uri("t") + "' RETAIN 1 VERSIONS" + with)) {
-            SQLException failed = assertThrows(SQLException.class, () -> sql.run(statement), statement);
-            assertEquals(sqlState, failed.getSQLState(), failed.toString());
-            assertTrue(String.valueOf(failed.getMessage()).contains(part), failed.toString());
-            assertNamesTheLocationOnce(sql, failed);
+            SQLException error = assertThrows(SQLException.class, () -> sql.run(statement), statement);
+            assertEquals(sqlState, error.getSQLState(), error.toString());
+            assertTrue(String.valueOf(error.getMessage()).contains(part), error.toString());
+            assertNamesTheLocationOnce(sql, error);
             StringWriter text = new StringWriter();
-            failed.printStackTrace(new PrintWriter(text));
+            error.printStackTrace(new PrintWriter(text));
             assertFalse(text.toString().contains(S3Server.SECRET_KEY), text.toString());
             assertFalse(text.toString().contains("hunter2"), text.toString());
         }
     }
 
-    private static void assertNamesTheLocationOnce(SqlOnS3 sql, SQLException failed) {
-        String message = String.valueOf(failed.getMessage());
+    private static void assertNamesTheLocationOnce(SqlOnS3 sql, SQLException error) {
+        String message = String.valueOf(error.getMessage());
         assertTrue(message.split(Pattern.quote(sql.uri("")), -1).length <= 2, message);
     }
 
-    /** At whatever request: what is certain is said, and where it is, once. */
     @ParameterizedTest
     @CsvSource({
         "GET, 403, AccessDenied, 58030",
@@ -153,7 +154,8 @@ class S3SqlTest {
         "HEAD, 403, AccessDenied, 58030",
         "DELETE, 403, AccessDenied, 58030"
     })
-    void aRequestThatFailsIsToldOnce(String method, int status, String code, String ofClaim) throws Exception {
+    void failedRequestNamesLocationOnlyOnce(String method, int status, String code, String claimSqlState)
+            throws Exception {
         for (ManifestDatabase manifests : List.of(ManifestDatabase.OBJECT_STORE, ManifestDatabase.H2)) {
             try (DroppingProxy proxy = new DroppingProxy(S3Server.INSTANCE.port());
                     SqlOnS3 sql = new SqlOnS3(manifests.option(), S3Server.INSTANCE.newLocation(), proxy.port())) {
@@ -170,7 +172,7 @@ class S3SqlTest {
                     try {
                         sql.run(statement);
                     } catch (SQLException e) {
-                        assertTrue(List.of("58030", ofClaim).contains(e.getSQLState()), e.toString());
+                        assertTrue(List.of("58030", claimSqlState).contains(e.getSQLState()), e.toString());
                         assertNamesTheLocationOnce(sql, e);
                     }
                 }
@@ -179,18 +181,18 @@ class S3SqlTest {
     }
 
     @Test
-    void aBucketThatIsNotThereIsNamed() throws SQLException {
-        URI nowhere = URI.create("s3://no-such-bucket/x/");
-        try (SqlOnS3 sql = new SqlOnS3("object_store", nowhere, S3Server.INSTANCE.port())) {
+    void errorNamesMissingBucket() throws SQLException {
+        URI missingBucket = URI.create("s3://no-such-bucket/x/");
+        try (SqlOnS3 sql = new SqlOnS3("object_store", missingBucket, S3Server.INSTANCE.port())) {
             fill(sql);
             assertFails(sql, sql.with(), "58030", "no-such-bucket");
-            SQLException failed = assertThrows(SQLException.class, () -> sql.query(ROWS + sql.snapshot("t", "")));
-            assertEquals("58030", failed.getSQLState(), failed.toString());
+            SQLException error = assertThrows(SQLException.class, () -> sql.query(ROWS + sql.snapshot("t", "")));
+            assertEquals("58030", error.getSQLState(), error.toString());
         }
     }
 
     @Test
-    void aServerThatDoesNotAnswerIsNamed() throws Exception {
+    void connectionErrorNamesLocation() throws Exception {
         int closedPort;
         try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             closedPort = closed.getLocalPort();
@@ -202,7 +204,7 @@ class S3SqlTest {
     }
 
     @Test
-    void credentialsThatAreRefusedAreNotTold() throws Exception {
+    void authenticationErrorOmitsSecretKey() throws Exception {
         S3Proxy other = S3Proxy.builder()
                 .blobStore(new TransientNio2BlobStore())
                 .endpoint(URI.create("http://127.0.0.1:0"))
@@ -218,7 +220,7 @@ class S3SqlTest {
     }
 
     @Test
-    void aManifestStoreThatIsNotThereIsAnErrorWithoutItsPassword() throws SQLException {
+    void manifestStoreErrorOmitsPassword() throws SQLException {
         try (SqlOnS3 sql = new SqlOnS3("jdbc:postgresql://127.0.0.1:1/none?user=u&password=hunter2")) {
             fill(sql);
             assertFails(sql, sql.with(), "58030", "manifest store");
@@ -226,7 +228,7 @@ class S3SqlTest {
     }
 
     @Test
-    void anOptionThatIsWrongIsNamed() throws SQLException {
+    void errorNamesInvalidOption() throws SQLException {
         try (SqlOnS3 sql = new SqlOnS3("object_store")) {
             fill(sql);
             assertFails(sql, " WITH (path_style = 'perhaps')", "22023", "path_style");

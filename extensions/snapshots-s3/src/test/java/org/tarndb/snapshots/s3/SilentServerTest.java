@@ -19,13 +19,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.testkit.Interleavings;
 
-/**
- * An S3 that takes requests and does not answer, to clients that would wait for an hour: statements end because they are cancelled,
- * or their time is over.
- */
+/** Tests that cancellation and query timeouts end a statement while S3 accepts requests but never responds. */
 @Timeout(60)
 class SilentServerTest {
-    private static SqlOnS3 tables(String manifestStore) throws SQLException {
+    private static SqlOnS3 createTable(String manifestStore) throws SQLException {
         SqlOnS3 sql = new SqlOnS3(manifestStore);
         sql.run("CREATE TABLE t (id INT PRIMARY KEY, x INT)", "INSERT INTO t VALUES (1, 0), (2, 0), (3, 0), (4, 0)");
         return sql;
@@ -35,11 +32,11 @@ class SilentServerTest {
         return "PUBLISH TABLE t TO '" + sql.uri("t") + "'" + with;
     }
 
-    /** Runs a statement and cancels it when the server has fallen silent; its SQLSTATE, or "" if it succeeded. */
-    private static String cancelled(SqlOnS3 sql, String text, CountDownLatch silent) throws Exception {
+    /** Runs a statement and cancels it once a request hangs. Returns the SQLSTATE, or "" on success. */
+    private static String runAndCancel(SqlOnS3 sql, String text, CountDownLatch hanging) throws Exception {
         try (Connection connection = DriverManager.getConnection(sql.url());
                 Statement statement = connection.createStatement()) {
-            Thread canceller = new Thread(() -> cancelAfter(silent, statement));
+            Thread canceller = new Thread(() -> cancelAfter(hanging, statement));
             canceller.start();
             try {
                 statement.execute(text);
@@ -47,15 +44,15 @@ class SilentServerTest {
             } catch (SQLException e) {
                 return String.valueOf(e.getSQLState());
             } finally {
-                silent.countDown();
+                hanging.countDown();
                 canceller.join();
             }
         }
     }
 
-    private static void cancelAfter(CountDownLatch silent, Statement statement) {
+    private static void cancelAfter(CountDownLatch hanging, Statement statement) {
         try {
-            silent.await();
+            hanging.await();
             statement.cancel();
         } catch (SQLException | InterruptedException e) {
             throw new IllegalStateException(e);
@@ -70,30 +67,30 @@ class SilentServerTest {
                 "EXPIRE SNAPSHOTS FROM '%s' RETAIN 1 VERSIONS%s",
                 "CREATE TAG x ON '%s'%s"
             })
-    void aStatementThatIsCancelledEnds(String text) throws Exception {
-        try (SqlOnS3 sql = tables("object_store");
+    void cancelEndsStatement(String text) throws Exception {
+        try (SqlOnS3 sql = createTable("object_store");
                 DroppingProxy proxy = new DroppingProxy(S3Server.INSTANCE.port())) {
-            CountDownLatch silent = proxy.fallSilentAfter(0);
+            CountDownLatch hanging = proxy.fallSilentAfter(0);
             String statement = String.format(text, sql.uri("t"), sql.withPatience(proxy.port()));
-            assertEquals("57014", cancelled(sql, statement, silent));
+            assertEquals("57014", runAndCancel(sql, statement, hanging));
         }
     }
 
-    /** The version is looked for when the query is prepared, its rows when they are read. */
+    /** Covers the requests of both planning and execution. */
     @Test
-    void aQueryThatIsCancelledEndsWhereverTheServerFellSilent() throws Exception {
-        try (SqlOnS3 sql = tables("object_store");
+    void cancelEndsQueryAtEveryRequest() throws Exception {
+        try (SqlOnS3 sql = createTable("object_store");
                 DroppingProxy proxy = new DroppingProxy(S3Server.INSTANCE.port())) {
             sql.run(publish(sql, sql.with()));
             String query = "SELECT sum(x + id) FROM " + sql.patientSnapshot("t", proxy.port());
             proxy.fallSilentAfter(Integer.MAX_VALUE);
             assertEquals(List.of("10"), sql.query(query));
             int requests = proxy.requests().size();
-            for (int passed = 0; passed < requests; passed++) {
-                CountDownLatch silent = proxy.fallSilentAfter(passed);
-                String id = passed + " of " + requests;
+            for (int forwarded = 0; forwarded < requests; forwarded++) {
+                CountDownLatch hanging = proxy.fallSilentAfter(forwarded);
+                String id = forwarded + " of " + requests;
                 try (Statement statement = sql.connection().createStatement()) {
-                    Thread canceller = new Thread(() -> cancelAfter(silent, statement));
+                    Thread canceller = new Thread(() -> cancelAfter(hanging, statement));
                     canceller.start();
                     SQLException failed = assertThrows(SQLException.class, () -> read(statement, query), id);
                     canceller.join();
@@ -110,8 +107,8 @@ class SilentServerTest {
     }
 
     @Test
-    void aStatementWhoseTimeIsOverEnds() throws Exception {
-        try (SqlOnS3 sql = tables("object_store");
+    void queryTimeoutEndsStatement() throws Exception {
+        try (SqlOnS3 sql = createTable("object_store");
                 DroppingProxy proxy = new DroppingProxy(S3Server.INSTANCE.port());
                 Statement statement = sql.connection().createStatement()) {
             proxy.fallSilentAfter(0);
@@ -122,25 +119,28 @@ class SilentServerTest {
         }
     }
 
-    /** Before the claim is sent nothing is published; from there on it is found out, or said to be unknown. */
+    /**
+     * Before the version is claimed, nothing is published. Afterward, the outcome is either verified or reported as
+     * unknown.
+     */
     @ParameterizedTest
     @EnumSource(names = {"OBJECT_STORE", "H2"})
-    void aPublicationIsWholeOrNothingWhereverTheServerFellSilent(ManifestDatabase manifests) throws Exception {
-        List<String> requests = requestsOfAPublication(manifests);
+    void canceledPublishIsAtomicAtEveryRequest(ManifestDatabase manifests) throws Exception {
+        List<String> requests = publishRequests(manifests);
         List<Interleavings.Action> runs = new ArrayList<>();
         for (int i = 0; i < requests.size(); i++) {
-            int passed = i;
-            // Where it reads what the last version consists of, one place is as good as the other.
+            int forwarded = i;
+            // Skip reads of the previous version's manifests, which all behave the same way.
             if (!requests.get(i).matches("(GET|HEAD).*avro")) {
-                runs.add(() -> publishOnce(manifests, passed));
+                runs.add(() -> publishOnce(manifests, forwarded));
             }
         }
         Interleavings.inParallel(runs.toArray(Interleavings.Action[]::new));
     }
 
-    /** Of the second version; the store has been probed. */
-    private static List<String> requestsOfAPublication(ManifestDatabase manifests) throws Exception {
-        try (SqlOnS3 sql = tables(manifests.option());
+    /** Returns the requests for the second version, which exclude the one-time probe. */
+    private static List<String> publishRequests(ManifestDatabase manifests) throws Exception {
+        try (SqlOnS3 sql = createTable(manifests.option());
                 DroppingProxy proxy = new DroppingProxy(S3Server.INSTANCE.port())) {
             sql.run(publish(sql, sql.withPatience(proxy.port())), "UPDATE t SET x = 1");
             proxy.fallSilentAfter(Integer.MAX_VALUE);
@@ -149,14 +149,14 @@ class SilentServerTest {
         }
     }
 
-    private static void publishOnce(ManifestDatabase manifests, int passed) throws Exception {
-        try (SqlOnS3 sql = tables(manifests.option());
+    private static void publishOnce(ManifestDatabase manifests, int forwarded) throws Exception {
+        try (SqlOnS3 sql = createTable(manifests.option());
                 DroppingProxy proxy = new DroppingProxy(S3Server.INSTANCE.port())) {
             String publish = publish(sql, sql.withPatience(proxy.port()));
             sql.run(publish, "UPDATE t SET x = 1");
-            CountDownLatch silent = proxy.fallSilentAfter(passed);
-            String state = cancelled(sql, publish, silent);
-            String id = passed + " passed on, " + proxy.requests().get(passed) + ": " + state;
+            CountDownLatch hanging = proxy.fallSilentAfter(forwarded);
+            String state = runAndCancel(sql, publish, hanging);
+            String id = forwarded + " passed on, " + proxy.requests().get(forwarded) + ": " + state;
             String seen = sum(sql);
             switch (state) {
                 case "" -> assertEquals("4", seen, id);

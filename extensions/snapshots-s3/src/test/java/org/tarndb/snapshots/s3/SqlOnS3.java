@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.tarndb.snapshots.testkit.SqlClient;
 
-/** A database in memory, and a location of its own in S3. */
+/** A SQL client with its own in-memory database and S3 location. */
 final class SqlOnS3 extends SqlClient {
     private static final AtomicInteger DATABASES = new AtomicInteger();
 
@@ -28,17 +28,17 @@ final class SqlOnS3 extends SqlClient {
         this.manifestStore = manifestStore;
     }
 
-    /** The option {@code manifest_store}. */
+    /** Returns the value of the {@code manifest_store} option. */
     String store() {
         return manifestStore;
     }
 
-    /** A table's URI, or that of all when its name is empty. */
+    /** Returns a table's URI, or the parent location if the name is empty. */
     String uri(String table) {
         return table.isEmpty() ? base : base + "/" + table;
     }
 
-    /** The options of the location. */
+    /** Returns the WITH clause for the location. */
     String with() {
         return with(manifestStore);
     }
@@ -47,19 +47,19 @@ final class SqlOnS3 extends SqlClient {
         return " WITH (endpoint = '" + endpoint + "', path_style = true, manifest_store = '" + store + "')";
     }
 
-    /** The options of the location for one who asks another port and would wait there for an hour. */
+    /** Returns a WITH clause for the given port with a one-hour request timeout. */
     String withPatience(int port) {
         return " WITH (endpoint = 'http://127.0.0.1:" + port
                 + "', path_style = true, request_timeout = 3600, manifest_store = '" + manifestStore + "')";
     }
 
-    /** The latest version in FROM, as {@link #withPatience} has it. */
+    /** Returns a {@code snapshot(...)} call for the given port with a one-hour request timeout. */
     String patientSnapshot(String table, int port) {
         return "snapshot('" + uri(table) + "?path_style=true&request_timeout=3600&endpoint="
                 + encode("http://127.0.0.1:" + port) + "&manifest_store=" + encode(manifestStore) + "')";
     }
 
-    /** In FROM: one version, ", 7", or the latest, "". */
+    /** Returns a {@code snapshot(...)} call. The version is an argument such as ", 7", or "" for the latest. */
     String snapshot(String table, String version) {
         return "snapshot('" + uri(table) + "?path_style=true&endpoint=" + encode(endpoint) + "&manifest_store="
                 + encode(manifestStore) + "'" + version + ")";
@@ -69,7 +69,7 @@ final class SqlOnS3 extends SqlClient {
         return URLEncoder.encode(value, StandardCharsets.UTF_8);
     }
 
-    /** Of SHOW SNAPSHOTS. */
+    /** Returns one column of SHOW SNAPSHOTS. */
     List<String> shown(String column, String table) throws SQLException {
         return column(column, "SHOW SNAPSHOTS FROM '" + uri(table) + "'" + with());
     }

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tarndb.snapshots.testkit.Crashed;
@@ -18,29 +19,28 @@ import org.tarndb.snapshots.testkit.StoreCall;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
 import org.tarndb.snapshots.testkit.StoreFaults;
 
-/**
- * Two tables are published together to S3, with a database as manifest store, and the publisher is broken off at each of its calls
- * that matter: a reader sees both of them or none.
- */
+/** Tests that publishing two tables to S3 is atomic when the publisher fails at any metadata write. */
+@Tag("interop")
 class TogetherOnS3Test {
-    /** What happens at one call. */
-    private enum Trouble {
+    private enum Fault {
         CRASH,
         LOST_ANSWER
     }
 
-    /** Of each table staging, final name, row, staging again, and hint; and one claim. */
+    /**
+     * Five writes per table (stage, finalize, update the row, delete the staged copy, write the hint) and one claim.
+     */
     private static final int CHANGES = 11;
 
-    /** Strikes at one of the calls that change what readers see: manifests, rows and hints. Files come before them. */
-    private static final class AtChange implements StoreFaults {
-        private final Trouble trouble;
+    /** Injects a fault at the n-th write of a manifest, manifest store row or version hint. */
+    private static final class FaultAtWrite implements StoreFaults {
+        private final Fault fault;
         private final int change;
         private final List<StoreCall> changes = new ArrayList<>();
         private final ScriptedFaults faults = new ScriptedFaults();
 
-        AtChange(Trouble trouble, int change) {
-            this.trouble = trouble;
+        FaultAtWrite(Fault fault, int change) {
+            this.fault = fault;
             this.change = change;
         }
 
@@ -49,14 +49,14 @@ class TogetherOnS3Test {
             if (isChange(call)) {
                 changes.add(call);
                 if (changes.size() - 1 == change) {
-                    strike();
+                    inject();
                 }
             }
             faults.before(call);
         }
 
-        private void strike() {
-            if (trouble == Trouble.CRASH) {
+        private void inject() {
+            if (fault == Fault.CRASH) {
                 faults.crashAt(0, false);
             } else {
                 faults.loseAnswerAt(0);
@@ -77,39 +77,41 @@ class TogetherOnS3Test {
     }
 
     @AfterEach
-    void withoutFaults() {
+    void clearFaults() {
         FaultyStores.use(new ScriptedFaults());
     }
 
     @ParameterizedTest
     @EnumSource(names = "POSTGRESQL")
-    void aReaderSeesBothOrNone(ManifestDatabase manifests) throws SQLException {
+    void readerSeesBothTablesOrNeither(ManifestDatabase manifests) throws SQLException {
         try (SqlOnS3 sql = new SqlOnS3(manifests.option())) {
             sql.run("CREATE TABLE t (x INT)", "CREATE TABLE u (x INT)");
             sql.run("INSERT INTO t VALUES (0)", "INSERT INTO u VALUES (0)");
             int round = 0;
-            AtChange never = new AtChange(Trouble.CRASH, CHANGES);
+            FaultAtWrite never = new FaultAtWrite(Fault.CRASH, CHANGES);
             assertTrue(publish(sql, ++round, never));
             assertEquals(CHANGES, never.changes.size(), never.changes::toString);
-            assertEquals(round, seen(sql, "without trouble"));
+            assertEquals(round, publishedValue(sql, "without faults"));
             for (int change = 0; change < CHANGES; change++) {
-                for (Trouble trouble : Trouble.values()) {
-                    runOnce(sql, ++round, new AtChange(trouble, change));
+                for (Fault fault : Fault.values()) {
+                    runOnce(sql, ++round, new FaultAtWrite(fault, change));
                 }
             }
         }
     }
 
-    private static void runOnce(SqlOnS3 sql, int round, AtChange faults) throws SQLException {
+    private static void runOnce(SqlOnS3 sql, int round, FaultAtWrite faults) throws SQLException {
         boolean succeeded = publish(sql, round, faults);
-        String id = faults.trouble + " at " + faults.changes.get(faults.change);
-        int seen = seen(sql, id);
-        assertTrue(seen == round || (seen == round - 1 && !succeeded), id + ": sees " + seen + " of " + round);
+        String id = faults.fault + " at " + faults.changes.get(faults.change);
+        int publishedValue = publishedValue(sql, id);
+        assertTrue(
+                publishedValue == round || (publishedValue == round - 1 && !succeeded),
+                id + ": sees " + publishedValue + " of " + round);
         sql.run("PUBLISH TABLE t, u TO '" + sql.uri("") + "'" + sql.with());
-        assertEquals(round, seen(sql, id), id);
+        assertEquals(round, publishedValue(sql, id), id);
     }
 
-    /** Gives whether it was said to have succeeded. */
+    /** Updates and publishes both tables, and returns whether the statement succeeded. */
     private static boolean publish(SqlOnS3 sql, int round, StoreFaults faults) throws SQLException {
         sql.run("UPDATE t SET x = " + round, "UPDATE u SET x = " + round);
         FaultyStores.use(faults);
@@ -128,8 +130,8 @@ class TogetherOnS3Test {
         }
     }
 
-    /** What both tables have in their latest versions. */
-    private static int seen(SqlOnS3 sql, String id) throws SQLException {
+    /** Asserts that the latest versions of both tables agree, and returns their value. */
+    private static int publishedValue(SqlOnS3 sql, String id) throws SQLException {
         assertEquals(publications(sql, "t"), publications(sql, "u"), id);
         List<String> rows = sql.query("SELECT x FROM " + sql.snapshot("t", ""));
         assertEquals(rows, sql.query("SELECT x FROM " + sql.snapshot("u", "")), id);
@@ -137,7 +139,7 @@ class TogetherOnS3Test {
         return Integer.parseInt(rows.get(0));
     }
 
-    /** CSN and publication of each version. */
+    /** Returns the CSN and publication ID of each version. */
     private static List<String> publications(SqlOnS3 sql, String table) throws SQLException {
         List<String> publications = new ArrayList<>();
         for (String row : sql.query("SHOW SNAPSHOTS FROM '" + sql.uri(table) + "'" + sql.with())) {

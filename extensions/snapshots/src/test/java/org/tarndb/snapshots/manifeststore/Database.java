@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.manifeststore;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Properties;
@@ -8,6 +7,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.tarndb.snapshots.testkit.MemoryObjectStore;
 import org.tarndb.snapshots.testkit.StorePair;
+import org.tarndb.storage.testkit.ExternalPrograms;
+import org.tarndb.storage.testkit.PostgresServer;
 
 /** The databases that the manifest table is tested on, for real. */
 enum Database {
@@ -26,7 +27,7 @@ enum Database {
     POSTGRESQL {
         @Override
         String newUrl() {
-            return Server.INSTANCE.getJdbcUrl("postgres", "postgres");
+            return PostgresServer.url();
         }
     };
 
@@ -42,7 +43,7 @@ enum Database {
 
     /** Rows in Tarn and in PostgreSQL; they are shared by many tests, with tables of their own. */
     static Stream<StorePair> pairs() {
-        return Stream.of(TARN, POSTGRESQL).map(database -> {
+        return Stream.of(ExternalPrograms.ENABLED ? POSTGRESQL : TARN).map(database -> {
             String url = database.newUrl();
             JdbcManifestStoreOptions options = newTable();
             return new StorePair("memory, " + database, MemoryObjectStore::new, () -> {
@@ -57,22 +58,5 @@ enum Database {
 
     static Properties noProperties() {
         return new Properties();
-    }
-
-    /** One server for the JVM; it ends with it. */
-    private static final class Server {
-        static final EmbeddedPostgres INSTANCE = start();
-
-        private static EmbeddedPostgres start() {
-            try {
-                return EmbeddedPostgres.builder()
-                        .setServerConfig("fsync", "off")
-                        .setServerConfig("synchronous_commit", "on")
-                        .setServerConfig("max_connections", "60")
-                        .start();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 }

@@ -2,6 +2,7 @@ package org.tarndb.snapshots.manifeststore;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.tarndb.snapshots.manifest.ExternalManifestStore;
 import org.tarndb.snapshots.testkit.ManifestStoreContract;
 
@@ -41,6 +42,7 @@ class JdbcManifestStoreContractTest {
     }
 
     @Nested
+    @Tag("interop")
     class OnPostgres extends Suite {
         OnPostgres() {
             super(Database.POSTGRESQL);

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.layout.LayoutOptions;
@@ -29,20 +29,17 @@ import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.Values;
 
-/** DuckDB reads the data files. It has a native part, which there may be none of for this machine. */
+/** Tests that DuckDB reads the published Parquet files. DuckDB needs a native library, so this is an interop test. */
+@Tag("interop")
 class DuckDbTest {
     @TempDir
     Path directory;
 
-    private static Connection connect() {
-        try {
-            return DriverManager.getConnection("jdbc:duckdb:");
-        } catch (SQLException | LinkageError e) {
-            return Assumptions.abort("no DuckDB for this machine: " + e);
-        }
+    private static Connection connect() throws SQLException {
+        return DriverManager.getConnection("jdbc:duckdb:");
     }
 
-    /** The SQL type that DuckDB must see. */
+    /** Returns the type that DuckDB should report for a column. */
     private static String typeName(FileColumn column) {
         return switch (column.fileType()) {
             case BOOLEAN -> "BOOLEAN";
@@ -63,7 +60,7 @@ class DuckDbTest {
         };
     }
 
-    /** An expression that tells any two values of the type apart, as text. */
+    /** Returns a DuckDB expression that reads the column without losing information. */
     private static String exact(FileColumn column) {
         String name = '"' + column.name() + '"';
         return switch (column.fileType()) {
@@ -108,7 +105,7 @@ class DuckDbTest {
     }
 
     @Test
-    void everyTypeIsReadExactly() throws SQLException {
+    void readsEveryTypeExactly() throws SQLException {
         long seed = new Random().nextLong();
         PublishedDirectory published = new PublishedDirectory(directory);
         published.fillWithAllTypes(300, new Random(seed));
@@ -143,9 +140,9 @@ class DuckDbTest {
         return types;
     }
 
-    /** DuckDB skips row groups by the statistics of our files: a condition loses no row by it. */
+    /** DuckDB skips row groups by their statistics, so incorrect statistics would lose rows. */
     @Test
-    void conditionsLoseNoRow() throws SQLException {
+    void filtersLoseNoRows() throws SQLException {
         PublishedDirectory published = new PublishedDirectory(directory);
         published.fillWithAllTypes(600, new Random(1));
         published.publish();
@@ -155,21 +152,20 @@ class DuckDbTest {
             for (FileColumn column :
                     new FileRows(published.database.table(1)).schema().columns()) {
                 String name = '"' + column.name() + '"';
-                String middle = "(SELECT median(x) FROM (SELECT " + name + " x FROM " + files + "))";
+                String median = "(SELECT median(x) FROM (SELECT " + name + " x FROM " + files + "))";
                 if (column.fileType().isFloating() || column.fileType().name().matches("BIGINT|INTEGER|DECIMAL")) {
-                    String some = "SELECT count(*) FROM " + files + " WHERE " + name;
+                    String filtered = "SELECT count(*) FROM " + files + " WHERE " + name;
                     assertEquals(
                             count(statement, "SELECT count(" + name + ") FROM " + files),
-                            count(statement, some + " >= " + middle) + count(statement, some + " < " + middle),
+                            count(statement, filtered + " >= " + median) + count(statement, filtered + " < " + median),
                             column.toString());
                 }
             }
         }
     }
 
-    /** Each file has rows of one partition, in their order: what DuckDB finds there by itself. */
     @Test
-    void partitionedFilesAreDividedAndSorted() throws SQLException {
+    void eachFileHoldsOneSortedPartition() throws SQLException {
         PublishedDirectory published = new PublishedDirectory(directory);
         published.fillWithAllTypes(500, new Random(2));
         published.publish(new LayoutOptions("c1, truncate(64, c2)", "c5 DESC NULLS LAST"));

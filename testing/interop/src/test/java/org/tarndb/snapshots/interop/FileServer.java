@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The files of a directory over HTTP, whole or a range of bytes (RFC 9110, section 14). */
+/** Serves a directory over HTTP, with support for byte ranges (RFC 9110, section 14). */
 final class FileServer implements AutoCloseable {
     private static final Pattern RANGE = Pattern.compile("bytes=(\\d+)-(\\d+)");
 
@@ -44,10 +44,10 @@ final class FileServer implements AutoCloseable {
             }
             byte[] content = Files.readAllBytes(file);
             String range = exchange.getRequestHeaders().getFirst("Range");
-            Matcher asked = RANGE.matcher(range == null ? "" : range);
-            if (asked.matches()) {
-                int from = Integer.parseInt(asked.group(1));
-                int to = Math.min(content.length - 1, Integer.parseInt(asked.group(2)));
+            Matcher requested = RANGE.matcher(range == null ? "" : range);
+            if (requested.matches()) {
+                int from = Integer.parseInt(requested.group(1));
+                int to = Math.min(content.length - 1, Integer.parseInt(requested.group(2)));
                 exchange.getResponseHeaders().set("Content-Range", "bytes " + from + "-" + to + "/" + content.length);
                 send(exchange, 206, Arrays.copyOfRange(content, from, to + 1));
             } else {

@@ -35,7 +35,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** Partitioned and sorted tables, read by Iceberg's own library. */
+/** Reads partitioned and sorted tables with the Iceberg Java library. */
 class IcebergLayoutsTest {
     @TempDir
     Path directory;
@@ -43,7 +43,7 @@ class IcebergLayoutsTest {
     private PublishedDirectory published;
 
     @BeforeEach
-    void begin() {
+    void setUp() {
         published = new PublishedDirectory(directory);
     }
 
@@ -55,7 +55,7 @@ class IcebergLayoutsTest {
         IcebergRows.assertSame(IcebergRows.expected(published.database), IcebergRows.of(load()), context);
     }
 
-    /** Each file is in the partition of which Iceberg, reading its rows, says that they are. */
+    /** Asserts that the partition Iceberg computes for each row is the partition recorded for its file. */
     private static void assertPartitions(Table table, String context) throws IOException {
         try (CloseableIterable<FileScanTask> tasks = table.newScan().planFiles()) {
             for (FileScanTask task : tasks) {
@@ -80,7 +80,7 @@ class IcebergLayoutsTest {
         }
     }
 
-    private static boolean isPossible(TableDef table, String partitionBy) {
+    private static boolean isSupported(TableDef table, String partitionBy) {
         try {
             FileLayout.of(new LayoutOptions(partitionBy, null), table, FileSchema.of(table));
             return true;
@@ -90,29 +90,31 @@ class IcebergLayoutsTest {
     }
 
     @Test
-    void partitionsOfEveryTypeAreThoseOfIceberg() throws IOException {
+    void partitionTransformsMatchIcebergForEveryType() throws IOException {
         long seed = new Random().nextLong();
         published.fillWithAllTypes(24, new Random(seed));
         TableDef table = published.database.table(1);
         int terms = 0;
         for (ColumnDef column : table.columns()) {
-            List<String> possible = new ArrayList<>();
+            List<String> supported = new ArrayList<>();
             for (String term :
                     List.of("%s", "bucket(3, %s)", "truncate(2, %s)", "year(%s)", "month(%s)", "day(%s)", "hour(%s)")) {
-                // The least decimals are whole multiples of three, and those of two would have no place in the type.
+                // Truncating the minimum decimal (-99...9) to a multiple of 2 overflows its type; it is already a
+                // multiple of 3.
                 boolean isDecimal = column.type().kind() == TypeKind.DECIMAL;
-                String written = String.format(isDecimal ? term.replace("2", "3") : term, column.name());
-                if (isPossible(table, written)) {
-                    possible.add(written);
+                String transform = String.format(isDecimal ? term.replace("2", "3") : term, column.name());
+                if (isSupported(table, transform)) {
+                    supported.add(transform);
                 }
             }
-            terms += possible.size();
-            possible.removeIf(term -> term.startsWith("day") || term.startsWith("month"));
-            if (possible.size() > 1) {
-                possible.removeIf(term -> term.startsWith("year") && possible.contains("hour(" + column.name() + ")"));
+            terms += supported.size();
+            supported.removeIf(term -> term.startsWith("day") || term.startsWith("month"));
+            if (supported.size() > 1) {
+                supported.removeIf(
+                        term -> term.startsWith("year") && supported.contains("hour(" + column.name() + ")"));
             }
-            if (!possible.isEmpty()) {
-                String partitionBy = String.join(", ", possible);
+            if (!supported.isEmpty()) {
+                String partitionBy = String.join(", ", supported);
                 published.publish(new LayoutOptions(partitionBy, null));
                 assertReadExactly(partitionBy + ", seed " + seed);
                 assertPartitions(load(), partitionBy + ", seed " + seed);
@@ -122,7 +124,7 @@ class IcebergLayoutsTest {
     }
 
     @Test
-    void deletionsAndMovesAreSeenAndEarlierSnapshotsStay() throws IOException {
+    void readsDeletesPartitionMovesAndEarlierSnapshots() throws IOException {
         published.fillWithAllTypes(400, new Random(7));
         LayoutOptions layout = new LayoutOptions("c1, c2", "c17 desc, c15 nulls first");
         published.publish(layout);
@@ -148,18 +150,17 @@ class IcebergLayoutsTest {
                 before,
                 IcebergRows.of(IcebergGenerics.read(table).useSnapshot(first.snapshotId())),
                 "the first snapshot");
-        long wanted = published.database.decoded(1).stream()
+        long expected = published.database.decoded(1).stream()
                 .filter(row -> Boolean.TRUE.equals(row[1]))
                 .count();
         assertEquals(
-                wanted,
+                expected,
                 IcebergRows.of(IcebergGenerics.read(table).where(Expressions.equal("C1", true)))
                         .size());
     }
 
-    /** Snapshots of an earlier layout, whose columns are gone. */
     @Test
-    void layoutsAndTheirColumnsComeAndGo() throws IOException {
+    void readsSnapshotsAfterPartitionColumnsChange() throws IOException {
         published.fillWithAllTypes(60, new Random(8));
         published.publish(new LayoutOptions("c2, bucket(2, c17)", "c3"));
         List<String> first = IcebergRows.expected(published.database);
@@ -168,8 +169,8 @@ class IcebergLayoutsTest {
         table = TableAlterations.withChangedColumn(table, 2, new ColumnDef("RENAMED", SqlType.TINYINT, true, null));
         published.database.define(table);
         published.publish(new LayoutOptions("renamed", null));
-        assertReadExactly("without a column of the partitions");
-        assertPartitions(load(), "without a column of the partitions");
+        assertReadExactly("after dropping a partition column");
+        assertPartitions(load(), "after dropping a partition column");
         published.publish(LayoutOptions.NONE);
         assertReadExactly("without partitions");
         Snapshot earlier = load().snapshots().iterator().next();

@@ -33,7 +33,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.type.SqlType;
 
-/** Iceberg's own library, as Spark and others use it, by the table's path alone. */
+/** Reads published tables by path with the Iceberg Java library. */
 class IcebergReadersTest {
     @TempDir
     Path directory;
@@ -41,7 +41,7 @@ class IcebergReadersTest {
     private PublishedDirectory published;
 
     @BeforeEach
-    void begin() {
+    void setUp() {
         published = new PublishedDirectory(directory);
     }
 
@@ -49,7 +49,7 @@ class IcebergReadersTest {
         return new HadoopTables(new Configuration()).load(published.table().toString());
     }
 
-    private void changeSome() {
+    private void deleteRows() {
         TableDef table = published.database.table(1);
         for (long id = 10; id < 40; id++) {
             published.database.remove(1, table.keyCodec().encode(id));
@@ -57,7 +57,7 @@ class IcebergReadersTest {
     }
 
     @Test
-    void everyTypeIsReadExactly() throws IOException {
+    void readsEveryTypeExactly() throws IOException {
         long seed = new Random().nextLong();
         published.fillWithAllTypes(300, new Random(seed));
         published.publish();
@@ -65,11 +65,11 @@ class IcebergReadersTest {
     }
 
     @Test
-    void deletionsAreSeenAndEarlierSnapshotsStay() throws IOException {
+    void readsDeletesAndEarlierSnapshots() throws IOException {
         published.fillWithAllTypes(500, new Random(1));
         published.publish();
         List<String> before = IcebergRows.expected(published.database);
-        changeSome();
+        deleteRows();
         published.publish();
         Table table = load();
         assertEquals(470, IcebergRows.of(table).size());
@@ -87,12 +87,12 @@ class IcebergReadersTest {
                 table.currentSnapshot().summary().get("tarn.csn"));
     }
 
-    /** The hint is only where a reader begins to look. */
+    /** The reader uses the version hint only as the starting point of its search. */
     @Test
-    void aStaleOrMissingHintAndStagedFilesMisleadNobody() throws IOException {
+    void ignoresStaleHintAndStagedFiles() throws IOException {
         published.fillWithAllTypes(200, new Random(2));
         published.publish();
-        changeSome();
+        deleteRows();
         published.publish();
         published.database.commitNothing();
         published.database.remove(1, published.database.table(1).keyCodec().encode(100L));
@@ -111,11 +111,11 @@ class IcebergReadersTest {
     }
 
     @Test
-    void eachVersionOfTheMetadataIsATableOfItsOwn() throws IOException {
+    void readsEachMetadataVersion() throws IOException {
         published.fillWithAllTypes(200, new Random(3));
         published.publish();
         List<String> first = IcebergRows.expected(published.database);
-        changeSome();
+        deleteRows();
         published.publish();
         for (int version = 1; version <= 2; version++) {
             String location =
@@ -130,7 +130,7 @@ class IcebergReadersTest {
     }
 
     @Test
-    void schemasEvolveForReadersToo() throws IOException {
+    void readsEvolvedSchema() throws IOException {
         published.database.define(new TableDef(
                 1,
                 new TableName("PUBLIC", "T"),
@@ -160,17 +160,18 @@ class IcebergReadersTest {
         IcebergRows.assertSame(IcebergRows.expected(published.database), IcebergRows.of(load()), "");
     }
 
-    /** Files are pruned by what the manifests say of each column, and no row is lost by it. */
     @Test
     void statisticsPruneFiles() throws IOException {
         published.fillWithAllTypes(600, new Random(4));
         published.publish();
         Table table = load();
         List<FileScanTask> all = tasks(table, Expressions.alwaysTrue());
-        List<FileScanTask> some = tasks(table, Expressions.lessThan("ID", 20L));
-        assertTrue(some.size() < all.size() / 2, some.size() + " of " + all.size());
-        Expression few = Expressions.and(Expressions.greaterThanOrEqual("ID", 100L), Expressions.lessThan("ID", 150L));
-        assertEquals(50, IcebergRows.of(IcebergGenerics.read(table).where(few)).size());
+        List<FileScanTask> pruned = tasks(table, Expressions.lessThan("ID", 20L));
+        assertTrue(pruned.size() < all.size() / 2, pruned.size() + " of " + all.size());
+        Expression range =
+                Expressions.and(Expressions.greaterThanOrEqual("ID", 100L), Expressions.lessThan("ID", 150L));
+        assertEquals(
+                50, IcebergRows.of(IcebergGenerics.read(table).where(range)).size());
         for (FileScanTask task : all) {
             assertEquals(
                     table.schema().columns().size(), task.file().valueCounts().size());
@@ -196,9 +197,9 @@ class IcebergReadersTest {
         }
     }
 
-    /** For every column and value: what Iceberg keeps by a filter is what a scan without statistics keeps. */
+    /** Incorrect string bounds in a manifest would make Iceberg skip files that contain matches. */
     @Test
-    void filtersOnStringsAndDecimalsLoseNothing() throws IOException {
+    void stringFiltersLoseNoRows() throws IOException {
         published.fillWithAllTypes(400, new Random(5));
         published.publish();
         Table table = load();
@@ -208,16 +209,16 @@ class IcebergReadersTest {
                 SqlType.VARCHAR,
                 published.database.table(1).columns().get(varchar).type());
         for (Object[] row : published.database.decoded(1).subList(0, 40)) {
-            String wanted = (String) row[varchar];
-            if (wanted != null) {
+            String value = (String) row[varchar];
+            if (value != null) {
                 long count = published.database.decoded(1).stream()
-                        .filter(other -> wanted.equals(other[varchar]))
+                        .filter(other -> value.equals(other[varchar]))
                         .count();
                 assertEquals(
                         count,
-                        IcebergRows.of(IcebergGenerics.read(table).where(Expressions.equal(name, wanted)))
+                        IcebergRows.of(IcebergGenerics.read(table).where(Expressions.equal(name, value)))
                                 .size(),
-                        wanted.codePoints().mapToObj(Integer::toHexString).collect(Collectors.joining(" ")));
+                        value.codePoints().mapToObj(Integer::toHexString).collect(Collectors.joining(" ")));
             }
         }
     }

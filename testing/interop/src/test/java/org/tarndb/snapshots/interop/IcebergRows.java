@@ -26,7 +26,7 @@ import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.Values;
 
-/** A table's rows as Iceberg's generic reader gives them, and as it should. */
+/** Formats the actual and expected rows of Iceberg's generic reader for comparison. */
 final class IcebergRows {
     private IcebergRows() {}
 
@@ -36,7 +36,7 @@ final class IcebergRows {
             for (Record record : records) {
                 List<String> values = new ArrayList<>();
                 for (int i = 0; i < record.size(); i++) {
-                    // Where rows are deleted the record also has the row's position, which is no column.
+                    // With position deletes, a record also contains the row position as a metadata column.
                     if (!MetadataColumns.isMetadataColumn(
                             record.struct().fields().get(i).name())) {
                         values.add(text(record.get(i)));
@@ -52,7 +52,7 @@ final class IcebergRows {
         return of(IcebergGenerics.read(table));
     }
 
-    /** What Iceberg's generic records should have, made without our writer: from the table's rows. */
+    /** Computes the expected records from the source table, independently of the Parquet writer. */
     static List<String> expected(SampleDatabase database) {
         TableDef table = database.table(1);
         FileRows rows = new FileRows(table);
@@ -99,7 +99,7 @@ final class IcebergRows {
         return value == null ? "NULL" : value.getClass().getSimpleName() + " " + value;
     }
 
-    /** Names the first difference alone: rows are long. */
+    /** Compares row by row, so that a failure prints only the first difference. */
     static void assertSame(List<String> expected, List<String> actual, String context) {
         assertEquals(expected.size(), actual.size(), context);
         for (int i = 0; i < expected.size(); i++) {

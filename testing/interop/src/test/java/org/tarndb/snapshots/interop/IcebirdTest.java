@@ -22,7 +22,6 @@ import java.util.Random;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,21 +31,21 @@ import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.schema.FileRows;
 import org.tarndb.snapshots.testkit.ForwardingObjectStore;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.testkit.ExternalPrograms;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.Values;
 
 /**
- * icebird, a reader in JavaScript that shares nothing with Iceberg's library, reads a table over HTTP. Needs node and npm, and
- * npm's registry at the first time: the profile "icebird" runs it.
+ * Reads published tables over HTTP with icebird, a JavaScript reader that shares no code with Iceberg Java.
  *
- * <p>It gives decimals as doubles, times of day and timestamps as it has them: points in time in milliseconds, towards 1970;
- * and binary strings as text in UTF-8, whose other bytes are lost. So what is compared is what it can tell.
+ * <p>icebird returns decimals as doubles, truncates timestamps to milliseconds and decodes binary values as UTF-8. The
+ * comparisons allow for these losses.
  */
-@Tag("icebird")
+@Tag("interop")
 class IcebirdTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-    /** A unit in the last place: it multiplies with a power of ten. */
+    /** The relative rounding error of icebird's multiplication by a power of ten. */
     private static final double DECIMAL_ERROR = 0x1p-51;
 
     @TempDir
@@ -55,13 +54,8 @@ class IcebirdTest {
     private FileServer server;
     private PublishedDirectory published;
 
-    @BeforeAll
-    static void install() throws IOException {
-        NodeProgram.install();
-    }
-
     @BeforeEach
-    void begin() throws IOException {
+    void setUp() throws IOException {
         Path files = directory.resolve("published");
         server = new FileServer(files);
         URI location = server.location();
@@ -75,15 +69,16 @@ class IcebirdTest {
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         server.close();
     }
 
     private List<JsonNode> read(String... metadataFile) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of(server.location() + PublishedDirectory.PREFIX));
+        List<String> arguments =
+                new ArrayList<>(List.of("src/test/icebird/read.mjs", server.location() + PublishedDirectory.PREFIX));
         arguments.addAll(List.of(metadataFile));
         List<JsonNode> rows = new ArrayList<>();
-        for (String line : NodeProgram.read(arguments.toArray(String[]::new))) {
+        for (String line : ExternalPrograms.run("node", arguments.toArray(String[]::new))) {
             rows.add(JSON.readTree(line));
         }
         rows.sort(Comparator.comparing(
@@ -125,7 +120,7 @@ class IcebirdTest {
         }
     }
 
-    /** What is no UTF-8 becomes U+FFFD, by other rules than Java's. */
+    /** Compares a binary value. icebird replaces invalid UTF-8 with U+FFFD, by different rules than Java. */
     private static void assertBinary(byte @Nullable [] expected, @Nullable String found, FileColumn column) {
         if (expected == null || found == null) {
             assertTrue(expected == null && found == null, column.toString());
@@ -150,7 +145,7 @@ class IcebirdTest {
         }
         double value = Double.parseDouble(found.substring("number ".length()));
         if (error == 0) {
-            assertEquals(expected, value, column.toString()); // tells -0.0 from 0.0, and NaN is NaN
+            assertEquals(expected, value, column.toString()); // Distinguishes -0.0 from 0.0, and matches NaN.
         } else {
             assertEquals(expected, value, Math.abs(expected) * error, column.toString());
         }
@@ -194,14 +189,14 @@ class IcebirdTest {
     }
 
     @Test
-    void everyTypeIsReadAsIcebirdHasIt() throws IOException {
+    void readsEveryType() throws IOException {
         published.fillWithAllTypes(200, new Random(11));
         published.publish();
         assertRows(expected(), read());
     }
 
     @Test
-    void deletionsAreSeenAndEarlierVersionsStay() throws IOException {
+    void readsDeletesAndEarlierVersions() throws IOException {
         published.fillWithAllTypes(200, new Random(12));
         published.publish();
         List<@Nullable Object[]> first = expected();
@@ -210,9 +205,9 @@ class IcebirdTest {
         assertRows(first, read("v1.metadata.json"));
     }
 
-    /** It believes the hint: a stale one leads to an earlier version, which is whole. Staged files mislead it never. */
+    /** icebird trusts the version hint, so a stale hint leads to an earlier but complete version. */
     @Test
-    void aStaleHintLeadsToAWholeVersion() throws IOException {
+    void staleHintReadsCompleteEarlierVersion() throws IOException {
         published.fillWithAllTypes(200, new Random(13));
         published.publish();
         List<@Nullable Object[]> first = expected();

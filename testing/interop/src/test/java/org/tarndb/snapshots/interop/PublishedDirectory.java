@@ -23,9 +23,9 @@ import org.tarndb.storage.env.Cancellation;
 import org.tarndb.storage.env.Env;
 import org.tarndb.txn.publication.LastPublished;
 
-/** A table, and a directory that it is published to. */
+/** A test fixture that publishes a sample table to a directory. */
 final class PublishedDirectory {
-    /** Of the table's place, without the slash at its end. */
+    /** The table's path in the object store, without a trailing slash. */
     static final String PREFIX = "public/t";
 
     private static final ProtocolListener NO_WARNINGS = (table, version, step, cause) -> {
@@ -40,7 +40,7 @@ final class PublishedDirectory {
         this(directory, new LocalObjectStore(Env.system(), directory.resolve("published")));
     }
 
-    /** @param store has the files in the directory {@code published} */
+    /** Creates a fixture whose store must keep its files in the subdirectory {@code published}. */
     PublishedDirectory(Path directory, ObjectStore store) {
         this.directory = directory;
         PublishOptions options = PublishOptions.in(directory.resolve("temporary"))
@@ -53,7 +53,7 @@ final class PublishedDirectory {
                 LastPublished.inMemory());
     }
 
-    /** The table's directory. */
+    /** Returns the directory of the published table. */
     Path table() {
         return directory.resolve("published").resolve(PREFIX);
     }
@@ -72,7 +72,7 @@ final class PublishedDirectory {
         return writer.publish(publication, Cancellation.never()).get(0);
     }
 
-    /** The table of all types with random rows. */
+    /** Creates a table with a column of every type and fills it with random rows. */
     void fillWithAllTypes(int rows, Random random) {
         TableDef table = SampleTables.ofAllTypes();
         database.define(table);

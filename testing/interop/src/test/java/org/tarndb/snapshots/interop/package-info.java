@@ -1,4 +1,4 @@
-/** Other programs read what Tarn has published. */
+/** Tests that other Iceberg and Parquet implementations can read published tables. */
 @NullMarked
 package org.tarndb.snapshots.interop;
 

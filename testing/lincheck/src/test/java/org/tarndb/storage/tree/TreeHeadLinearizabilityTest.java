@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * A map whose head is a tree that is swapped: what readers of the tip and the confirmed version stand on. Trees share
- * nodes, and an editor changes those in place that are its own; were one of them seen by others, a reader would find it.
+ * Checks a persistent tree behind an atomic reference, which is how database versions are shared. An editor modifies
+ * its own nodes in place; if it modified a shared node, a concurrent reader would observe the change.
  */
 @Param(name = "key", gen = IntGen.class, conf = "0:8")
 @Param(name = "value", gen = IntGen.class, conf = "1:3")
 public class TreeHeadLinearizabilityTest {
-    private final AtomicReference<Tree<Integer>> head = new AtomicReference<>(filled());
+    private final AtomicReference<Tree<Integer>> head = new AtomicReference<>(initialTree());
 
-    /** Several levels high with few entries. */
-    private static Tree<Integer> filled() {
+    /** Creates a tree with a small fanout, so that a few insertions cause splits. */
+    private static Tree<Integer> initialTree() {
         Tree<Integer> tree = Tree.empty(new Fanout(4, 4));
         for (int key = 0; key < 8; key += 2) {
             tree = tree.put(bytes(key), 0);
@@ -57,7 +57,7 @@ public class TreeHeadLinearizabilityTest {
         return valueIn(swap(tree -> tree.remove(bytes(key))), key);
     }
 
-    /** Three changes in one new version. */
+    /** Makes three changes in one new version. */
     @Operation
     public void putThree(@Param(name = "key") int key, @Param(name = "value") int value) {
         swap(tree -> {
@@ -74,7 +74,7 @@ public class TreeHeadLinearizabilityTest {
         return valueIn(current(), key);
     }
 
-    /** All entries of one version. */
+    /** Returns a hash of all entries of one version. */
     @Operation
     public int scan() {
         Tree<Integer> tree = current();
@@ -86,8 +86,8 @@ public class TreeHeadLinearizabilityTest {
         return sum;
     }
 
-    /** What it has to be like, one operation after another. */
-    public static final class Plain {
+    /** The sequential specification. */
+    public static final class Model {
         private final Map<Integer, Integer> map = new HashMap<>(Map.of(0, 0, 2, 0, 4, 0, 6, 0));
 
         private static int orNone(@Nullable Integer value) {
@@ -129,7 +129,7 @@ public class TreeHeadLinearizabilityTest {
                 .actorsPerThread(2)
                 .iterations(15)
                 .invocationsPerIteration(200)
-                .sequentialSpecification(Plain.class)
+                .sequentialSpecification(Model.class)
                 .check(TreeHeadLinearizabilityTest.class);
     }
 }

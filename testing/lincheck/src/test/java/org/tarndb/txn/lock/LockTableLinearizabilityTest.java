@@ -12,8 +12,8 @@ import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Waits;
 
 /**
- * The calls of the lock table that never wait, on one key: over several keys a release is not one step. Each thread is an
- * owner.
+ * Checks the non-blocking lock table operations, with one owner per thread. It uses a single key because releasing
+ * several keys is not atomic.
  */
 @Param(name = "owner", gen = ThreadIdGen.class)
 @Param(name = "mode", gen = IntGen.class, conf = "0:2")
@@ -51,21 +51,21 @@ public class LockTableLinearizabilityTest {
         return locks.heldCount();
     }
 
-    /** What it has to be like, one call after another. */
-    public static final class Plain {
+    /** The sequential specification. */
+    public static final class Model {
         private final Map<Integer, LockMode> holders = new HashMap<>();
 
         public boolean tryAcquire(int owner, int number) {
             LockMode mode = MODES[number];
             LockMode held = holders.get(owner);
-            LockMode wanted = held == null || held == mode ? mode : LockMode.EXCLUSIVE;
+            LockMode requested = held == null || held == mode ? mode : LockMode.EXCLUSIVE;
             for (Map.Entry<Integer, LockMode> holder : holders.entrySet()) {
-                boolean together = wanted == holder.getValue() && wanted != LockMode.EXCLUSIVE;
-                if (holder.getKey() != owner && !together) {
+                boolean compatible = requested == holder.getValue() && requested != LockMode.EXCLUSIVE;
+                if (holder.getKey() != owner && !compatible) {
                     return false;
                 }
             }
-            holders.put(owner, wanted);
+            holders.put(owner, requested);
             return true;
         }
 
@@ -89,7 +89,7 @@ public class LockTableLinearizabilityTest {
                 .actorsPerThread(2)
                 .iterations(15)
                 .invocationsPerIteration(200)
-                .sequentialSpecification(Plain.class)
+                .sequentialSpecification(Model.class)
                 .check(LockTableLinearizabilityTest.class);
     }
 }
