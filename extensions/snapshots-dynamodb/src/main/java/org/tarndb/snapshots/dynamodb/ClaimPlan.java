@@ -7,21 +7,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.snapshots.dynamodb.Transactions.Actions;
+import org.tarndb.snapshots.dynamodb.TransactionRunner.Actions;
 import org.tarndb.snapshots.manifest.ManifestClaim;
 import org.tarndb.snapshots.manifest.ManifestRow;
 import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 
 /** Validates version claims against the stored rows and builds the transaction that inserts them. Immutable. */
-final class ClaimPlan implements Transactions.Plan {
+final class ClaimPlan implements TransactionRunner.Plan {
     /** Each table needs three items: the new row, the counter and a check of the latest row. */
-    static final int MAX_TABLES = Actions.MOST / 3;
+    static final int MAX_TABLES = Actions.MAX_ITEMS / 3;
 
     private static final Comparator<ManifestClaim> BY_VERSION =
             Comparator.comparing(claim -> claim.row().version(), Long::compareUnsigned);
 
-    private final Reads reads;
-    private final Writes writes;
+    private final ManifestReader reads;
+    private final WriteItemFactory writes;
     /** The claims by location, in ascending version order so that each can follow the previous one. */
     private final TreeMap<String, List<ManifestClaim>> claims = new TreeMap<>();
 
@@ -30,7 +30,7 @@ final class ClaimPlan implements Transactions.Plan {
      *
      * @throws IllegalArgumentException if the list is empty or claims a version twice
      */
-    ClaimPlan(Reads reads, Writes writes, List<ManifestClaim> claims) {
+    ClaimPlan(ManifestReader reads, WriteItemFactory writes, List<ManifestClaim> claims) {
         this.reads = reads;
         this.writes = writes;
         if (claims.isEmpty()) {
@@ -43,16 +43,17 @@ final class ClaimPlan implements Transactions.Plan {
 
     private void add(ManifestClaim claim) {
         ManifestRow row = claim.row();
-        Items.checkFits(row.base());
+        ManifestItems.checkFits(row.base());
         List<ManifestClaim> locationClaims = claims.computeIfAbsent(row.base(), base -> new ArrayList<>());
         if (locationClaims.stream().anyMatch(other -> other.row().version() == row.version())) {
-            throw new IllegalArgumentException("duplicate claim for " + Failures.version(row.base(), row.version()));
+            throw new IllegalArgumentException(
+                    "duplicate claim for " + DynamoDbFailures.version(row.base(), row.version()));
         }
         locationClaims.add(claim);
     }
 
     @Override
-    public Optional<Actions> make() throws IOException {
+    public Optional<Actions> build() throws IOException {
         List<TransactWriteItem> rows = new ArrayList<>();
         List<TransactWriteItem> guards = new ArrayList<>();
         for (List<ManifestClaim> locationClaims : claims.values()) {
@@ -62,7 +63,7 @@ final class ClaimPlan implements Transactions.Plan {
             locationClaims.forEach(claim -> rows.add(writes.add(claim.row())));
         }
         Actions actions = new Actions(rows, guards);
-        if (actions.all().size() > Actions.MOST) {
+        if (actions.all().size() > Actions.MAX_ITEMS) {
             throw new IOException("cannot write " + rows.size() + " rows in one DynamoDB transaction; the limit is "
                     + MAX_TABLES + " tables");
         }
@@ -72,7 +73,7 @@ final class ClaimPlan implements Transactions.Plan {
     /** Validates the claims of one location, and adds guards that fail if the rows it read have changed. */
     private boolean validate(List<ManifestClaim> locationClaims, List<TransactWriteItem> guards) throws IOException {
         String base = locationClaims.get(0).row().base();
-        guards.add(writes.count(reads.counter(base)));
+        guards.add(writes.increment(reads.counter(base)));
         if (locationClaims.stream().noneMatch(ManifestClaim::followsLatest)) {
             return true;
         }

@@ -3,8 +3,8 @@ package org.tarndb.snapshots.dynamodb;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.tarndb.snapshots.dynamodb.Reads.Counter;
-import org.tarndb.snapshots.dynamodb.Transactions.Actions;
+import org.tarndb.snapshots.dynamodb.ManifestReader.Counter;
+import org.tarndb.snapshots.dynamodb.TransactionRunner.Actions;
 import org.tarndb.snapshots.manifest.ExternalManifestStore;
 import org.tarndb.snapshots.manifest.ManifestClaim;
 import org.tarndb.snapshots.manifest.ManifestRow;
@@ -20,15 +20,15 @@ import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
  */
 final class DynamoDbManifestStore implements ExternalManifestStore {
     private final DynamoDbClient client;
-    private final Reads reads;
-    private final Writes writes;
-    private final Transactions transactions;
+    private final ManifestReader reads;
+    private final WriteItemFactory writes;
+    private final TransactionRunner transactions;
 
     private DynamoDbManifestStore(DynamoDbClient client, String table, Env env) {
         this.client = client;
-        this.reads = new Reads(client, table);
-        this.writes = new Writes(table);
-        this.transactions = new Transactions(client, table, env);
+        this.reads = new ManifestReader(client, table);
+        this.writes = new WriteItemFactory(table);
+        this.transactions = new TransactionRunner(client, table, env);
     }
 
     /**
@@ -37,9 +37,9 @@ final class DynamoDbManifestStore implements ExternalManifestStore {
      * @throws IOException if the table is unreachable, missing or unsuitable
      */
     static DynamoDbManifestStore open(DynamoDbOptions options, Env env) throws IOException {
-        DynamoDbClient client = Clients.open(options);
+        DynamoDbClient client = DynamoDbClients.open(options);
         try {
-            new TableOpening(client, options, env).run();
+            new TableInitializer(client, options, env).run();
             return new DynamoDbManifestStore(client, options.table(), env);
         } catch (IOException | RuntimeException e) {
             client.close();
@@ -49,12 +49,12 @@ final class DynamoDbManifestStore implements ExternalManifestStore {
 
     @Override
     public Optional<ManifestRow> get(String base, long version) throws IOException {
-        return version == Items.COUNTER_VERSION ? Optional.empty() : reads.get(base, version);
+        return version == ManifestItems.COUNTER_VERSION ? Optional.empty() : reads.get(base, version);
     }
 
     @Override
     public Optional<ManifestRow> getLatestVersion(String base) throws IOException {
-        Items.checkFits(base);
+        ManifestItems.checkFits(base);
         return reads.latest(base);
     }
 
@@ -68,19 +68,20 @@ final class DynamoDbManifestStore implements ExternalManifestStore {
         ClaimPlan plan = new ClaimPlan(reads, writes, claims);
         ManifestRow first = claims.get(0).row();
         String others = claims.size() == 1 ? "" : " and " + (claims.size() - 1) + " more rows";
-        return transactions.write("add " + Failures.version(first.base(), first.version()) + others, plan);
+        return transactions.write("add " + DynamoDbFailures.version(first.base(), first.version()) + others, plan);
     }
 
     @Override
     public boolean putIfExists(ManifestRow row, String expectedPath) throws IOException {
         Actions actions = new Actions(List.of(writes.replace(row, expectedPath)), List.of());
-        return transactions.write("replace " + Failures.version(row.base(), row.version()), () -> Optional.of(actions));
+        return transactions.write(
+                "replace " + DynamoDbFailures.version(row.base(), row.version()), () -> Optional.of(actions));
     }
 
     @Override
     public void delete(String base, long version, String path) throws IOException {
         Actions actions = new Actions(List.of(writes.delete(base, version, path)), List.of());
-        transactions.write("delete " + Failures.version(base, version), () -> Optional.of(actions));
+        transactions.write("delete " + DynamoDbFailures.version(base, version), () -> Optional.of(actions));
     }
 
     /** Deletes the rows in batches, oldest first, so that an old version never appears to be the latest. */
@@ -104,16 +105,16 @@ final class DynamoDbManifestStore implements ExternalManifestStore {
     }
 
     /** Builds a transaction that deletes the oldest rows of a location, up to the transaction size limit. */
-    record DropPlan(Reads reads, Writes writes, String base) implements Transactions.Plan {
+    record DropPlan(ManifestReader reads, WriteItemFactory writes, String base) implements TransactionRunner.Plan {
         @Override
-        public Optional<Actions> make() throws IOException {
+        public Optional<Actions> build() throws IOException {
             Counter counter = reads.counter(base);
-            List<TransactWriteItem> deletions = reads.first(Actions.MOST - 1, base).stream()
+            List<TransactWriteItem> deletions = reads.first(Actions.MAX_ITEMS - 1, base).stream()
                     .map(writes::delete)
                     .toList();
             return deletions.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new Actions(deletions, List.of(writes.count(counter))));
+                    : Optional.of(new Actions(deletions, List.of(writes.increment(counter))));
         }
     }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.tarndb.snapshots.dynamodb.DynamoDbStandIn.Fault;
+import org.tarndb.snapshots.dynamodb.FakeDynamoDb.Fault;
 import org.tarndb.snapshots.manifest.CommitLoop;
 import org.tarndb.snapshots.manifest.ExternalManifestLog;
 import org.tarndb.snapshots.manifest.ManifestClaim;
@@ -40,12 +40,12 @@ class DynamoDbFailureTest {
     private static final ManifestRow FINALIZED = new ManifestRow(A.base(), 1, "final", 10, null);
     private static final List<ManifestClaim> BOTH = List.of(ManifestClaim.next(A, null), ManifestClaim.next(B, null));
 
-    private final DynamoDbStandIn server = new DynamoDbStandIn();
+    private final FakeDynamoDb server = new FakeDynamoDb();
     private DynamoDbManifestStore store;
 
     @BeforeEach
     void open() {
-        store = DynamoDbStandIn.open(server.newTable());
+        store = FakeDynamoDb.open(server.newTable());
     }
 
     @AfterEach
@@ -69,21 +69,21 @@ class DynamoDbFailureTest {
     @ParameterizedTest
     @EnumSource
     void retriedWriteIsAppliedOnce(Fault fault) throws IOException {
-        server.plan(WRITE, 2, fault);
+        server.injectFault(WRITE, 2, fault);
         assertTrue(store.putIfNotExists(BOTH));
         assertEquals(3, server.requests(WRITE));
         assertEquals(List.of(A), store.list(A.base()));
         assertEquals(List.of(B), store.list(B.base()));
 
-        server.plan(WRITE, 2, fault);
+        server.injectFault(WRITE, 2, fault);
         assertTrue(store.putIfExists(FINALIZED, "staging"));
         assertEquals(Optional.of(FINALIZED), store.get(A.base(), 1));
 
-        server.plan(WRITE, 2, fault);
+        server.injectFault(WRITE, 2, fault);
         store.delete(A.base(), 1, "final");
         assertEquals(List.of(), store.list(A.base()));
 
-        server.plan(WRITE, 2, fault);
+        server.injectFault(WRITE, 2, fault);
         store.delete(B.base());
         assertEquals(List.of(), store.list(B.base()));
     }
@@ -91,7 +91,7 @@ class DynamoDbFailureTest {
     @ParameterizedTest
     @EnumSource(names = {"ERROR_AFTER", "LOST_AFTER"})
     void appliedWriteWithoutResponseHasUnknownOutcome(Fault fault) throws IOException {
-        server.plan(WRITE, ALWAYS, fault);
+        server.injectFault(WRITE, ALWAYS, fault);
         assertUnknown(assertThrows(IOException.class, () -> store.putIfNotExists(BOTH)));
         assertEquals(5, server.requests(WRITE));
         assertEquals(List.of(A), store.list(A.base()));
@@ -102,14 +102,14 @@ class DynamoDbFailureTest {
     @ParameterizedTest
     @EnumSource(names = {"ERROR_BEFORE", "LOST_BEFORE", "THROTTLED"})
     void unappliedWriteWithoutResponseHasUnknownOutcome(Fault fault) throws IOException {
-        server.plan(WRITE, ALWAYS, fault);
+        server.injectFault(WRITE, ALWAYS, fault);
         assertUnknown(assertThrows(IOException.class, () -> store.putIfNotExists(BOTH)));
         assertEquals(List.of(), store.list(A.base()));
     }
 
     @Test
     void persistentConflictChangesNothing() throws IOException {
-        server.plan(WRITE, ALWAYS, Fault.CONFLICT);
+        server.injectFault(WRITE, ALWAYS, Fault.CONFLICT);
         IOException error = assertThrows(IOException.class, () -> store.putIfNotExists(BOTH));
         assertTrue(String.valueOf(error.getMessage()).contains("nothing was changed"), text(error));
         assertEquals(List.of(), store.list(A.base()));
@@ -119,11 +119,11 @@ class DynamoDbFailureTest {
     @Test
     void retryWithoutTokenConflictsWithOwnWrite() throws IOException {
         server.forgetTokens();
-        server.plan(WRITE, 1, Fault.LOST_AFTER);
+        server.injectFault(WRITE, 1, Fault.LOST_AFTER);
         assertFalse(store.putIfNotExists(BOTH));
         assertEquals(2, server.requests(WRITE));
         assertEquals(Optional.of(A), store.get(A.base(), 1));
-        server.plan(WRITE, 1, Fault.LOST_AFTER);
+        server.injectFault(WRITE, 1, Fault.LOST_AFTER);
         assertFalse(store.putIfExists(FINALIZED, "staging"));
         assertEquals(Optional.of(FINALIZED), store.get(A.base(), 1));
     }
@@ -138,7 +138,7 @@ class DynamoDbFailureTest {
         server.forgetTokens();
         for (int version = 1; version <= 3; version++) {
             byte[] manifest = ("{\"version\": " + version + "}").getBytes(UTF_8);
-            server.plan(WRITE, 1, Fault.LOST_AFTER);
+            server.injectFault(WRITE, 1, Fault.LOST_AFTER);
             List<ManifestLocation> published =
                     loop.commit(List.of(table), latest -> List.of(manifest), new Cancellation());
             assertEquals(version, published.get(0).version());
@@ -150,9 +150,9 @@ class DynamoDbFailureTest {
     @EnumSource(names = "CONFLICT", mode = EnumSource.Mode.EXCLUDE)
     void retriesFailedRead(Fault fault) throws IOException {
         assertTrue(store.putIfNotExists(BOTH));
-        server.plan("GetItem", 2, fault);
+        server.injectFault("GetItem", 2, fault);
         assertEquals(Optional.of(A), store.get(A.base(), 1));
-        server.plan("Query", 2, fault);
+        server.injectFault("Query", 2, fault);
         assertEquals(Optional.of(A), store.getLatestVersion(A.base()));
     }
 
@@ -160,13 +160,13 @@ class DynamoDbFailureTest {
     @EnumSource(names = "CONFLICT", mode = EnumSource.Mode.EXCLUDE)
     void failedReadIsNotReportedAsMissingRow(Fault fault) throws IOException {
         assertTrue(store.putIfNotExists(BOTH));
-        server.plan("GetItem", ALWAYS, fault);
+        server.injectFault("GetItem", ALWAYS, fault);
         IOException error = assertThrows(IOException.class, () -> store.get(A.base(), 17));
         for (String part : List.of(A.base(), "version 17", "manifests-")) {
             assertTrue(String.valueOf(error.getMessage()).contains(part), text(error));
         }
         assertThrows(IOException.class, () -> store.putIfNotExists(BOTH));
-        server.plan("Query", ALWAYS, fault);
+        server.injectFault("Query", ALWAYS, fault);
         assertThrows(IOException.class, () -> store.getLatestVersion(A.base()));
         assertThrows(IOException.class, () -> store.list(A.base()));
         assertThrows(IOException.class, () -> store.delete(A.base()));

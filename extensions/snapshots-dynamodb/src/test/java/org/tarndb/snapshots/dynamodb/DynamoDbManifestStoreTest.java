@@ -23,7 +23,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.snapshots.dynamodb.DynamoDbManifestStore.DropPlan;
-import org.tarndb.snapshots.dynamodb.Transactions.Actions;
+import org.tarndb.snapshots.dynamodb.TransactionRunner.Actions;
 import org.tarndb.snapshots.manifest.ManifestClaim;
 import org.tarndb.snapshots.manifest.ManifestRow;
 import org.tarndb.storage.env.Env;
@@ -38,14 +38,14 @@ class DynamoDbManifestStoreTest {
     private static final String HASH = "0123456789abcdef".repeat(4);
     private static final int WRITERS = 6;
 
-    private final DynamoDbStandIn server = new DynamoDbStandIn();
+    private final FakeDynamoDb server = new FakeDynamoDb();
     private DynamoDbOptions options;
     private DynamoDbManifestStore store;
 
     @BeforeEach
     void open() {
         options = server.newTable();
-        store = DynamoDbStandIn.open(options);
+        store = FakeDynamoDb.open(options);
     }
 
     @AfterEach
@@ -131,7 +131,7 @@ class DynamoDbManifestStoreTest {
         assertTrue(store.putIfNotExists(List.of(ManifestClaim.of(row(BASE, Long.MIN_VALUE + 3, "d")))));
         assertEquals(
                 versions, store.list(BASE).stream().map(ManifestRow::version).toList());
-        server.plan("", 0, DynamoDbStandIn.Fault.CONFLICT);
+        server.injectFault("", 0, FakeDynamoDb.Fault.CONFLICT);
         store.delete(BASE);
         assertEquals(List.of(), store.list(BASE));
         assertTrue(server.requests("TransactWriteItems") >= 2);
@@ -139,13 +139,13 @@ class DynamoDbManifestStoreTest {
 
     /** Claims a version, running an action between the claim's reads and its transaction. */
     private boolean claimWithRace(ManifestClaim claim, Interleavings.Action between) throws IOException {
-        try (DynamoDbClient client = Clients.open(options)) {
-            Transactions transactions = new Transactions(client, options.table(), Env.system());
-            ClaimPlan plan =
-                    new ClaimPlan(new Reads(client, options.table()), new Writes(options.table()), List.of(claim));
-            List<Optional<Actions>> stalePlan = new ArrayList<>(List.of(plan.make()));
+        try (DynamoDbClient client = DynamoDbClients.open(options)) {
+            TransactionRunner transactions = new TransactionRunner(client, options.table(), Env.system());
+            ClaimPlan plan = new ClaimPlan(
+                    new ManifestReader(client, options.table()), new WriteItemFactory(options.table()), List.of(claim));
+            List<Optional<Actions>> stalePlan = new ArrayList<>(List.of(plan.build()));
             between.run();
-            return transactions.write("claim", () -> stalePlan.isEmpty() ? plan.make() : stalePlan.remove(0));
+            return transactions.write("claim", () -> stalePlan.isEmpty() ? plan.build() : stalePlan.remove(0));
         } catch (IOException e) {
             throw e;
         } catch (Exception e) {
@@ -202,12 +202,13 @@ class DynamoDbManifestStoreTest {
     @Test
     void dropRemovesConcurrentlyClaimedVersion() throws Exception {
         claimVersions(1, 2);
-        try (DynamoDbClient client = Clients.open(options)) {
-            Transactions transactions = new Transactions(client, options.table(), Env.system());
-            DropPlan plan = new DropPlan(new Reads(client, options.table()), new Writes(options.table()), BASE);
-            List<Optional<Actions>> stalePlan = new ArrayList<>(List.of(plan.make()));
+        try (DynamoDbClient client = DynamoDbClients.open(options)) {
+            TransactionRunner transactions = new TransactionRunner(client, options.table(), Env.system());
+            DropPlan plan = new DropPlan(
+                    new ManifestReader(client, options.table()), new WriteItemFactory(options.table()), BASE);
+            List<Optional<Actions>> stalePlan = new ArrayList<>(List.of(plan.build()));
             claimVersions(3, 3);
-            assertTrue(transactions.write("drop", () -> stalePlan.isEmpty() ? plan.make() : stalePlan.remove(0)));
+            assertTrue(transactions.write("drop", () -> stalePlan.isEmpty() ? plan.build() : stalePlan.remove(0)));
         }
         assertEquals(List.of(), store.list(BASE));
     }

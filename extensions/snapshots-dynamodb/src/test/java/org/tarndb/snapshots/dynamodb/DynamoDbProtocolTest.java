@@ -23,7 +23,7 @@ import org.tarndb.storage.testkit.ExternalPrograms;
 /** Runs the manifest store contract and the protocol suites against the fake server or, in the interop tier, moto. */
 @Tag("both-tiers")
 class DynamoDbProtocolTest {
-    private static final DynamoDbStandIn FAKE = new DynamoDbStandIn();
+    private static final FakeDynamoDb FAKE = new FakeDynamoDb();
     private static String endpoint = FAKE.endpoint();
 
     @BeforeAll
@@ -36,7 +36,7 @@ class DynamoDbProtocolTest {
             ExternalPrograms.startServer(
                     ExternalPrograms.command("python", script, String.valueOf(port)),
                     Files.createTempDirectory("tarn-moto"),
-                    () -> DynamoDbStandIn.open(newTable()).close());
+                    () -> FakeDynamoDb.open(newTable()).close());
         }
     }
 
@@ -51,7 +51,7 @@ class DynamoDbProtocolTest {
 
     private static StorePair newStores() {
         DynamoDbOptions options = newTable();
-        return new StorePair("memory, dynamodb", MemoryObjectStore::new, () -> DynamoDbStandIn.open(options));
+        return new StorePair("memory, dynamodb", MemoryObjectStore::new, () -> FakeDynamoDb.open(options));
     }
 
     @Nested
@@ -61,12 +61,12 @@ class DynamoDbProtocolTest {
         @Override
         protected ExternalManifestStore openEmpty() {
             options = newTable();
-            return DynamoDbStandIn.open(options);
+            return FakeDynamoDb.open(options);
         }
 
         @Override
         protected ExternalManifestStore openAgain() {
-            return DynamoDbStandIn.open(options);
+            return FakeDynamoDb.open(options);
         }
     }
 

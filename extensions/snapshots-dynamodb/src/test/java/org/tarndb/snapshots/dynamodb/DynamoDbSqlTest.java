@@ -27,7 +27,7 @@ class DynamoDbSqlTest {
     @TempDir
     Path directory;
 
-    private final DynamoDbStandIn server = new DynamoDbStandIn();
+    private final FakeDynamoDb server = new FakeDynamoDb();
     private SqlClient sql;
 
     @BeforeEach
@@ -104,11 +104,11 @@ class DynamoDbSqlTest {
     void outageFailsStatementAndPublishesNothing() throws SQLException, IOException {
         publish();
         sql.run("DELETE FROM u");
-        server.plan("Query", 1000, DynamoDbStandIn.Fault.THROTTLED);
+        server.injectFault("Query", 1000, FakeDynamoDb.Fault.THROTTLED);
         SQLException error = assertThrows(SQLException.class, this::publish);
         assertEquals("58030", error.getSQLState());
         assertTrue(String.valueOf(error.getMessage()).contains("manifests"), error::toString);
-        server.plan("", 0, DynamoDbStandIn.Fault.THROTTLED);
+        server.injectFault("", 0, FakeDynamoDb.Fault.THROTTLED);
         assertEquals(List.of("1"), sql.query("SELECT COUNT(*) FROM snapshot('" + directory.resolve("u") + "')"));
     }
 }

@@ -19,10 +19,10 @@ import org.tarndb.storage.error.TarnException;
 /** The Lance data files of one export, written before any dataset version refers to them. Not thread-safe. */
 final class DataFiles {
     private final FileSystem files;
-    private final DatasetPlace location;
+    private final DatasetLocation location;
     private @Nullable List<FragmentMetadata> fragments;
 
-    DataFiles(FileSystem files, DatasetPlace location) {
+    DataFiles(FileSystem files, DatasetLocation location) {
         this.files = files;
         this.location = location;
     }

@@ -47,7 +47,7 @@ final class DatasetIdentity {
      * @param published the metadata of the dataset's latest version
      * @throws TarnException OBJECT_NOT_IN_STATE for a different table, or PUBLICATION_OUTDATED for a later CSN
      */
-    void requireNotOther(Map<String, String> published) {
+    void checkCanReplace(Map<String, String> published) {
         requireSame(published, SnapshotProperties.DATABASE, export.databaseId());
         requireSame(
                 published,

@@ -37,7 +37,7 @@ final class LanceExport {
     private static final List<String> TABLE = List.of("dataset");
 
     private final TableExport export;
-    private final DatasetPlace place;
+    private final DatasetLocation place;
     private final ManifestLogNamespace namespace;
     private final FileRows fileRows;
     private final Tree<byte[]> rows;
@@ -51,7 +51,7 @@ final class LanceExport {
         this.export = export;
         this.allocator = allocator;
         this.limits = limits;
-        this.place = DatasetPlace.of(export.place());
+        this.place = DatasetLocation.of(export.place());
         this.namespace = new ManifestLogNamespace(
                 export.place(), export.manifests(), export.call().env());
         this.fileRows = new FileRows(export.table());
@@ -79,7 +79,7 @@ final class LanceExport {
                 published = attempt();
             }
         } finally {
-            boolean mayBeReferenced = namespace.published() != null || !namespace.isCertain();
+            boolean mayBeReferenced = namespace.published() != null || !namespace.allOutcomesKnown();
             if (!mayBeReferenced) {
                 files.discard();
             }
@@ -104,7 +104,7 @@ final class LanceExport {
                 .tableId(TABLE)
                 .build()) {
             Map<String, String> published = base.getSchema().getCustomMetadata();
-            identity.requireNotOther(published);
+            identity.checkCanReplace(published);
             return identity.isPublished(published)
                     ? result(base.version(), 0, 0)
                     : commit(new CommitBuilder(base), base.version());

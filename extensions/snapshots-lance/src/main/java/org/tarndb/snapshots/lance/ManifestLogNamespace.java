@@ -38,7 +38,7 @@ import org.tarndb.storage.error.TarnException;
 public final class ManifestLogNamespace implements LanceNamespace {
     private final ManifestTable table;
     private final ManifestLog log;
-    private final DatasetPlace dataset;
+    private final DatasetLocation dataset;
     private final StagedManifests staged;
     private volatile @Nullable ManifestLocation published;
     private volatile @Nullable TarnException failure;
@@ -52,7 +52,7 @@ public final class ManifestLogNamespace implements LanceNamespace {
     public ManifestLogNamespace(ManifestTable table, ManifestLog log, Env env) {
         this.table = table;
         this.log = log;
-        this.dataset = DatasetPlace.of(table);
+        this.dataset = DatasetLocation.of(table);
         this.staged = new StagedManifests(table, log, env);
     }
 
@@ -69,8 +69,8 @@ public final class ManifestLogNamespace implements LanceNamespace {
     }
 
     /** Returns whether the outcome of every commit is known. */
-    boolean isCertain() {
-        return staged.isCertain();
+    boolean allOutcomesKnown() {
+        return staged.allOutcomesKnown();
     }
 
     @Override

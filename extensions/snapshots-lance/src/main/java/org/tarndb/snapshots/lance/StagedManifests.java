@@ -46,7 +46,7 @@ final class StagedManifests {
     }
 
     /** Returns whether the outcome of every commit is known. */
-    boolean isCertain() {
+    boolean allOutcomesKnown() {
         return unresolvedCommits.get() == 0;
     }
 

@@ -249,7 +249,7 @@ class LanceFormatTest {
     /** Lance does not sync the files that it writes. */
     @Test
     void syncsDataFilesAndDirectories() throws IOException {
-        ForcedFiles forced = new ForcedFiles();
+        SyncRecorder forced = new SyncRecorder();
         env = env.withFiles(forced.files());
         define(5);
         publish(1);

@@ -27,12 +27,12 @@ final class ConditionalPut {
     private static final long FIRST_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final S3Client client;
-    private final BreakableCalls calls;
+    private final CancellableCalls calls;
     private final WriteOutcomes writes;
     private final Env env;
 
     ConditionalPut(S3Clients clients, Env env) {
-        this.client = clients.once();
+        this.client = clients.singleAttempt();
         this.calls = clients.calls();
         this.writes = clients.writes();
         this.env = env;
@@ -41,7 +41,7 @@ final class ConditionalPut {
     /** Creates the object and returns the response, or an empty value if the object already exists. */
     Optional<PutObjectResponse> put(PutObjectRequest request, byte[] content, URI object) throws IOException {
         PutObjectRequest conditional = request.toBuilder().ifNoneMatch("*").build();
-        return writes.of("create", object, () -> putWithRetries(conditional, content));
+        return writes.track("create", object, () -> putWithRetries(conditional, content));
     }
 
     private Optional<PutObjectResponse> putWithRetries(PutObjectRequest request, byte[] content) {
@@ -53,7 +53,7 @@ final class ConditionalPut {
                     return Optional.empty();
                 }
                 if (guaranteesNoWrite(e)) {
-                    writes.lastDidNothing();
+                    writes.markLastAttemptNotApplied();
                 }
                 if (!isRetryable(e) || attempt == ATTEMPTS) {
                     throw e;
@@ -73,6 +73,6 @@ final class ConditionalPut {
 
     private void backOff(int attempt) {
         long nanos = Math.floorMod(env.entropy().nextLong(), FIRST_DELAY_NANOS << (attempt - 1));
-        env.waits().awaitUninterruptibly(calls.ended(), env.clock().deadlineAfter(nanos));
+        env.waits().awaitUninterruptibly(calls.cancelSignal(), env.clock().deadlineAfter(nanos));
     }
 }

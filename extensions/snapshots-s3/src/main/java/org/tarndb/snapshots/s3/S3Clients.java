@@ -20,14 +20,15 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
 /**
  * Two S3 clients that share one HTTP client.
  *
- * @param repeating retries failed requests; used for idempotent operations
- * @param once never retries; used for conditional writes, where a retry after a lost response would make the winner
+ * @param retrying retries failed requests; used for idempotent operations
+ * @param singleAttempt never retries; used for conditional writes, where a retry after a lost response would make the winner
  *     appear to have lost. It sends {@code Expect: 100-continue} (RFC 9110, section 10.1.1) so that an early rejection
  *     is not lost when the server closes the connection.
  * @param calls cancels requests of both clients
  * @param writes tracks whether a failed write may have taken effect
  */
-record S3Clients(S3Client repeating, S3Client once, SdkHttpClient http, BreakableCalls calls, WriteOutcomes writes)
+record S3Clients(
+        S3Client retrying, S3Client singleAttempt, SdkHttpClient http, CancellableCalls calls, WriteOutcomes writes)
         implements AutoCloseable {
     private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(10);
 
@@ -35,13 +36,13 @@ record S3Clients(S3Client repeating, S3Client once, SdkHttpClient http, Breakabl
     private static final long EXPECT_CONTINUE_BYTES = 1 << 20;
 
     static S3Clients open(S3Options options, S3Location location) {
-        BreakableCalls calls = new BreakableCalls();
+        CancellableCalls calls = new CancellableCalls();
         SdkHttpClient apache = Apache5HttpClient.builder()
                 .connectionTimeout(CONNECTION_TIMEOUT)
                 .socketTimeout(options.requestTimeout())
                 .build();
         WriteOutcomes writes = new WriteOutcomes();
-        SdkHttpClient http = new BreakableHttpClient(apache, calls, writes);
+        SdkHttpClient http = new TrackingHttpClient(apache, calls, writes);
         RetryStrategy retries = AwsRetryStrategy.standardRetryStrategy().toBuilder()
                 .maxAttempts(options.attempts())
                 .build();
@@ -87,13 +88,13 @@ record S3Clients(S3Client repeating, S3Client once, SdkHttpClient http, Breakabl
 
     @Override
     public void close() {
-        repeating.close();
-        once.close();
+        retrying.close();
+        singleAttempt.close();
         http.close();
     }
 
     /** An HTTP client that registers each request for cancellation and records its outcome. */
-    record BreakableHttpClient(SdkHttpClient http, BreakableCalls calls, WriteOutcomes writes)
+    record TrackingHttpClient(SdkHttpClient http, CancellableCalls calls, WriteOutcomes writes)
             implements SdkHttpClient {
         @Override
         public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
@@ -101,7 +102,7 @@ record S3Clients(S3Client repeating, S3Client once, SdkHttpClient http, Breakabl
             return new ExecutableHttpRequest() {
                 @Override
                 public HttpExecuteResponse call() throws IOException {
-                    calls.begin(prepared);
+                    calls.register(prepared);
                     return writes.send(prepared);
                 }
 

@@ -24,11 +24,11 @@ final class S3Failures {
     }
 
     /** Creates a "could not ..." exception for an operation on an object or prefix. */
-    static IOException failed(String operation, Object object, SdkException e) {
-        return failed(operation, object, "", e);
+    static IOException wrap(String operation, Object object, SdkException e) {
+        return wrap(operation, object, "", e);
     }
 
-    static IOException failed(String operation, Object object, String remark, SdkException e) {
+    static IOException wrap(String operation, Object object, String remark, SdkException e) {
         return new IOException(message(operation, object, remark, e), e);
     }
 

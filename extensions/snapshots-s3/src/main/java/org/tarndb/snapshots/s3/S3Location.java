@@ -39,7 +39,7 @@ record S3Location(URI uri, String bucket, String prefix) {
     }
 
     /** Returns the key relative to the bucket. */
-    String full(String key) {
+    String fullKey(String key) {
         return prefix + Keys.check(key);
     }
 }

@@ -85,7 +85,7 @@ final class S3ObjectReader implements ObjectReader {
         } catch (NoSuchKeyException e) {
             throw new ObjectNotFoundException(object);
         } catch (SdkException e) {
-            throw S3Failures.failed("read", object, e);
+            throw S3Failures.wrap("read", object, e);
         }
     }
 

@@ -59,7 +59,7 @@ final class S3ObjectStore implements ObjectStore {
     S3ObjectStore(S3Location location, S3Clients clients, S3Options options, Env env) {
         this.location = location;
         this.clients = clients;
-        this.client = clients.repeating();
+        this.client = clients.retrying();
         this.conditionalPut = new ConditionalPut(clients, env);
         this.options = options;
         this.env = env;
@@ -73,8 +73,8 @@ final class S3ObjectStore implements ObjectStore {
     @Override
     public ObjectInfo put(String key, byte[] content) throws IOException {
         PutObjectRequest request = putRequest(key, content);
-        PutObjectResponse response =
-                clients.writes().of("put", uriOf(key), () -> client.putObject(request, RequestBody.fromBytes(content)));
+        PutObjectResponse response = clients.writes()
+                .track("put", uriOf(key), () -> client.putObject(request, RequestBody.fromBytes(content)));
         return uploadInfo(key, content.length, response);
     }
 
@@ -88,7 +88,7 @@ final class S3ObjectStore implements ObjectStore {
     private PutObjectRequest putRequest(String key, byte[] content) {
         return PutObjectRequest.builder()
                 .bucket(location.bucket())
-                .key(location.full(key))
+                .key(location.fullKey(key))
                 .contentLength((long) content.length)
                 .checksumCRC32(S3Checksums.crc32(content, content.length))
                 .overrideConfiguration(config -> config.apiCallAttemptTimeout(options.timeoutOf(content.length)))
@@ -97,7 +97,7 @@ final class S3ObjectStore implements ObjectStore {
 
     @Override
     public ObjectInfo putFile(String key, Path file) throws IOException {
-        String fullKey = location.full(key);
+        String fullKey = location.fullKey(key);
         try (FileHandle handle = env.files().open(file, OpenMode.READ)) {
             long sizeBytes = handle.size();
             if (sizeBytes <= options.partSizeBytes()) {
@@ -107,8 +107,9 @@ final class S3ObjectStore implements ObjectStore {
                 }
                 return put(key, content);
             }
-            CompleteMultipartUploadResponse response =
-                    new MultipartPut(clients, location.bucket(), fullKey, uriOf(key)).put(handle, sizeBytes, options);
+            CompleteMultipartUploadResponse response = new MultipartUpload(
+                            clients, location.bucket(), fullKey, uriOf(key))
+                    .put(handle, sizeBytes, options);
             return new ObjectInfo(key, sizeBytes, dateOf(response.sdkHttpResponse()), response.eTag());
         } catch (TarnException e) {
             throw new IOException("could not read " + file + " for upload to " + uriOf(key), e);
@@ -117,7 +118,7 @@ final class S3ObjectStore implements ObjectStore {
 
     @Override
     public Optional<ObjectInfo> head(String key) throws IOException {
-        String fullKey = location.full(key);
+        String fullKey = location.fullKey(key);
         try {
             HeadObjectResponse response =
                     client.headObject(head -> head.bucket(location.bucket()).key(fullKey));
@@ -130,15 +131,15 @@ final class S3ObjectStore implements ObjectStore {
             if (e.statusCode() == S3Failures.NOT_FOUND && !S3Failures.code(e).equals("NoSuchBucket")) {
                 return Optional.empty();
             }
-            throw S3Failures.failed("read metadata of", uriOf(key), e);
+            throw S3Failures.wrap("read metadata of", uriOf(key), e);
         } catch (SdkException e) {
-            throw S3Failures.failed("read metadata of", uriOf(key), e);
+            throw S3Failures.wrap("read metadata of", uriOf(key), e);
         }
     }
 
     @Override
     public byte[] get(String key) throws IOException {
-        String fullKey = location.full(key);
+        String fullKey = location.fullKey(key);
         try {
             return client.getObjectAsBytes(get -> get.bucket(location.bucket())
                             .key(fullKey)
@@ -148,7 +149,7 @@ final class S3ObjectStore implements ObjectStore {
         } catch (NoSuchKeyException e) {
             throw new ObjectNotFoundException(uriOf(key));
         } catch (SdkException e) {
-            throw S3Failures.failed("read", uriOf(key), e);
+            throw S3Failures.wrap("read", uriOf(key), e);
         }
     }
 
@@ -157,7 +158,7 @@ final class S3ObjectStore implements ObjectStore {
     public ObjectReader open(String key) throws IOException {
         GetObjectRequest request = GetObjectRequest.builder()
                 .bucket(location.bucket())
-                .key(location.full(key))
+                .key(location.fullKey(key))
                 .build();
         try {
             ResponseBytes<GetObjectResponse> end = client.getObject(
@@ -174,9 +175,9 @@ final class S3ObjectStore implements ObjectStore {
             if (e.statusCode() == S3Failures.RANGE_NOT_SATISFIABLE) { // An empty object satisfies no range.
                 return new S3ObjectReader(client, request, uriOf(key), S3ObjectReader.Tail.EMPTY, options);
             }
-            throw S3Failures.failed("read", uriOf(key), e);
+            throw S3Failures.wrap("read", uriOf(key), e);
         } catch (SdkException e) {
-            throw S3Failures.failed("read", uriOf(key), e);
+            throw S3Failures.wrap("read", uriOf(key), e);
         }
     }
 
@@ -196,7 +197,7 @@ final class S3ObjectStore implements ObjectStore {
                 }
             }
         } catch (SdkException e) {
-            throw S3Failures.failed("list", location.uri() + prefix, e);
+            throw S3Failures.wrap("list", location.uri() + prefix, e);
         }
         return found;
     }
@@ -208,9 +209,9 @@ final class S3ObjectStore implements ObjectStore {
 
     @Override
     public void delete(String key) throws IOException {
-        String fullKey = location.full(key);
+        String fullKey = location.fullKey(key);
         clients.writes()
-                .of(
+                .track(
                         "delete",
                         uriOf(key),
                         () -> client.deleteObject(
@@ -219,7 +220,7 @@ final class S3ObjectStore implements ObjectStore {
 
     @Override
     public ObjectStore brokenOffBy(BreakOff breakOff) {
-        return new BreakableStore(this, clients.calls(), breakOff);
+        return new CancellableStore(this, clients.calls(), breakOff);
     }
 
     @Override
@@ -256,7 +257,7 @@ final class S3ObjectStore implements ObjectStore {
     }
 
     /** A view of an S3 store whose calls can be canceled. Thread-safe. */
-    record BreakableStore(S3ObjectStore store, BreakableCalls calls, BreakOff breakOff) implements ObjectStore {
+    record CancellableStore(S3ObjectStore store, CancellableCalls calls, BreakOff breakOff) implements ObjectStore {
         @Override
         public URI location() {
             return store.location();

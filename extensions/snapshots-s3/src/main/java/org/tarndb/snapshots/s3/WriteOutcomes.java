@@ -31,14 +31,14 @@ final class WriteOutcomes {
      * @param operation the verb for the error message
      * @throws NotWrittenException if every attempt either failed to connect or was rejected by the server
      */
-    <T> T of(String operation, URI object, Supplier<T> requests) throws IOException {
+    <T> T track(String operation, URI object, Supplier<T> requests) throws IOException {
         Write write = new Write();
         running.set(write);
         try {
             return requests.get();
         } catch (SdkException e) {
             if (write.maybeApplied) {
-                throw S3Failures.failed(operation, object, " (outcome unknown)", e);
+                throw S3Failures.wrap(operation, object, " (outcome unknown)", e);
             }
             throw new NotWrittenException(S3Failures.message(operation, object, "", e), e);
         } finally {
@@ -53,7 +53,7 @@ final class WriteOutcomes {
     }
 
     /** Records that the latest attempt had no effect, when its error code proves this and its status does not. */
-    void lastDidNothing() {
+    void markLastAttemptNotApplied() {
         Write write = running.get();
         write.maybeApplied = write.maybeAppliedEarlier;
     }

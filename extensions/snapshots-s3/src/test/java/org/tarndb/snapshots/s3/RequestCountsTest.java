@@ -35,19 +35,19 @@ class RequestCountsTest {
                         .replaceAll("version-hint\\.text", "hint");
     }
 
-    private static final class Asked implements AutoCloseable {
-        private final DroppingProxy proxy = new DroppingProxy(S3Server.INSTANCE.port());
-        private final SqlOnS3 sql;
+    private static final class RequestRecorder implements AutoCloseable {
+        private final FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port());
+        private final S3SqlClient sql;
 
-        Asked(ManifestDatabase manifests) throws IOException, SQLException {
-            sql = new SqlOnS3(manifests.option(), S3Server.INSTANCE.newLocation(), proxy.port());
+        RequestRecorder(ManifestDatabase manifests) throws IOException, SQLException {
+            sql = new S3SqlClient(manifests.option(), S3Server.INSTANCE.newLocation(), proxy.port());
             sql.run("CREATE TABLE other (id INT PRIMARY KEY)", "CREATE TABLE t (id INT PRIMARY KEY, x INT)");
             sql.run("INSERT INTO t VALUES (1, 0), (2, 0), (3, 0), (4, 0), (5, 0), (6, 0), (7, 0), (8, 0), (9, 0)");
             sql.run("PUBLISH TABLE other TO '" + sql.uri("other") + "'" + sql.with()); // Triggers the one-time probe.
         }
 
-        String by(String statement) throws SQLException {
-            proxy.fallSilentAfter(Integer.MAX_VALUE);
+        String forStatement(String statement) throws SQLException {
+            proxy.hangAfter(Integer.MAX_VALUE);
             try (Statement run = sql.connection().createStatement();
                     ResultSet rows = run.executeQuery(statement)) {
                 while (rows.next()) {
@@ -57,16 +57,16 @@ class RequestCountsTest {
             return proxy.requests().stream().map(RequestCountsTest::summarize).collect(Collectors.joining(", "));
         }
 
-        String byPublishing() throws SQLException {
-            return by("PUBLISH TABLE t TO '" + sql.uri("t") + "'" + sql.with());
+        String forPublish() throws SQLException {
+            return forStatement("PUBLISH TABLE t TO '" + sql.uri("t") + "'" + sql.with());
         }
 
-        String byShowing() throws SQLException {
-            return by("SHOW SNAPSHOTS FROM '" + sql.uri("t") + "'" + sql.with());
+        String forShowSnapshots() throws SQLException {
+            return forStatement("SHOW SNAPSHOTS FROM '" + sql.uri("t") + "'" + sql.with());
         }
 
-        String byReading(String selectList) throws SQLException {
-            return by("SELECT " + selectList + " FROM " + sql.snapshot("t", ""));
+        String forQuery(String selectList) throws SQLException {
+            return forStatement("SELECT " + selectList + " FROM " + sql.snapshot("t", ""));
         }
 
         @Override
@@ -78,41 +78,41 @@ class RequestCountsTest {
 
     @Test
     void requestsWithoutManifestStore() throws Exception {
-        try (Asked requests = new Asked(ManifestDatabase.OBJECT_STORE)) {
-            assertEquals("LIST, PUT data, PUT manifest, PUT list, LIST, PUT v1, PUT hint", requests.byPublishing());
-            assertEquals("LIST, GET v1", requests.byPublishing());
+        try (RequestRecorder requests = new RequestRecorder(ManifestDatabase.OBJECT_STORE)) {
+            assertEquals("LIST, PUT data, PUT manifest, PUT list, LIST, PUT v1, PUT hint", requests.forPublish());
+            assertEquals("LIST, GET v1", requests.forPublish());
             requests.sql.run("UPDATE t SET x = 1 WHERE id = 1");
             assertEquals(
                     "LIST, GET v1, GET list, GET manifest, PUT data, PUT data,"
                             + " PUT manifest, PUT manifest, PUT list, LIST, GET v1, PUT v2, PUT hint",
-                    requests.byPublishing());
-            assertEquals("LIST, GET v2", requests.byShowing());
+                    requests.forPublish());
+            assertEquals("LIST, GET v2", requests.forShowSnapshots());
             String open = "LIST, GET v2, "; // The snapshot is opened twice: for planning and for execution.
             assertEquals(
                     open + open + "GET list, GET manifest, GET manifest, GET manifest, GET data",
-                    requests.byReading("count(*)"));
+                    requests.forQuery("count(*)"));
             assertEquals(
                     open + open + "GET list, GET manifest, GET manifest, GET manifest, GET data, GET data, GET data",
-                    requests.byReading("sum(x)"));
+                    requests.forQuery("sum(x)"));
         }
     }
 
     /** A manifest store replaces most listings but adds a staging object. */
     @Test
     void requestsWithManifestStore() throws Exception {
-        try (Asked requests = new Asked(ManifestDatabase.H2)) {
+        try (RequestRecorder requests = new RequestRecorder(ManifestDatabase.H2)) {
             assertEquals(
                     "LIST, PUT data, PUT manifest, PUT list, HEAD v1, PUT v1 staged, PUT v1, HEAD v1, DELETE v1 staged,"
                             + " PUT hint",
-                    requests.byPublishing());
-            assertEquals("HEAD v1, GET v1", requests.byPublishing());
+                    requests.forPublish());
+            assertEquals("HEAD v1, GET v1", requests.forPublish());
             requests.sql.run("UPDATE t SET x = 1 WHERE id = 1");
             assertEquals(
                     "HEAD v1, GET v1, GET list, GET manifest, PUT data, PUT data,"
                             + " PUT manifest, PUT manifest, PUT list, HEAD v1, HEAD v2, PUT v2 staged, PUT v2, HEAD v2,"
                             + " DELETE v2 staged, PUT hint",
-                    requests.byPublishing());
-            assertEquals("HEAD v2, GET v2", requests.byShowing());
+                    requests.forPublish());
+            assertEquals("HEAD v2, GET v2", requests.forShowSnapshots());
         }
     }
 }

@@ -39,13 +39,13 @@ import org.tarndb.storage.error.TarnException;
 class S3FailureTest {
     private static final byte[] CONTENT = "content".getBytes(UTF_8);
 
-    private DroppingProxy proxy;
+    private FaultInjectingProxy proxy;
     private ObjectStore store;
 
     @BeforeEach
     void open() throws IOException {
         URI location = S3Server.INSTANCE.newLocation();
-        proxy = new DroppingProxy(S3Server.INSTANCE.port());
+        proxy = new FaultInjectingProxy(S3Server.INSTANCE.port());
         store = new S3ObjectStoreProvider().open(location, S3Server.optionsAt(proxy.port()), Env.system());
     }
 
@@ -60,7 +60,7 @@ class S3FailureTest {
     @ValueSource(ints = {0, 7, 100_000})
     void lostConditionalPutResponseIsUnknownAndNotRetried(int sizeBytes) throws IOException {
         byte[] content = new byte[sizeBytes];
-        proxy.dropAnswers(1, "PUT");
+        proxy.dropResponses(1, "PUT");
         IOException unknown = assertThrows(IOException.class, () -> store.putIfAbsent("k", content));
         assertTrue(String.valueOf(unknown.getMessage()).contains("outcome unknown"), unknown::toString);
         assertTrue(
@@ -128,7 +128,7 @@ class S3FailureTest {
     @ParameterizedTest
     @CsvSource({"500, InternalError", "502, BadGateway", "504, GatewayTimeout", "503, ServiceUnavailable"})
     void serverErrorHasUnknownOutcome(int status, String code) throws IOException {
-        proxy.answerInstead(1, "PUT", status, code);
+        proxy.failRequests(1, "PUT", status, code);
         IOException unknown = assertThrows(IOException.class, () -> store.putIfAbsent("k", CONTENT));
         assertTrue(String.valueOf(unknown.getMessage()).contains("outcome unknown"), unknown::toString);
         assertEquals(1, proxy.requests("PUT"));
@@ -145,9 +145,9 @@ class S3FailureTest {
         "405, MethodNotAllowed"
     })
     void rejectedPutIsReportedAsNotWritten(int status, String code) throws IOException {
-        proxy.answerInstead(1, "PUT", status, code);
+        proxy.failRequests(1, "PUT", status, code);
         assertOutcomeKnown(assertThrows(NotWrittenException.class, () -> store.putIfAbsent("k", CONTENT)));
-        proxy.answerInstead(1, "PUT", status, code);
+        proxy.failRequests(1, "PUT", status, code);
         assertOutcomeKnown(assertThrows(NotWrittenException.class, () -> store.put("k", CONTENT)));
         assertEquals(1, proxy.requests("PUT"));
         assertTrue(store.head("k").isEmpty());
@@ -156,14 +156,14 @@ class S3FailureTest {
     @ParameterizedTest
     @CsvSource({"408, RequestTimeout", "409, OperationAborted", "499, ClientClosedRequest", "500, InternalError"})
     void ambiguousStatusHasUnknownOutcome(int status, String code) {
-        proxy.answerInstead(1000, "PUT", status, code);
+        proxy.failRequests(1000, "PUT", status, code);
         assertUnknown(assertThrows(IOException.class, () -> store.putIfAbsent("k", CONTENT)));
     }
 
     /** The first attempt may have succeeded, regardless of the response to the retry. */
     @Test
     void lostResponseFollowedByRejectionHasUnknownOutcome() throws IOException {
-        proxy.dropAnswerAndAnswerInstead("PUT", 403, "AccessDenied");
+        proxy.dropResponseThenFail("PUT", 403, "AccessDenied");
         assertUnknown(assertThrows(IOException.class, () -> store.put("k", CONTENT)));
         assertEquals(2, proxy.requests("PUT"));
         assertArrayEquals(CONTENT, store.get("k"));
@@ -215,14 +215,14 @@ class S3FailureTest {
     @ParameterizedTest
     @CsvSource({"409, ConditionalRequestConflict", "503, SlowDown"})
     void retriesPutAfterConflictOrThrottling(int status, String code) throws IOException {
-        proxy.answerInstead(3, "PUT", status, code);
+        proxy.failRequests(3, "PUT", status, code);
         assertTrue(store.putIfAbsent("k", CONTENT).isPresent());
         assertEquals(4, proxy.requests("PUT"));
     }
 
     @Test
     void persistentThrottlingHasUnknownOutcome() throws IOException {
-        proxy.answerInstead(1000, "PUT", 503, "SlowDown");
+        proxy.failRequests(1000, "PUT", 503, "SlowDown");
         IOException unknown = assertThrows(IOException.class, () -> store.putIfAbsent("k", CONTENT));
         assertFalse(unknown instanceof NotWrittenException, unknown::toString);
         assertEquals(6, proxy.requests("PUT"));
@@ -230,7 +230,7 @@ class S3FailureTest {
 
     @Test
     void persistentConflictIsReportedAsNotWritten() throws IOException {
-        proxy.answerInstead(1000, "PUT", 409, "ConditionalRequestConflict");
+        proxy.failRequests(1000, "PUT", 409, "ConditionalRequestConflict");
         assertOutcomeKnown(assertThrows(NotWrittenException.class, () -> store.putIfAbsent("k", CONTENT)));
         assertEquals(6, proxy.requests("PUT"));
         assertTrue(store.head("k").isEmpty());
@@ -238,13 +238,13 @@ class S3FailureTest {
 
     @Test
     void retriesIdempotentRequests() throws IOException {
-        proxy.dropAnswers(1, "PUT");
+        proxy.dropResponses(1, "PUT");
         store.put("k", CONTENT);
-        proxy.dropAnswers(1, "GET");
+        proxy.dropResponses(1, "GET");
         assertArrayEquals(CONTENT, store.get("k"));
-        proxy.dropAnswers(1, "HEAD");
+        proxy.dropResponses(1, "HEAD");
         assertTrue(store.head("k").isPresent());
-        proxy.dropAnswers(1, "DELETE");
+        proxy.dropResponses(1, "DELETE");
         store.delete("k");
         assertTrue(store.head("k").isEmpty());
     }
@@ -252,7 +252,7 @@ class S3FailureTest {
     @ParameterizedTest
     @CsvSource({"403, AccessDenied", "404, NoSuchBucket", "400, InvalidRequest"})
     void failedGetIsNotReportedAsMissingObject(int status, String code) {
-        proxy.answerInstead(1000, "GET", status, code);
+        proxy.failRequests(1000, "GET", status, code);
         IOException error = assertThrows(IOException.class, () -> store.get("k"));
         assertFalse(error instanceof ObjectNotFoundException, error::toString);
         assertThrows(IOException.class, () -> store.list(""));
@@ -260,7 +260,7 @@ class S3FailureTest {
 
     @Test
     void failedHeadIsNotReportedAsMissingObject() {
-        proxy.answerInstead(1000, "HEAD", 403, "AccessDenied");
+        proxy.failRequests(1000, "HEAD", 403, "AccessDenied");
         assertThrows(IOException.class, () -> store.head("k"));
     }
 

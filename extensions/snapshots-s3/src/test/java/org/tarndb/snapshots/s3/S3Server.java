@@ -82,10 +82,10 @@ final class S3Server {
     /** Creates the bucket if it is missing, and checks that it accepts writes. */
     private void createBucket(int serverPort) {
         try (S3Clients clients = S3Clients.open(S3Options.of(optionsAt(serverPort)), S3Location.of(newLocation()))) {
-            if (clients.repeating().listBuckets().buckets().isEmpty()) {
-                clients.repeating().createBucket(create -> create.bucket(BUCKET));
+            if (clients.retrying().listBuckets().buckets().isEmpty()) {
+                clients.retrying().createBucket(create -> create.bucket(BUCKET));
             }
-            clients.repeating().putObject(put -> put.bucket(BUCKET).key("ready"), RequestBody.fromString("ready"));
+            clients.retrying().putObject(put -> put.bucket(BUCKET).key("ready"), RequestBody.fromString("ready"));
         }
     }
 

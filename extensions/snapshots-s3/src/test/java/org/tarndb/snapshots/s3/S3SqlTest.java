@@ -31,7 +31,7 @@ import org.tarndb.snapshots.testkit.SqlClient;
 class S3SqlTest {
     private static final String ROWS = "SELECT id, name FROM ";
 
-    private static void fill(SqlOnS3 sql) throws SQLException {
+    private static void fill(S3SqlClient sql) throws SQLException {
         sql.run(
                 "CREATE TABLE t (id INT PRIMARY KEY, name VARCHAR(20))",
                 "INSERT INTO t VALUES (1, 'one'), (2, NULL), (3, 'three'), (4, 'four'), (5, 'five'),"
@@ -41,7 +41,7 @@ class S3SqlTest {
     @ParameterizedTest
     @MethodSource("org.tarndb.snapshots.s3.ManifestDatabase#inCurrentTier")
     void publishesReadsTagsAndExpiresTable(ManifestDatabase manifests) throws Exception {
-        try (SqlOnS3 sql = new SqlOnS3(manifests.option())) {
+        try (S3SqlClient sql = new S3SqlClient(manifests.option())) {
             fill(sql);
             String publish = "PUBLISH TABLE t TO '" + sql.uri("t") + "'" + sql.with();
             List<String> first = sql.query(ROWS + "t ORDER BY id");
@@ -54,10 +54,10 @@ class S3SqlTest {
             assertEquals(second, sql.query(ROWS + sql.snapshot("t", "") + " ORDER BY id"));
             assertEquals(first, sql.query(ROWS + sql.snapshot("t", ", 1") + " ORDER BY id"));
             assertEquals(List.of("4|four"), sql.query(ROWS + sql.snapshot("t", "") + " WHERE id BETWEEN 3 AND 4"));
-            assertEquals(List.of("1", "2"), sql.shown("VERSION", "t"));
-            assertEquals(List.of("10", "9"), sql.shown("ROWS", "t"));
+            assertEquals(List.of("1", "2"), sql.showSnapshots("VERSION", "t"));
+            assertEquals(List.of("10", "9"), sql.showSnapshots("ROWS", "t"));
 
-            String published = sql.shown("PUBLISHED", "t").get(1);
+            String published = sql.showSnapshots("PUBLISHED", "t").get(1);
             assertEquals(
                     second, sql.query(ROWS + sql.snapshot("t", ", TIMESTAMP '" + published + "'") + " ORDER BY id"));
 
@@ -93,7 +93,7 @@ class S3SqlTest {
     @ParameterizedTest
     @MethodSource("org.tarndb.snapshots.s3.ManifestDatabase#inCurrentTier")
     void publicationPublishesLaterChanges(ManifestDatabase manifests) throws Exception {
-        try (SqlOnS3 sql = new SqlOnS3(manifests.option())) {
+        try (S3SqlClient sql = new S3SqlClient(manifests.option())) {
             fill(sql);
             sql.run("CREATE PUBLICATION p FOR TABLE t TO '" + sql.uri("t")
                     + "' EVERY INTERVAL '1' SECOND RETAIN 2 VERSIONS" + sql.with());
@@ -109,7 +109,7 @@ class S3SqlTest {
     @Tag("interop")
     void replacesBrokenManifestStoreConnection() throws SQLException {
         String url = ManifestDatabase.POSTGRESQL.option();
-        try (SqlOnS3 sql = new SqlOnS3(url);
+        try (S3SqlClient sql = new S3SqlClient(url);
                 SqlClient server = new SqlClient(url)) {
             fill(sql);
             String publish = "PUBLISH TABLE t TO '" + sql.uri("t") + "'" + sql.with();
@@ -119,12 +119,12 @@ class S3SqlTest {
             server.query("SELECT pg_terminate_backend(pid)" + others);
             sql.run("UPDATE t SET name = 'changed' WHERE id = 2", publish);
             server.query("SELECT pg_terminate_backend(pid)" + others);
-            assertEquals(List.of("1", "2"), sql.shown("VERSION", "t"));
+            assertEquals(List.of("1", "2"), sql.showSnapshots("VERSION", "t"));
         }
     }
 
     /** Asserts that every snapshot statement fails with the SQLSTATE and message fragment, and leaks no secret. */
-    private static void assertFails(SqlOnS3 sql, String with, String sqlState, String part) {
+    private static void assertFails(S3SqlClient sql, String with, String sqlState, String part) {
         for (String statement : List.of(
                 "PUBLISH TABLE t TO '" + sql.uri("t") + "'" + with,
                 "SHOW SNAPSHOTS FROM '" + sql.uri("t") + "'" + with,
@@ -141,7 +141,7 @@ class S3SqlTest {
         }
     }
 
-    private static void assertNamesTheLocationOnce(SqlOnS3 sql, SQLException error) {
+    private static void assertNamesTheLocationOnce(S3SqlClient sql, SQLException error) {
         String message = String.valueOf(error.getMessage());
         assertTrue(message.split(Pattern.quote(sql.uri("")), -1).length <= 2, message);
     }
@@ -157,12 +157,13 @@ class S3SqlTest {
     void failedRequestNamesLocationOnlyOnce(String method, int status, String code, String claimSqlState)
             throws Exception {
         for (ManifestDatabase manifests : List.of(ManifestDatabase.OBJECT_STORE, ManifestDatabase.H2)) {
-            try (DroppingProxy proxy = new DroppingProxy(S3Server.INSTANCE.port());
-                    SqlOnS3 sql = new SqlOnS3(manifests.option(), S3Server.INSTANCE.newLocation(), proxy.port())) {
+            try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port());
+                    S3SqlClient sql =
+                            new S3SqlClient(manifests.option(), S3Server.INSTANCE.newLocation(), proxy.port())) {
                 fill(sql);
                 String publish = "PUBLISH TABLE t TO '" + sql.uri("t") + "'" + sql.with();
                 sql.run(publish, "UPDATE t SET name = 'changed' WHERE id = 2", publish, "DELETE FROM t WHERE id = 3");
-                proxy.answerInstead(10_000, method, status, code);
+                proxy.failRequests(10_000, method, status, code);
                 for (String statement : List.of(
                         publish,
                         "SHOW SNAPSHOTS FROM '" + sql.uri("t") + "'" + sql.with(),
@@ -183,7 +184,7 @@ class S3SqlTest {
     @Test
     void errorNamesMissingBucket() throws SQLException {
         URI missingBucket = URI.create("s3://no-such-bucket/x/");
-        try (SqlOnS3 sql = new SqlOnS3("object_store", missingBucket, S3Server.INSTANCE.port())) {
+        try (S3SqlClient sql = new S3SqlClient("object_store", missingBucket, S3Server.INSTANCE.port())) {
             fill(sql);
             assertFails(sql, sql.with(), "58030", "no-such-bucket");
             SQLException error = assertThrows(SQLException.class, () -> sql.query(ROWS + sql.snapshot("t", "")));
@@ -197,7 +198,7 @@ class S3SqlTest {
         try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             closedPort = closed.getLocalPort();
         }
-        try (SqlOnS3 sql = new SqlOnS3("object_store", S3Server.INSTANCE.newLocation(), closedPort)) {
+        try (S3SqlClient sql = new S3SqlClient("object_store", S3Server.INSTANCE.newLocation(), closedPort)) {
             fill(sql);
             assertFails(sql, sql.with(), "58030", sql.uri(""));
         }
@@ -211,7 +212,7 @@ class S3SqlTest {
                 .awsAuthentication(AuthenticationType.AWS_V2_OR_V4, S3Server.ACCESS_KEY, "another secret")
                 .build();
         other.start();
-        try (SqlOnS3 sql = new SqlOnS3("object_store", S3Server.INSTANCE.newLocation(), other.getPort())) {
+        try (S3SqlClient sql = new S3SqlClient("object_store", S3Server.INSTANCE.newLocation(), other.getPort())) {
             fill(sql);
             assertFails(sql, sql.with(), "58030", "403");
         } finally {
@@ -221,7 +222,7 @@ class S3SqlTest {
 
     @Test
     void manifestStoreErrorOmitsPassword() throws SQLException {
-        try (SqlOnS3 sql = new SqlOnS3("jdbc:postgresql://127.0.0.1:1/none?user=u&password=hunter2")) {
+        try (S3SqlClient sql = new S3SqlClient("jdbc:postgresql://127.0.0.1:1/none?user=u&password=hunter2")) {
             fill(sql);
             assertFails(sql, sql.with(), "58030", "manifest store");
         }
@@ -229,7 +230,7 @@ class S3SqlTest {
 
     @Test
     void errorNamesInvalidOption() throws SQLException {
-        try (SqlOnS3 sql = new SqlOnS3("object_store")) {
+        try (S3SqlClient sql = new S3SqlClient("object_store")) {
             fill(sql);
             assertFails(sql, " WITH (path_style = 'perhaps')", "22023", "path_style");
             assertFails(sql, " WITH (secret_key = 'hunter2')", "22023", "secret_key");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the error in a JVM that lacks the {@code --add-opens} option that Arrow needs. */
-class WithoutTheFlagTest {
+class MissingJvmOptionTest {
     @TempDir
     Path directory;
 
@@ -21,7 +21,7 @@ class WithoutTheFlagTest {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
                         System.getProperty("java.class.path"),
-                        WithoutTheFlag.class.getName(),
+                        PublishMain.class.getName(),
                         directory.resolve("t.lance").toString())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();

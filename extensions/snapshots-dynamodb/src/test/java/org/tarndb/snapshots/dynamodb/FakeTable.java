@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A fake DynamoDB table with the partition key base_uri (S) and the sort key version (N). Not thread-safe. */
-final class StandInTable {
+final class FakeTable {
     /** The query page size, in place of DynamoDB's 1 MB limit. It exceeds the transaction size limit. */
     private static final int PAGE_ITEMS = 110;
 
@@ -38,7 +38,7 @@ final class StandInTable {
     /** The transaction items of each idempotency token. */
     private final Map<String, JsonNode> tokens = new HashMap<>();
 
-    ObjectNode getItem(JsonNode request) throws StandInError {
+    ObjectNode getItem(JsonNode request) throws FakeDynamoDbException {
         checkFields(request, Set.of("TableName", "Key", "ConsistentRead"));
         checkConsistent(request);
         ObjectNode response = JsonNodeFactory.instance.objectNode();
@@ -49,7 +49,7 @@ final class StandInTable {
         return response;
     }
 
-    ObjectNode query(JsonNode request) throws StandInError {
+    ObjectNode query(JsonNode request) throws FakeDynamoDbException {
         checkFields(
                 request,
                 Set.of(
@@ -77,25 +77,25 @@ final class StandInTable {
         return response;
     }
 
-    private List<ObjectNode> matching(JsonNode request, boolean forward) throws StandInError {
+    private List<ObjectNode> matching(JsonNode request, boolean forward) throws FakeDynamoDbException {
         String condition = request.path("KeyConditionExpression").asText();
         String base = request.path("ExpressionAttributeValues")
                 .path(":base")
                 .path("S")
                 .asText();
         if (!condition.startsWith("#base = :base AND #version ")) {
-            throw StandInError.unknown("key condition " + condition);
+            throw FakeDynamoDbException.unsupported("key condition " + condition);
         }
         NavigableMap<BigDecimal, ObjectNode> partition =
                 (frozen == null ? partitions : frozen).getOrDefault(base, new TreeMap<>());
         JsonNode start = request.path("ExclusiveStartKey").path("version");
         List<ObjectNode> found = new ArrayList<>();
         for (ObjectNode item : (forward ? partition : partition.descendingMap()).values()) {
-            StandInExpression expression = new StandInExpression(condition, request);
-            boolean holds = expression.holds(item);
+            ExpressionEvaluator expression = new ExpressionEvaluator(condition, request);
+            boolean holds = expression.matches(item);
             checkAllUsed(request, expression.used());
-            BigDecimal version = StandInExpression.number(item.path("version"));
-            if (holds && (start.isMissingNode() || isBeyond(version, StandInExpression.number(start), forward))) {
+            BigDecimal version = ExpressionEvaluator.number(item.path("version"));
+            if (holds && (start.isMissingNode() || isBeyond(version, ExpressionEvaluator.number(start), forward))) {
                 found.add(item);
             }
         }
@@ -106,13 +106,14 @@ final class StandInTable {
         return forward ? version.compareTo(start) > 0 : version.compareTo(start) < 0;
     }
 
-    ObjectNode transactWriteItems(JsonNode request) throws StandInError {
+    ObjectNode transactWriteItems(JsonNode request) throws FakeDynamoDbException {
         checkFields(request, Set.of("TransactItems", "ClientRequestToken"));
         JsonNode actions = request.path("TransactItems");
         JsonNode earlier = tokens.get(request.path("ClientRequestToken").asText());
         if (earlier != null) {
             if (!earlier.equals(actions)) {
-                throw StandInError.refused("IdempotentParameterMismatchException", "same token, another request");
+                throw FakeDynamoDbException.badRequest(
+                        "IdempotentParameterMismatchException", "same token, another request");
             }
             return JsonNodeFactory.instance.objectNode();
         }
@@ -122,7 +123,7 @@ final class StandInTable {
             reasons.add(holds(action) ? "None" : "ConditionalCheckFailed");
         }
         if (reasons.contains("ConditionalCheckFailed")) {
-            throw StandInError.canceled(reasons);
+            throw FakeDynamoDbException.canceled(reasons);
         }
         for (JsonNode action : actions) {
             apply(action);
@@ -141,18 +142,19 @@ final class StandInTable {
         tokens.clear();
     }
 
-    private static void checkActions(JsonNode actions) throws StandInError {
+    private static void checkActions(JsonNode actions) throws FakeDynamoDbException {
         if (actions.isEmpty() || actions.size() > MAX_ACTIONS) {
-            throw StandInError.refused("ValidationException", "a transaction of " + actions.size() + " actions");
+            throw FakeDynamoDbException.badRequest(
+                    "ValidationException", "a transaction of " + actions.size() + " actions");
         }
         Set<JsonNode> keys = new HashSet<>();
         for (JsonNode action : actions) {
             if (action.size() != 1 || !ACTIONS.contains(kind(action))) {
-                throw StandInError.unknown("action " + action);
+                throw FakeDynamoDbException.unsupported("action " + action);
             }
             checkFields(body(action), ACTION_FIELDS);
             if (!keys.add(keyOf(action))) {
-                throw StandInError.refused(
+                throw FakeDynamoDbException.badRequest(
                         "ValidationException", "Transaction request cannot include multiple operations on one item");
             }
         }
@@ -178,19 +180,19 @@ final class StandInTable {
         return key;
     }
 
-    private boolean holds(JsonNode action) throws StandInError {
+    private boolean holds(JsonNode action) throws FakeDynamoDbException {
         JsonNode body = body(action);
         Set<String> used = new HashSet<>();
         boolean holds = true;
         if (body.has("ConditionExpression")) {
-            StandInExpression condition =
-                    new StandInExpression(body.path("ConditionExpression").asText(), body);
-            holds = condition.holds(find(keyOf(action)));
+            ExpressionEvaluator condition =
+                    new ExpressionEvaluator(body.path("ConditionExpression").asText(), body);
+            holds = condition.matches(find(keyOf(action)));
             used.addAll(condition.used());
         }
         if (body.has("UpdateExpression")) {
-            StandInExpression update =
-                    new StandInExpression(body.path("UpdateExpression").asText(), body);
+            ExpressionEvaluator update =
+                    new ExpressionEvaluator(body.path("UpdateExpression").asText(), body);
             update.update(JsonNodeFactory.instance.objectNode());
             used.addAll(update.used());
         }
@@ -198,16 +200,16 @@ final class StandInTable {
         return holds;
     }
 
-    private void apply(JsonNode action) throws StandInError {
+    private void apply(JsonNode action) throws FakeDynamoDbException {
         JsonNode body = body(action);
         ObjectNode key = keyOf(action);
         switch (kind(action)) {
             case "Put" -> put(body.path("Item").deepCopy());
-            case "Delete" -> partition(key).remove(StandInExpression.number(key.path("version")));
+            case "Delete" -> partition(key).remove(ExpressionEvaluator.number(key.path("version")));
             case "Update" -> {
                 ObjectNode found = find(key);
                 ObjectNode item = found == null ? key.deepCopy() : found;
-                new StandInExpression(body.path("UpdateExpression").asText(), body).update(item);
+                new ExpressionEvaluator(body.path("UpdateExpression").asText(), body).update(item);
                 put(item);
             }
             default -> {
@@ -216,48 +218,48 @@ final class StandInTable {
         }
     }
 
-    void put(ObjectNode item) throws StandInError {
-        partition(item).put(StandInExpression.number(item.path("version")), item);
+    void put(ObjectNode item) throws FakeDynamoDbException {
+        partition(item).put(ExpressionEvaluator.number(item.path("version")), item);
     }
 
-    private NavigableMap<BigDecimal, ObjectNode> partition(JsonNode key) throws StandInError {
+    private NavigableMap<BigDecimal, ObjectNode> partition(JsonNode key) throws FakeDynamoDbException {
         String base = key.path("base_uri").path("S").asText();
         if (base.isEmpty()) {
-            throw StandInError.refused("ValidationException", "a key without base_uri: " + key);
+            throw FakeDynamoDbException.badRequest("ValidationException", "a key without base_uri: " + key);
         }
         return partitions.computeIfAbsent(base, name -> new TreeMap<>());
     }
 
     @Nullable
-    ObjectNode find(JsonNode key) throws StandInError {
+    ObjectNode find(JsonNode key) throws FakeDynamoDbException {
         if (key.size() != 2) {
-            throw StandInError.refused("ValidationException", "the key does not match the schema: " + key);
+            throw FakeDynamoDbException.badRequest("ValidationException", "the key does not match the schema: " + key);
         }
-        return partition(key).get(StandInExpression.number(key.path("version")));
+        return partition(key).get(ExpressionEvaluator.number(key.path("version")));
     }
 
-    private static void checkConsistent(JsonNode request) throws StandInError {
+    private static void checkConsistent(JsonNode request) throws FakeDynamoDbException {
         if (!request.path("ConsistentRead").asBoolean()) {
-            throw StandInError.unknown("read that is eventually consistent");
+            throw FakeDynamoDbException.unsupported("read that is eventually consistent");
         }
     }
 
-    private static void checkAllUsed(JsonNode owner, Set<String> used) throws StandInError {
+    private static void checkAllUsed(JsonNode owner, Set<String> used) throws FakeDynamoDbException {
         for (String aliases : List.of("ExpressionAttributeNames", "ExpressionAttributeValues")) {
             for (Iterator<String> names = owner.path(aliases).fieldNames(); names.hasNext(); ) {
                 String name = names.next();
                 if (!used.contains(name)) {
-                    throw StandInError.refused("ValidationException", name + " is unused in expressions");
+                    throw FakeDynamoDbException.badRequest("ValidationException", name + " is unused in expressions");
                 }
             }
         }
     }
 
-    static void checkFields(JsonNode request, Set<String> known) throws StandInError {
+    static void checkFields(JsonNode request, Set<String> known) throws FakeDynamoDbException {
         for (Iterator<String> names = request.fieldNames(); names.hasNext(); ) {
             String name = names.next();
             if (!known.contains(name)) {
-                throw StandInError.unknown("field " + name);
+                throw FakeDynamoDbException.unsupported("field " + name);
             }
         }
     }

@@ -9,18 +9,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.tarndb.snapshots.testkit.SqlClient;
 
 /** A SQL client with its own in-memory database and S3 location. */
-final class SqlOnS3 extends SqlClient {
+final class S3SqlClient extends SqlClient {
     private static final AtomicInteger DATABASES = new AtomicInteger();
 
     private final String base;
     private final String endpoint;
     private final String manifestStore;
 
-    SqlOnS3(String manifestStore) throws SQLException {
+    S3SqlClient(String manifestStore) throws SQLException {
         this(manifestStore, S3Server.INSTANCE.newLocation(), S3Server.INSTANCE.port());
     }
 
-    SqlOnS3(String manifestStore, URI location, int port) throws SQLException {
+    S3SqlClient(String manifestStore, URI location, int port) throws SQLException {
         super("jdbc:tarn:mem:sql_on_s3_" + DATABASES.incrementAndGet());
         String text = location.toString();
         this.base = text.substring(0, text.length() - 1);
@@ -48,13 +48,13 @@ final class SqlOnS3 extends SqlClient {
     }
 
     /** Returns a WITH clause for the given port with a one-hour request timeout. */
-    String withPatience(int port) {
+    String withLongTimeout(int port) {
         return " WITH (endpoint = 'http://127.0.0.1:" + port
                 + "', path_style = true, request_timeout = 3600, manifest_store = '" + manifestStore + "')";
     }
 
     /** Returns a {@code snapshot(...)} call for the given port with a one-hour request timeout. */
-    String patientSnapshot(String table, int port) {
+    String snapshotWithLongTimeout(String table, int port) {
         return "snapshot('" + uri(table) + "?path_style=true&request_timeout=3600&endpoint="
                 + encode("http://127.0.0.1:" + port) + "&manifest_store=" + encode(manifestStore) + "')";
     }
@@ -70,7 +70,7 @@ final class SqlOnS3 extends SqlClient {
     }
 
     /** Returns one column of SHOW SNAPSHOTS. */
-    List<String> shown(String column, String table) throws SQLException {
+    List<String> showSnapshots(String column, String table) throws SQLException {
         return column(column, "SHOW SNAPSHOTS FROM '" + uri(table) + "'" + with());
     }
 

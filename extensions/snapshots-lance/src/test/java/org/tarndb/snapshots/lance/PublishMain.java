@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /** A program that publishes a Lance dataset twice to the path in its argument, and prints one line per attempt. */
-final class WithoutTheFlag {
-    private WithoutTheFlag() {}
+final class PublishMain {
+    private PublishMain() {}
 
     public static void main(String[] arguments) throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * An HTTP/1.1 proxy that injects faults: it can drop responses, return errors or stop responding. It handles one
  * request per connection.
  */
-final class DroppingProxy implements AutoCloseable {
+final class FaultInjectingProxy implements AutoCloseable {
     private final ServerSocket listener;
     private final int serverPort;
     private final List<String> requestLines = new CopyOnWriteArrayList<>();
@@ -33,7 +33,7 @@ final class DroppingProxy implements AutoCloseable {
     private volatile CountDownLatch hanging = new CountDownLatch(1);
     private final List<Socket> unanswered = new CopyOnWriteArrayList<>();
 
-    DroppingProxy(int serverPort) throws IOException {
+    FaultInjectingProxy(int serverPort) throws IOException {
         this.serverPort = serverPort;
         this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Thread thread = new Thread(this::accept, "dropping-proxy");
@@ -46,12 +46,12 @@ final class DroppingProxy implements AutoCloseable {
     }
 
     /** Forwards the next requests with this method but drops their responses. */
-    void dropAnswers(int count, String method) {
+    void dropResponses(int count, String method) {
         schedule(method, Collections.nCopies(count, ""));
     }
 
     /** Returns an error for the next requests with this method, without forwarding them. */
-    void answerInstead(int count, String method, int status, String code) {
+    void failRequests(int count, String method, int status, String code) {
         schedule(method, Collections.nCopies(count, errorResponse(status, code)));
     }
 
@@ -63,7 +63,7 @@ final class DroppingProxy implements AutoCloseable {
     }
 
     /** Drops the response to the next request with this method, and returns an error for the following one. */
-    void dropAnswerAndAnswerInstead(String method, int status, String code) {
+    void dropResponseThenFail(String method, int status, String code) {
         schedule(method, List.of("", errorResponse(status, code)));
     }
 
@@ -72,7 +72,7 @@ final class DroppingProxy implements AutoCloseable {
      *
      * @return a latch that opens when the first request hangs
      */
-    CountDownLatch fallSilentAfter(int requests) {
+    CountDownLatch hangAfter(int requests) {
         requestLines.clear();
         hanging = new CountDownLatch(1);
         hangFrom = requests;

@@ -1,7 +1,7 @@
 package org.tarndb.snapshots.dynamodb;
 
 import java.util.Map;
-import org.tarndb.snapshots.dynamodb.Reads.Counter;
+import org.tarndb.snapshots.dynamodb.ManifestReader.Counter;
 import org.tarndb.snapshots.manifest.ManifestRow;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.ConditionCheck;
@@ -13,10 +13,10 @@ import software.amazon.awssdk.services.dynamodb.model.Update;
 /**
  * Builds transaction items for the manifest table. Attribute names are aliased because DynamoDB reserves many words.
  */
-final class Writes {
+final class WriteItemFactory {
     private final String table;
 
-    Writes(String table) {
+    WriteItemFactory(String table) {
         this.table = table;
     }
 
@@ -25,9 +25,9 @@ final class Writes {
         return TransactWriteItem.builder()
                 .put(Put.builder()
                         .tableName(table)
-                        .item(Items.of(row))
+                        .item(ManifestItems.of(row))
                         .conditionExpression("attribute_not_exists(#version)")
-                        .expressionAttributeNames(Map.of("#version", Items.VERSION))
+                        .expressionAttributeNames(Map.of("#version", ManifestItems.VERSION))
                         .build())
                 .build();
     }
@@ -37,9 +37,9 @@ final class Writes {
         return TransactWriteItem.builder()
                 .put(Put.builder()
                         .tableName(table)
-                        .item(Items.of(row))
+                        .item(ManifestItems.of(row))
                         .conditionExpression("#path = :path")
-                        .expressionAttributeNames(Map.of("#path", Items.PATH))
+                        .expressionAttributeNames(Map.of("#path", ManifestItems.PATH))
                         .expressionAttributeValues(Map.of(":path", AttributeValue.fromS(expectedPath)))
                         .build())
                 .build();
@@ -50,9 +50,9 @@ final class Writes {
         return TransactWriteItem.builder()
                 .delete(Delete.builder()
                         .tableName(table)
-                        .key(Items.key(base, version))
+                        .key(ManifestItems.key(base, version))
                         .conditionExpression("#path = :path")
-                        .expressionAttributeNames(Map.of("#path", Items.PATH))
+                        .expressionAttributeNames(Map.of("#path", ManifestItems.PATH))
                         .expressionAttributeValues(Map.of(":path", AttributeValue.fromS(path)))
                         .build())
                 .build();
@@ -63,7 +63,7 @@ final class Writes {
         return TransactWriteItem.builder()
                 .delete(Delete.builder()
                         .tableName(table)
-                        .key(Items.key(row.base(), row.version()))
+                        .key(ManifestItems.key(row.base(), row.version()))
                         .build())
                 .build();
     }
@@ -72,8 +72,8 @@ final class Writes {
     TransactWriteItem check(ManifestRow row) {
         ConditionCheck.Builder check = ConditionCheck.builder()
                 .tableName(table)
-                .key(Items.key(row.base(), row.version()))
-                .expressionAttributeNames(Map.of("#version", Items.VERSION, "#sha256", Items.SHA256));
+                .key(ManifestItems.key(row.base(), row.version()))
+                .expressionAttributeNames(Map.of("#version", ManifestItems.VERSION, "#sha256", ManifestItems.SHA256));
         String sha256 = row.sha256();
         if (sha256 == null) {
             check.conditionExpression("attribute_exists(#version) AND attribute_not_exists(#sha256)");
@@ -85,19 +85,22 @@ final class Writes {
     }
 
     /** Increments the counter if it still has the observed value. */
-    TransactWriteItem count(Counter counter) {
+    TransactWriteItem increment(Counter counter) {
         Update.Builder update = Update.builder()
                 .tableName(table)
-                .key(Items.key(counter.base(), Items.COUNTER_VERSION))
+                .key(ManifestItems.key(counter.base(), ManifestItems.COUNTER_VERSION))
                 .updateExpression("ADD #writes :one")
-                .expressionAttributeNames(Map.of("#writes", Items.WRITES));
+                .expressionAttributeNames(Map.of("#writes", ManifestItems.WRITES));
         if (counter.writes().isEmpty()) {
             update.conditionExpression("attribute_not_exists(#writes)")
-                    .expressionAttributeValues(Map.of(":one", Items.number(1)));
+                    .expressionAttributeValues(Map.of(":one", ManifestItems.number(1)));
         } else {
             update.conditionExpression("#writes = :seen")
                     .expressionAttributeValues(Map.of(
-                            ":one", Items.number(1), ":seen", counter.writes().get()));
+                            ":one",
+                            ManifestItems.number(1),
+                            ":seen",
+                            counter.writes().get()));
         }
         return TransactWriteItem.builder().update(update.build()).build();
     }

@@ -23,7 +23,7 @@ import software.amazon.awssdk.services.dynamodb.model.TransactionCanceledExcepti
  *   <li>This class repeats the reads and builds a new transaction after a cancellation due to contention.
  * </ul>
  */
-final class Transactions {
+final class TransactionRunner {
     private static final int ATTEMPTS = 12;
     private static final int MAX_DOUBLINGS = 6;
     private static final long FIRST_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -38,7 +38,7 @@ final class Transactions {
     private final String table;
     private final Env env;
 
-    Transactions(DynamoDbClient client, String table, Env env) {
+    TransactionRunner(DynamoDbClient client, String table, Env env) {
         this.client = client;
         this.table = table;
         this.env = env;
@@ -48,7 +48,7 @@ final class Transactions {
     @FunctionalInterface
     interface Plan {
         /** Returns the transaction's items, or an empty value if there is nothing to write. */
-        Optional<Actions> make() throws IOException;
+        Optional<Actions> build() throws IOException;
     }
 
     private enum Outcome {
@@ -65,7 +65,7 @@ final class Transactions {
      */
     boolean write(String operation, Plan plan) throws IOException {
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
-            Optional<Actions> actions = plan.make();
+            Optional<Actions> actions = plan.build();
             Outcome outcome = actions.isEmpty() ? Outcome.REJECTED : send(operation, actions.get());
             if (outcome != Outcome.RETRY) {
                 return outcome == Outcome.APPLIED;
@@ -87,7 +87,7 @@ final class Transactions {
         } catch (TransactionCanceledException e) {
             return classifyCancellation(operation, actions, e);
         } catch (SdkException e) {
-            throw Failures.ofWrite(operation, table, e);
+            throw DynamoDbFailures.ofWrite(operation, table, e);
         }
     }
 
@@ -98,9 +98,9 @@ final class Transactions {
         boolean known = reasons.size() == actions.all().size()
                 && reasons.stream().allMatch(reason -> reason.equals(NO_REASON) || RETRYABLE_REASONS.contains(reason));
         if (!known) {
-            throw Failures.of(operation, table, " (nothing was changed)", e);
+            throw DynamoDbFailures.of(operation, table, " (nothing was changed)", e);
         }
-        boolean rejected = reasons.subList(0, actions.decisive().size()).contains(CONDITION_FAILED);
+        boolean rejected = reasons.subList(0, actions.writes().size()).contains(CONDITION_FAILED);
         return rejected ? Outcome.REJECTED : Outcome.RETRY;
     }
 
@@ -113,15 +113,15 @@ final class Transactions {
     /**
      * The items of one DynamoDB transaction.
      *
-     * @param decisive writes whose failed condition rejects the operation, for example because the row already exists
+     * @param writes writes whose failed condition rejects the operation, for example because the row already exists
      * @param guards checks whose failed condition means that earlier reads are stale, so the operation is retried
      */
-    record Actions(List<TransactWriteItem> decisive, List<TransactWriteItem> guards) {
+    record Actions(List<TransactWriteItem> writes, List<TransactWriteItem> guards) {
         /** DynamoDB's limit on the number of items in a transaction. */
-        static final int MOST = 100;
+        static final int MAX_ITEMS = 100;
 
         List<TransactWriteItem> all() {
-            return Stream.concat(decisive.stream(), guards.stream()).toList();
+            return Stream.concat(writes.stream(), guards.stream()).toList();
         }
     }
 }

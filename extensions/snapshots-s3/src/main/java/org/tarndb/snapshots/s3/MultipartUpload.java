@@ -21,19 +21,19 @@ import software.amazon.awssdk.services.s3.model.UploadPartResponse;
  * A multipart upload of a large file. The object becomes visible only when the upload completes. A failed upload is
  * aborted, because S3 charges for stored parts. Not thread-safe.
  */
-final class MultipartPut {
+final class MultipartUpload {
     /** S3's limit on the number of parts in an upload. */
     private static final int MAX_PARTS = 10_000;
 
     private final S3Client client;
-    private final BreakableCalls calls;
+    private final CancellableCalls calls;
     private final WriteOutcomes writes;
     private final String bucket;
     private final String key;
     private final URI object;
 
-    MultipartPut(S3Clients clients, String bucket, String key, URI object) {
-        this.client = clients.repeating();
+    MultipartUpload(S3Clients clients, String bucket, String key, URI object) {
+        this.client = clients.retrying();
         this.calls = clients.calls();
         this.writes = clients.writes();
         this.bucket = bucket;
@@ -50,11 +50,11 @@ final class MultipartPut {
                             create -> create.bucket(bucket).key(key).checksumAlgorithm(ChecksumAlgorithm.CRC32))
                     .uploadId();
         } catch (SdkException e) {
-            throw S3Failures.failed("start uploading", object, e);
+            throw S3Failures.wrap("start uploading", object, e);
         }
         try {
             List<CompletedPart> parts = putParts(uploadId, file, sizeBytes, partBytes, options.timeoutOf(partBytes));
-            return writes.of(
+            return writes.track(
                     "put",
                     object,
                     () -> client.completeMultipartUpload(complete -> complete.bucket(bucket)
@@ -62,7 +62,7 @@ final class MultipartPut {
                             .uploadId(uploadId)
                             .multipartUpload(upload -> upload.parts(parts))));
         } catch (SdkException e) {
-            IOException failure = S3Failures.failed("upload a part of", object, e);
+            IOException failure = S3Failures.wrap("upload a part of", object, e);
             abort(uploadId, failure);
             throw failure;
         } catch (IOException | TarnException e) {

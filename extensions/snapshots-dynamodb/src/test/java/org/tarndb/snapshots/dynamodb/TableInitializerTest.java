@@ -10,14 +10,14 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.tarndb.snapshots.dynamodb.DynamoDbStandIn.Fault;
+import org.tarndb.snapshots.dynamodb.FakeDynamoDb.Fault;
 import org.tarndb.snapshots.manifeststore.ManifestStores;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.testkit.Interleavings;
 
 /** Tests the validation and creation of the DynamoDB table. */
-class TableOpeningTest {
-    private final DynamoDbStandIn server = new DynamoDbStandIn();
+class TableInitializerTest {
+    private final FakeDynamoDb server = new FakeDynamoDb();
 
     @AfterEach
     void close() {
@@ -68,7 +68,7 @@ class TableOpeningTest {
 
     @Test
     void toleratesLostCreateTableResponse() throws IOException {
-        server.plan("CreateTable", 1, Fault.LOST_AFTER);
+        server.injectFault("CreateTable", 1, Fault.LOST_AFTER);
         open("&create=true");
         assertEquals(2, server.requests("CreateTable"));
     }
@@ -102,7 +102,7 @@ class TableOpeningTest {
 
     @Test
     void outageIsNotTreatedAsMissingTable() throws IOException {
-        server.plan("DescribeTable", 1000, Fault.THROTTLED);
+        server.injectFault("DescribeTable", 1000, Fault.THROTTLED);
         IOException error = assertThrows(IOException.class, () -> open("&create=true"));
         assertTrue(String.valueOf(error.getMessage()).contains("could not read the schema"), error::toString);
         assertEquals(0, server.requests("CreateTable"));

@@ -6,10 +6,10 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.dynamodb.model.TransactionInProgressException;
 
 /** Converts SDK exceptions to {@link IOException}s. SDK messages never contain the secret key. */
-final class Failures {
+final class DynamoDbFailures {
     private static final int FIRST_SERVER_ERROR = 500;
 
-    private Failures() {}
+    private DynamoDbFailures() {}
 
     static String version(String base, long version) {
         return "version " + Long.toUnsignedString(version) + " of " + base;

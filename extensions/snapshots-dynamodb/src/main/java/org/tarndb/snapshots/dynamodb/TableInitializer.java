@@ -22,9 +22,9 @@ import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 import software.amazon.awssdk.services.dynamodb.model.TableStatus;
 
 /** Validates the DynamoDB table when a store is opened, and creates the table if the options ask for it. */
-final class TableOpening {
+final class TableInitializer {
     private static final String EXPECTED_KEYS =
-            Items.BASE + " (S) as partition key and " + Items.VERSION + " (N) as sort key";
+            ManifestItems.BASE + " (S) as partition key and " + ManifestItems.VERSION + " (N) as sort key";
     private static final int MAX_POLLS = 120;
     private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -32,7 +32,7 @@ final class TableOpening {
     private final DynamoDbOptions options;
     private final Env env;
 
-    TableOpening(DynamoDbClient client, DynamoDbOptions options, Env env) {
+    TableInitializer(DynamoDbClient client, DynamoDbOptions options, Env env) {
         this.client = client;
         this.options = options;
         this.env = env;
@@ -66,16 +66,17 @@ final class TableOpening {
         } catch (ResourceNotFoundException e) {
             return Optional.empty();
         } catch (SdkException e) {
-            throw Failures.ofRead("read the schema", options.table(), e);
+            throw DynamoDbFailures.ofRead("read the schema", options.table(), e);
         }
     }
 
     private void create() throws IOException {
         CreateTableRequest request = CreateTableRequest.builder()
                 .tableName(options.table())
-                .keySchema(key(Items.BASE, KeyType.HASH), key(Items.VERSION, KeyType.RANGE))
+                .keySchema(key(ManifestItems.BASE, KeyType.HASH), key(ManifestItems.VERSION, KeyType.RANGE))
                 .attributeDefinitions(
-                        attribute(Items.BASE, ScalarAttributeType.S), attribute(Items.VERSION, ScalarAttributeType.N))
+                        attribute(ManifestItems.BASE, ScalarAttributeType.S),
+                        attribute(ManifestItems.VERSION, ScalarAttributeType.N))
                 .billingMode(BillingMode.PAY_PER_REQUEST)
                 .build();
         try {
@@ -83,7 +84,7 @@ final class TableOpening {
         } catch (ResourceInUseException e) {
             // Another client created the table, or an earlier attempt did and its response was lost.
         } catch (SdkException e) {
-            throw Failures.ofWrite("create the schema", options.table(), e);
+            throw DynamoDbFailures.ofWrite("create the schema", options.table(), e);
         }
     }
 
@@ -108,8 +109,8 @@ final class TableOpening {
         if (table.tableStatus() != TableStatus.ACTIVE && table.tableStatus() != TableStatus.UPDATING) {
             return "its status is " + table.tableStatusAsString() + ", not ACTIVE";
         }
-        if (!hasKey(table, KeyType.HASH, Items.BASE, ScalarAttributeType.S)
-                || !hasKey(table, KeyType.RANGE, Items.VERSION, ScalarAttributeType.N)) {
+        if (!hasKey(table, KeyType.HASH, ManifestItems.BASE, ScalarAttributeType.S)
+                || !hasKey(table, KeyType.RANGE, ManifestItems.VERSION, ScalarAttributeType.N)) {
             return "its keys are " + keys(table) + ", not " + EXPECTED_KEYS;
         }
         // Global tables check conditions only in the local region, and their strongly consistent mode has no

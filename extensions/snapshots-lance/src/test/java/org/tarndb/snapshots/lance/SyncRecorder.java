@@ -11,7 +11,7 @@ import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 
 /** Wraps the local file system and records which files and directories were synced. */
-final class ForcedFiles {
+final class SyncRecorder {
     private final Set<Path> paths = ConcurrentHashMap.newKeySet();
 
     Set<Path> paths() {

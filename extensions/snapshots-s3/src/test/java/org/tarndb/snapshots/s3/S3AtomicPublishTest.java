@@ -21,7 +21,7 @@ import org.tarndb.snapshots.testkit.StoreFaults;
 
 /** Tests that publishing two tables to S3 is atomic when the publisher fails at any metadata write. */
 @Tag("interop")
-class TogetherOnS3Test {
+class S3AtomicPublishTest {
     private enum Fault {
         CRASH,
         LOST_ANSWER
@@ -84,7 +84,7 @@ class TogetherOnS3Test {
     @ParameterizedTest
     @EnumSource(names = "POSTGRESQL")
     void readerSeesBothTablesOrNeither(ManifestDatabase manifests) throws SQLException {
-        try (SqlOnS3 sql = new SqlOnS3(manifests.option())) {
+        try (S3SqlClient sql = new S3SqlClient(manifests.option())) {
             sql.run("CREATE TABLE t (x INT)", "CREATE TABLE u (x INT)");
             sql.run("INSERT INTO t VALUES (0)", "INSERT INTO u VALUES (0)");
             int round = 0;
@@ -100,7 +100,7 @@ class TogetherOnS3Test {
         }
     }
 
-    private static void runOnce(SqlOnS3 sql, int round, FaultAtWrite faults) throws SQLException {
+    private static void runOnce(S3SqlClient sql, int round, FaultAtWrite faults) throws SQLException {
         boolean succeeded = publish(sql, round, faults);
         String id = faults.fault + " at " + faults.changes.get(faults.change);
         int publishedValue = publishedValue(sql, id);
@@ -112,13 +112,13 @@ class TogetherOnS3Test {
     }
 
     /** Updates and publishes both tables, and returns whether the statement succeeded. */
-    private static boolean publish(SqlOnS3 sql, int round, StoreFaults faults) throws SQLException {
+    private static boolean publish(S3SqlClient sql, int round, StoreFaults faults) throws SQLException {
         sql.run("UPDATE t SET x = " + round, "UPDATE u SET x = " + round);
         FaultyStores.use(faults);
         return tryToPublish(sql);
     }
 
-    private static boolean tryToPublish(SqlOnS3 sql) throws SQLException {
+    private static boolean tryToPublish(S3SqlClient sql) throws SQLException {
         try (SqlClient other = new SqlClient(sql.url())) {
             other.run("PUBLISH TABLE t, u TO 'faulty-" + sql.uri("") + "'" + sql.with("test:" + sql.store()));
             return true;
@@ -131,7 +131,7 @@ class TogetherOnS3Test {
     }
 
     /** Asserts that the latest versions of both tables agree, and returns their value. */
-    private static int publishedValue(SqlOnS3 sql, String id) throws SQLException {
+    private static int publishedValue(S3SqlClient sql, String id) throws SQLException {
         assertEquals(publications(sql, "t"), publications(sql, "u"), id);
         List<String> rows = sql.query("SELECT x FROM " + sql.snapshot("t", ""));
         assertEquals(rows, sql.query("SELECT x FROM " + sql.snapshot("u", "")), id);
@@ -140,7 +140,7 @@ class TogetherOnS3Test {
     }
 
     /** Returns the CSN and publication ID of each version. */
-    private static List<String> publications(SqlOnS3 sql, String table) throws SQLException {
+    private static List<String> publications(S3SqlClient sql, String table) throws SQLException {
         List<String> publications = new ArrayList<>();
         for (String row : sql.query("SHOW SNAPSHOTS FROM '" + sql.uri(table) + "'" + sql.with())) {
             String[] columns = row.split("\\|");

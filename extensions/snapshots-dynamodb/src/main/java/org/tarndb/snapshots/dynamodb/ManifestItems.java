@@ -12,7 +12,7 @@ import org.tarndb.storage.error.TarnException;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** Converts between manifest rows and DynamoDB items. Versions are stored unsigned, so detached versions sort last. */
-final class Items {
+final class ManifestItems {
     static final String BASE = "base_uri";
     static final String VERSION = "version";
     static final String PATH = "path";
@@ -27,7 +27,7 @@ final class Items {
     /** DynamoDB's limit on the UTF-8 length of a partition key. */
     private static final int MAX_BASE_BYTES = 2048;
 
-    private Items() {}
+    private ManifestItems() {}
 
     /**
      * Checks the length of a location.

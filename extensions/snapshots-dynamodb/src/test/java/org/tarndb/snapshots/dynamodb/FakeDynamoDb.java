@@ -30,7 +30,7 @@ import org.tarndb.storage.env.Env;
  * An in-process DynamoDB server with fault injection, written from the AWS API reference (version 20120810). It
  * supports only the requests that the store sends; any other request fails the test. Requests run serially.
  */
-final class DynamoDbStandIn implements AutoCloseable {
+final class FakeDynamoDb implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String TARGET = "DynamoDB_20120810.";
     static final String ACCESS_KEY = System.getProperty("aws.accessKeyId");
@@ -53,7 +53,7 @@ final class DynamoDbStandIn implements AutoCloseable {
     private final List<String> unsupportedRequests = Collections.synchronizedList(new ArrayList<>());
 
     @GuardedBy("this")
-    private final Map<String, StandInTable> tables = new HashMap<>();
+    private final Map<String, FakeTable> tables = new HashMap<>();
 
     @GuardedBy("this")
     private final Map<String, ObjectNode> descriptions = new HashMap<>();
@@ -73,7 +73,7 @@ final class DynamoDbStandIn implements AutoCloseable {
     @GuardedBy("this")
     private boolean ignoreTokens;
 
-    DynamoDbStandIn() {
+    FakeDynamoDb() {
         System.setProperty("sun.net.httpserver.nodelay", "true");
         try {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -109,7 +109,7 @@ final class DynamoDbStandIn implements AutoCloseable {
     }
 
     /** Makes the next {@code count} requests of an operation fail. */
-    synchronized void plan(String operation, int count, Fault next) {
+    synchronized void injectFault(String operation, int count, Fault next) {
         faultyOperation = operation;
         faults = count;
         fault = next;
@@ -139,7 +139,7 @@ final class DynamoDbStandIn implements AutoCloseable {
     synchronized void put(String table, ObjectNode item) {
         try {
             table(table).put(item);
-        } catch (StandInError e) {
+        } catch (FakeDynamoDbException e) {
             throw new IllegalStateException(e);
         }
     }
@@ -152,7 +152,7 @@ final class DynamoDbStandIn implements AutoCloseable {
         try {
             ObjectNode item = table(table).find(key);
             return item == null ? MissingNode.getInstance() : item;
-        } catch (StandInError e) {
+        } catch (FakeDynamoDbException e) {
             throw new IllegalStateException(e);
         }
     }
@@ -161,13 +161,13 @@ final class DynamoDbStandIn implements AutoCloseable {
     synchronized void freezeQueries(String table) {
         try {
             table(table).freezeQueries();
-        } catch (StandInError e) {
+        } catch (FakeDynamoDbException e) {
             throw new IllegalStateException(e);
         }
     }
 
     /** Fails if the server has received an unsupported request. */
-    void assertAllKnown() {
+    void assertAllRequestsSupported() {
         if (!unsupportedRequests.isEmpty()) {
             throw new AssertionError(unsupportedRequests);
         }
@@ -177,7 +177,7 @@ final class DynamoDbStandIn implements AutoCloseable {
     public void close() {
         server.stop(0);
         threads.shutdownNow();
-        assertAllKnown();
+        assertAllRequestsSupported();
     }
 
     private void handle(HttpExchange exchange) throws IOException {
@@ -188,7 +188,7 @@ final class DynamoDbStandIn implements AutoCloseable {
         try {
             checkHeaders(exchange, target);
             response = respond(target.substring(TARGET.length()), request);
-        } catch (StandInError e) {
+        } catch (FakeDynamoDbException e) {
             if (e.code().equals("ValidationException")) {
                 unsupportedRequests.add(target + ": " + e.getMessage());
             }
@@ -206,18 +206,19 @@ final class DynamoDbStandIn implements AutoCloseable {
         exchange.close();
     }
 
-    private static void checkHeaders(HttpExchange exchange, String target) throws StandInError {
+    private static void checkHeaders(HttpExchange exchange, String target) throws FakeDynamoDbException {
         String signed = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
         if (!exchange.getRequestMethod().equals("POST")
                 || !target.startsWith(TARGET)
                 || !signed.startsWith("AWS4-HMAC-SHA256 Credential=" + ACCESS_KEY + "/")
                 || !"application/x-amz-json-1.0"
                         .equals(exchange.getRequestHeaders().getFirst("Content-Type"))) {
-            throw StandInError.unknown("request " + exchange.getRequestHeaders().keySet());
+            throw FakeDynamoDbException.unsupported(
+                    "request " + exchange.getRequestHeaders().keySet());
         }
     }
 
-    private static ObjectNode body(StandInError e) {
+    private static ObjectNode body(FakeDynamoDbException e) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.put("__type", "com.amazonaws.dynamodb.v20120810#" + e.code());
         body.put("message", e.getMessage());
@@ -229,7 +230,7 @@ final class DynamoDbStandIn implements AutoCloseable {
     }
 
     /** Returns the response, or null to drop the connection. */
-    private synchronized @Nullable ObjectNode respond(String operation, JsonNode request) throws StandInError {
+    private synchronized @Nullable ObjectNode respond(String operation, JsonNode request) throws FakeDynamoDbException {
         requests.add(operation);
         if (!operation.equals(faultyOperation) || faults == 0) {
             return perform(operation, request);
@@ -237,17 +238,17 @@ final class DynamoDbStandIn implements AutoCloseable {
         faults--;
         switch (fault) {
             case THROTTLED:
-                throw StandInError.refused("ProvisionedThroughputExceededException", "injected failure");
+                throw FakeDynamoDbException.badRequest("ProvisionedThroughputExceededException", "injected failure");
             case CONFLICT:
                 int actions = request.path("TransactItems").size();
                 List<String> reasons = new ArrayList<>(Collections.nCopies(actions, "None"));
                 reasons.set(actions - 1, "TransactionConflict");
-                throw StandInError.canceled(reasons);
+                throw FakeDynamoDbException.canceled(reasons);
             case ERROR_BEFORE:
-                throw StandInError.of(500, "InternalServerError");
+                throw FakeDynamoDbException.of(500, "InternalServerError");
             case ERROR_AFTER:
                 perform(operation, request);
-                throw StandInError.of(503, "ServiceUnavailable");
+                throw FakeDynamoDbException.of(503, "ServiceUnavailable");
             case LOST_BEFORE:
                 return null;
             case LOST_AFTER:
@@ -258,7 +259,7 @@ final class DynamoDbStandIn implements AutoCloseable {
     }
 
     @GuardedBy("this")
-    private ObjectNode perform(String operation, JsonNode request) throws StandInError {
+    private ObjectNode perform(String operation, JsonNode request) throws FakeDynamoDbException {
         switch (operation) {
             case "DescribeTable":
                 return describe(request);
@@ -271,20 +272,20 @@ final class DynamoDbStandIn implements AutoCloseable {
             case "TransactWriteItems":
                 return transact(request);
             default:
-                throw StandInError.unknown("operation " + operation);
+                throw FakeDynamoDbException.unsupported("operation " + operation);
         }
     }
 
     /** Executes a transaction, which must be confined to one table. */
     @GuardedBy("this")
-    private ObjectNode transact(JsonNode request) throws StandInError {
+    private ObjectNode transact(JsonNode request) throws FakeDynamoDbException {
         List<String> names = request.path("TransactItems").findValuesAsText("TableName").stream()
                 .distinct()
                 .toList();
         if (names.size() != 1) {
-            throw StandInError.unknown("transaction on tables " + names);
+            throw FakeDynamoDbException.unsupported("transaction on tables " + names);
         }
-        StandInTable table = table(names.get(0));
+        FakeTable table = table(names.get(0));
         if (ignoreTokens) {
             table.forgetTokens();
         }
@@ -292,17 +293,17 @@ final class DynamoDbStandIn implements AutoCloseable {
     }
 
     @GuardedBy("this")
-    private StandInTable table(String name) throws StandInError {
-        StandInTable table = tables.get(name);
+    private FakeTable table(String name) throws FakeDynamoDbException {
+        FakeTable table = tables.get(name);
         if (table == null) {
-            throw StandInError.refused("ResourceNotFoundException", "Requested resource not found");
+            throw FakeDynamoDbException.badRequest("ResourceNotFoundException", "Requested resource not found");
         }
         return table;
     }
 
     @GuardedBy("this")
-    private ObjectNode describe(JsonNode request) throws StandInError {
-        StandInTable.checkFields(request, Set.of("TableName"));
+    private ObjectNode describe(JsonNode request) throws FakeDynamoDbException {
+        FakeTable.checkFields(request, Set.of("TableName"));
         String name = request.path("TableName").asText();
         table(name);
         ObjectNode response = JsonNodeFactory.instance.objectNode();
@@ -315,15 +316,15 @@ final class DynamoDbStandIn implements AutoCloseable {
     }
 
     @GuardedBy("this")
-    private ObjectNode create(JsonNode request) throws StandInError {
-        StandInTable.checkFields(request, Set.of("TableName", "KeySchema", "AttributeDefinitions", "BillingMode"));
+    private ObjectNode create(JsonNode request) throws FakeDynamoDbException {
+        FakeTable.checkFields(request, Set.of("TableName", "KeySchema", "AttributeDefinitions", "BillingMode"));
         String name = request.path("TableName").asText();
         if (tables.containsKey(name)) {
-            throw StandInError.refused("ResourceInUseException", "Table already exists: " + name);
+            throw FakeDynamoDbException.badRequest("ResourceInUseException", "Table already exists: " + name);
         }
         ObjectNode description = request.deepCopy();
         description.put("TableStatus", "ACTIVE");
-        tables.put(name, new StandInTable());
+        tables.put(name, new FakeTable());
         descriptions.put(name, description);
         ObjectNode response = JsonNodeFactory.instance.objectNode();
         response.set("TableDescription", description);

@@ -15,7 +15,7 @@ import software.amazon.awssdk.http.ExecutableHttpRequest;
  * <p>A thread that waits for a response ignores interrupts, so cancellation aborts the HTTP request instead. The SDK
  * sends requests on the calling thread, so a thread-local variable links each request to its call.
  */
-final class BreakableCalls {
+final class CancellableCalls {
     private final ThreadLocal<Call> running = new ThreadLocal<>();
 
     /** An operation that calls the SDK. */
@@ -49,7 +49,7 @@ final class BreakableCalls {
         Call outer = running.get();
         Call call = new Call(breakOff);
         running.set(call);
-        try (Cancellation.Registration registration = cancellation.onCancel(call::end)) {
+        try (Cancellation.Registration registration = cancellation.onCancel(call::cancel)) {
             return action.run();
         } catch (IOException e) {
             cancellation.throwIfCancelled();
@@ -68,22 +68,22 @@ final class BreakableCalls {
      *
      * @throws SdkClientException if the call has been canceled; the SDK does not retry this exception
      */
-    void begin(ExecutableHttpRequest request) {
+    void register(ExecutableHttpRequest request) {
         Call call = running.get();
         if (call != null) {
-            call.begin(request);
+            call.register(request);
         }
     }
 
     /** Returns a signal that is set when the current thread's call is canceled. */
-    Signal ended() {
+    Signal cancelSignal() {
         Call call = running.get();
-        return call == null ? new Signal() : call.ended;
+        return call == null ? new Signal() : call.canceled;
     }
 
     private static final class Call {
         private final BreakOff breakOff;
-        private final Signal ended = new Signal();
+        private final Signal canceled = new Signal();
 
         @GuardedBy("this")
         private @Nullable ExecutableHttpRequest request;
@@ -92,22 +92,22 @@ final class BreakableCalls {
             this.breakOff = breakOff;
         }
 
-        synchronized void begin(ExecutableHttpRequest next) {
-            if (ended.isSet()) {
+        synchronized void register(ExecutableHttpRequest next) {
+            if (canceled.isSet()) {
                 throw SdkClientException.create("request was canceled");
             }
             request = next;
         }
 
-        void end() {
-            ended.set();
-            ExecutableHttpRequest sent = sent();
+        void cancel() {
+            canceled.set();
+            ExecutableHttpRequest sent = currentRequest();
             if (sent != null) {
                 sent.abort();
             }
         }
 
-        private synchronized @Nullable ExecutableHttpRequest sent() {
+        private synchronized @Nullable ExecutableHttpRequest currentRequest() {
             return request;
         }
     }

@@ -13,13 +13,13 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClientBuilder;
 
 /** Creates DynamoDB clients. Retries are safe because every write carries an idempotency token. */
-final class Clients {
+final class DynamoDbClients {
     private static final int ATTEMPTS = 5;
     private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration MAX_DELAY = Duration.ofSeconds(5);
 
-    private Clients() {}
+    private DynamoDbClients() {}
 
     /**
      * Creates a client.

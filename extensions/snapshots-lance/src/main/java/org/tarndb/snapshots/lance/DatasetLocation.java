@@ -7,11 +7,11 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** The local directory of a dataset. In namespace calls, Lance uses absolute paths without the leading slash. */
-final class DatasetPlace {
+final class DatasetLocation {
     private final Path directory;
     private final String base;
 
-    private DatasetPlace(Path directory) {
+    private DatasetLocation(Path directory) {
         this.directory = directory;
         this.base = directory.toString().substring(1) + "/";
     }
@@ -21,13 +21,13 @@ final class DatasetPlace {
      *
      * @throws TarnException INVALID_PARAMETER_VALUE if it is not a local directory
      */
-    static DatasetPlace of(ManifestTable table) {
+    static DatasetLocation of(ManifestTable table) {
         URI location = table.objects().location();
         if (!"file".equals(location.getScheme())) {
             throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "cannot write a Lance dataset to " + table)
                     .withHint("Publish to a local directory, or omit the \"format\" option.");
         }
-        return new DatasetPlace(Path.of(location).resolve(table.prefix()));
+        return new DatasetLocation(Path.of(location).resolve(table.prefix()));
     }
 
     Path directory() {

@@ -14,34 +14,35 @@ import software.amazon.awssdk.services.dynamodb.model.GetItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.QueryRequest;
 
 /** Strongly consistent reads of the manifest table. The SDK client retries failures. Thread-safe. */
-final class Reads {
+final class ManifestReader {
     private static final long FIRST_VERSION = 1;
-    private static final Map<String, String> KEY_NAMES = Map.of("#base", Items.BASE, "#version", Items.VERSION);
+    private static final Map<String, String> KEY_NAMES =
+            Map.of("#base", ManifestItems.BASE, "#version", ManifestItems.VERSION);
 
     private final DynamoDbClient client;
     private final String table;
 
-    Reads(DynamoDbClient client, String table) {
+    ManifestReader(DynamoDbClient client, String table) {
         this.client = client;
         this.table = table;
     }
 
     Optional<ManifestRow> get(String base, long version) throws IOException {
-        Map<String, AttributeValue> item = item("read " + Failures.version(base, version), base, version);
-        return item.isEmpty() ? Optional.empty() : Optional.of(Items.row(item));
+        Map<String, AttributeValue> item = item("read " + DynamoDbFailures.version(base, version), base, version);
+        return item.isEmpty() ? Optional.empty() : Optional.of(ManifestItems.row(item));
     }
 
     /** Returns the location's write counter. A writer must read it before the rows that its write depends on. */
     Counter counter(String base) throws IOException {
-        AttributeValue writes =
-                item("read the counter of " + base, base, Items.COUNTER_VERSION).get(Items.WRITES);
+        AttributeValue writes = item("read the counter of " + base, base, ManifestItems.COUNTER_VERSION)
+                .get(ManifestItems.WRITES);
         return new Counter(base, Optional.ofNullable(writes));
     }
 
     private Map<String, AttributeValue> item(String operation, String base, long version) throws IOException {
         GetItemRequest request = GetItemRequest.builder()
                 .tableName(table)
-                .key(Items.key(base, version))
+                .key(ManifestItems.key(base, version))
                 .consistentRead(true)
                 .build();
         return execute(operation, () -> client.getItem(request).item());
@@ -53,9 +54,9 @@ final class Reads {
                         ":base",
                         AttributeValue.fromS(base),
                         ":first",
-                        Items.number(FIRST_VERSION),
+                        ManifestItems.number(FIRST_VERSION),
                         ":last",
-                        Items.number(Long.MAX_VALUE)))
+                        ManifestItems.number(Long.MAX_VALUE)))
                 .scanIndexForward(false)
                 .limit(1)
                 .build();
@@ -83,7 +84,7 @@ final class Reads {
     private QueryRequest.Builder queryAllVersions(String base) {
         return query("#base = :base AND #version >= :first")
                 .expressionAttributeValues(
-                        Map.of(":base", AttributeValue.fromS(base), ":first", Items.number(FIRST_VERSION)));
+                        Map.of(":base", AttributeValue.fromS(base), ":first", ManifestItems.number(FIRST_VERSION)));
     }
 
     private QueryRequest.Builder query(String keys) {
@@ -97,7 +98,7 @@ final class Reads {
     private static List<ManifestRow> rows(List<Map<String, AttributeValue>> items) throws IOException {
         List<ManifestRow> rows = new ArrayList<>();
         for (Map<String, AttributeValue> item : items) {
-            rows.add(Items.row(item));
+            rows.add(ManifestItems.row(item));
         }
         return rows;
     }
@@ -106,7 +107,7 @@ final class Reads {
         try {
             return request.get();
         } catch (SdkException e) {
-            throw Failures.ofRead(operation, table, e);
+            throw DynamoDbFailures.ofRead(operation, table, e);
         }
     }
 

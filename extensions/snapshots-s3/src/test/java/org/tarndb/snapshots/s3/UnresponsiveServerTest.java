@@ -21,19 +21,19 @@ import org.tarndb.storage.testkit.Interleavings;
 
 /** Tests that cancellation and query timeouts end a statement while S3 accepts requests but never responds. */
 @Timeout(60)
-class SilentServerTest {
-    private static SqlOnS3 createTable(String manifestStore) throws SQLException {
-        SqlOnS3 sql = new SqlOnS3(manifestStore);
+class UnresponsiveServerTest {
+    private static S3SqlClient createTable(String manifestStore) throws SQLException {
+        S3SqlClient sql = new S3SqlClient(manifestStore);
         sql.run("CREATE TABLE t (id INT PRIMARY KEY, x INT)", "INSERT INTO t VALUES (1, 0), (2, 0), (3, 0), (4, 0)");
         return sql;
     }
 
-    private static String publish(SqlOnS3 sql, String with) {
+    private static String publish(S3SqlClient sql, String with) {
         return "PUBLISH TABLE t TO '" + sql.uri("t") + "'" + with;
     }
 
     /** Runs a statement and cancels it once a request hangs. Returns the SQLSTATE, or "" on success. */
-    private static String runAndCancel(SqlOnS3 sql, String text, CountDownLatch hanging) throws Exception {
+    private static String runAndCancel(S3SqlClient sql, String text, CountDownLatch hanging) throws Exception {
         try (Connection connection = DriverManager.getConnection(sql.url());
                 Statement statement = connection.createStatement()) {
             Thread canceller = new Thread(() -> cancelAfter(hanging, statement));
@@ -68,10 +68,10 @@ class SilentServerTest {
                 "CREATE TAG x ON '%s'%s"
             })
     void cancelEndsStatement(String text) throws Exception {
-        try (SqlOnS3 sql = createTable("object_store");
-                DroppingProxy proxy = new DroppingProxy(S3Server.INSTANCE.port())) {
-            CountDownLatch hanging = proxy.fallSilentAfter(0);
-            String statement = String.format(text, sql.uri("t"), sql.withPatience(proxy.port()));
+        try (S3SqlClient sql = createTable("object_store");
+                FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port())) {
+            CountDownLatch hanging = proxy.hangAfter(0);
+            String statement = String.format(text, sql.uri("t"), sql.withLongTimeout(proxy.port()));
             assertEquals("57014", runAndCancel(sql, statement, hanging));
         }
     }
@@ -79,15 +79,15 @@ class SilentServerTest {
     /** Covers the requests of both planning and execution. */
     @Test
     void cancelEndsQueryAtEveryRequest() throws Exception {
-        try (SqlOnS3 sql = createTable("object_store");
-                DroppingProxy proxy = new DroppingProxy(S3Server.INSTANCE.port())) {
+        try (S3SqlClient sql = createTable("object_store");
+                FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port())) {
             sql.run(publish(sql, sql.with()));
-            String query = "SELECT sum(x + id) FROM " + sql.patientSnapshot("t", proxy.port());
-            proxy.fallSilentAfter(Integer.MAX_VALUE);
+            String query = "SELECT sum(x + id) FROM " + sql.snapshotWithLongTimeout("t", proxy.port());
+            proxy.hangAfter(Integer.MAX_VALUE);
             assertEquals(List.of("10"), sql.query(query));
             int requests = proxy.requests().size();
             for (int forwarded = 0; forwarded < requests; forwarded++) {
-                CountDownLatch hanging = proxy.fallSilentAfter(forwarded);
+                CountDownLatch hanging = proxy.hangAfter(forwarded);
                 String id = forwarded + " of " + requests;
                 try (Statement statement = sql.connection().createStatement()) {
                     Thread canceller = new Thread(() -> cancelAfter(hanging, statement));
@@ -108,12 +108,12 @@ class SilentServerTest {
 
     @Test
     void queryTimeoutEndsStatement() throws Exception {
-        try (SqlOnS3 sql = createTable("object_store");
-                DroppingProxy proxy = new DroppingProxy(S3Server.INSTANCE.port());
+        try (S3SqlClient sql = createTable("object_store");
+                FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port());
                 Statement statement = sql.connection().createStatement()) {
-            proxy.fallSilentAfter(0);
+            proxy.hangAfter(0);
             statement.setQueryTimeout(1);
-            String query = "SELECT * FROM " + sql.patientSnapshot("t", proxy.port());
+            String query = "SELECT * FROM " + sql.snapshotWithLongTimeout("t", proxy.port());
             SQLException failed = assertThrows(SQLException.class, () -> statement.executeQuery(query));
             assertEquals("57014", failed.getSQLState(), failed::toString);
         }
@@ -140,21 +140,21 @@ class SilentServerTest {
 
     /** Returns the requests for the second version, which exclude the one-time probe. */
     private static List<String> publishRequests(ManifestDatabase manifests) throws Exception {
-        try (SqlOnS3 sql = createTable(manifests.option());
-                DroppingProxy proxy = new DroppingProxy(S3Server.INSTANCE.port())) {
-            sql.run(publish(sql, sql.withPatience(proxy.port())), "UPDATE t SET x = 1");
-            proxy.fallSilentAfter(Integer.MAX_VALUE);
-            sql.run(publish(sql, sql.withPatience(proxy.port())));
+        try (S3SqlClient sql = createTable(manifests.option());
+                FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port())) {
+            sql.run(publish(sql, sql.withLongTimeout(proxy.port())), "UPDATE t SET x = 1");
+            proxy.hangAfter(Integer.MAX_VALUE);
+            sql.run(publish(sql, sql.withLongTimeout(proxy.port())));
             return proxy.requests();
         }
     }
 
     private static void publishOnce(ManifestDatabase manifests, int forwarded) throws Exception {
-        try (SqlOnS3 sql = createTable(manifests.option());
-                DroppingProxy proxy = new DroppingProxy(S3Server.INSTANCE.port())) {
-            String publish = publish(sql, sql.withPatience(proxy.port()));
+        try (S3SqlClient sql = createTable(manifests.option());
+                FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port())) {
+            String publish = publish(sql, sql.withLongTimeout(proxy.port()));
             sql.run(publish, "UPDATE t SET x = 1");
-            CountDownLatch hanging = proxy.fallSilentAfter(forwarded);
+            CountDownLatch hanging = proxy.hangAfter(forwarded);
             String state = runAndCancel(sql, publish, hanging);
             String id = forwarded + " passed on, " + proxy.requests().get(forwarded) + ": " + state;
             String seen = sum(sql);
@@ -168,7 +168,7 @@ class SilentServerTest {
         }
     }
 
-    private static String sum(SqlOnS3 sql) throws SQLException {
+    private static String sum(S3SqlClient sql) throws SQLException {
         return sql.query("SELECT sum(x) FROM " + sql.snapshot("t", "")).get(0);
     }
 }

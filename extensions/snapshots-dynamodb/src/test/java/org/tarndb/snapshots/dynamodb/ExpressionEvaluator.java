@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Evaluates the subset of DynamoDB condition and update expressions that the store sends. The grammar is from the
  * DynamoDB developer guide.
  */
-final class StandInExpression {
+final class ExpressionEvaluator {
     private static final Pattern TOKEN = Pattern.compile("\\s*(#\\w+|:\\w+|>=|=|\\(|\\)|\\w+)");
 
     private final String text;
@@ -27,7 +27,7 @@ final class StandInExpression {
     private int next;
 
     /** Tokenizes an expression. {@code owner} is the request object that defines its aliases. */
-    StandInExpression(String text, JsonNode owner) throws StandInError {
+    ExpressionEvaluator(String text, JsonNode owner) throws FakeDynamoDbException {
         this.text = text;
         this.names = owner.path("ExpressionAttributeNames");
         this.values = owner.path("ExpressionAttributeValues");
@@ -38,12 +38,12 @@ final class StandInExpression {
             end = token.end();
         }
         if (end != text.length()) {
-            throw StandInError.unknown("expression " + text);
+            throw FakeDynamoDbException.unsupported("expression " + text);
         }
     }
 
     /** Evaluates the condition for an item, which is null if it does not exist. */
-    boolean holds(@Nullable JsonNode item) throws StandInError {
+    boolean matches(@Nullable JsonNode item) throws FakeDynamoDbException {
         boolean holds = term(item);
         while (next < tokens.size()) {
             expect("AND");
@@ -53,7 +53,7 @@ final class StandInExpression {
     }
 
     /** Applies "ADD #name :value". A missing attribute counts as zero. */
-    void update(ObjectNode item) throws StandInError {
+    void update(ObjectNode item) throws FakeDynamoDbException {
         expect("ADD");
         String name = name(take());
         BigDecimal sum = number(value(take()));
@@ -62,7 +62,7 @@ final class StandInExpression {
             sum = sum.add(number(before));
         }
         if (next < tokens.size()) {
-            throw StandInError.unknown("update " + text);
+            throw FakeDynamoDbException.unsupported("update " + text);
         }
         item.putObject(name).put("N", sum.toPlainString());
     }
@@ -72,7 +72,7 @@ final class StandInExpression {
         return used;
     }
 
-    private boolean term(@Nullable JsonNode item) throws StandInError {
+    private boolean term(@Nullable JsonNode item) throws FakeDynamoDbException {
         String first = take();
         if (first.equals("attribute_exists") || first.equals("attribute_not_exists")) {
             expect("(");
@@ -95,53 +95,53 @@ final class StandInExpression {
                         && number(attribute).compareTo(number(value)) >= 0
                         && number(attribute).compareTo(number(high)) <= 0;
             default:
-                throw StandInError.unknown("operator in " + text);
+                throw FakeDynamoDbException.unsupported("operator in " + text);
         }
     }
 
-    private static boolean same(JsonNode a, JsonNode b) throws StandInError {
+    private static boolean same(JsonNode a, JsonNode b) throws FakeDynamoDbException {
         return a.has("N") && b.has("N") ? number(a).compareTo(number(b)) == 0 : a.equals(b);
     }
 
-    static BigDecimal number(JsonNode value) throws StandInError {
+    static BigDecimal number(JsonNode value) throws FakeDynamoDbException {
         if (!value.path("N").isTextual()) {
-            throw StandInError.unknown("number " + value);
+            throw FakeDynamoDbException.unsupported("number " + value);
         }
         return new BigDecimal(value.get("N").textValue());
     }
 
-    private @Nullable JsonNode attribute(@Nullable JsonNode item, String alias) throws StandInError {
+    private @Nullable JsonNode attribute(@Nullable JsonNode item, String alias) throws FakeDynamoDbException {
         String name = name(alias);
         return item == null ? null : item.get(name);
     }
 
-    private String name(String alias) throws StandInError {
+    private String name(String alias) throws FakeDynamoDbException {
         return lookUp(names, alias).textValue();
     }
 
-    private JsonNode value(String alias) throws StandInError {
+    private JsonNode value(String alias) throws FakeDynamoDbException {
         return lookUp(values, alias);
     }
 
-    private JsonNode lookUp(JsonNode aliases, String alias) throws StandInError {
+    private JsonNode lookUp(JsonNode aliases, String alias) throws FakeDynamoDbException {
         JsonNode found = aliases.get(alias);
         if (found == null) {
-            throw StandInError.unknown("alias " + alias + " in " + text);
+            throw FakeDynamoDbException.unsupported("alias " + alias + " in " + text);
         }
         used.add(alias);
         return found;
     }
 
-    private String take() throws StandInError {
+    private String take() throws FakeDynamoDbException {
         if (next == tokens.size()) {
-            throw StandInError.unknown("end of " + text);
+            throw FakeDynamoDbException.unsupported("end of " + text);
         }
         return tokens.get(next++);
     }
 
-    private void expect(String token) throws StandInError {
+    private void expect(String token) throws FakeDynamoDbException {
         if (!Objects.equals(take(), token)) {
-            throw StandInError.unknown("expression " + text + ": expected " + token);
+            throw FakeDynamoDbException.unsupported("expression " + text + ": expected " + token);
         }
     }
 }
