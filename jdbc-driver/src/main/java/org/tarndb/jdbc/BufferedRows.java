@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.result.ResultColumn;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.Rows;
 
 /** All rows of a query, held in memory so that a cursor can move both ways. */
 final class BufferedRows implements Rows {

@@ -30,7 +30,7 @@ import org.tarndb.jdbc.convert.Narrow;
 import org.tarndb.jdbc.convert.ObjectClasses;
 import org.tarndb.jdbc.convert.TextLob;
 import org.tarndb.jdbc.error.SqlErrors;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.error.ErrorCode;
 
 /** The getters by column number. */

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.convert.ColumnReader;
 import org.tarndb.jdbc.error.SqlErrors;
-import org.tarndb.planner.result.ResultColumn;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.storage.error.ErrorCode;
 
 /**

@@ -2,7 +2,7 @@ package org.tarndb.jdbc;
 
 import java.sql.SQLException;
 import org.tarndb.jdbc.error.SqlErrors;
-import org.tarndb.storage.env.Cancellation;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 
 /** A result set of type TYPE_SCROLL_INSENSITIVE: its rows were read when the query ran. */

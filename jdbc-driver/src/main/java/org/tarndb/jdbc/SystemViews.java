@@ -2,10 +2,10 @@ package org.tarndb.jdbc;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.tarndb.planner.Session;
-import org.tarndb.planner.result.Parameters;
-import org.tarndb.planner.result.ResultColumn;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.api.Session;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;

@@ -15,8 +15,8 @@ import org.tarndb.jdbc.embed.Lease;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.jdbc.escape.Escapes;
 import org.tarndb.jdbc.metadata.CatalogRows;
-import org.tarndb.planner.Session;
-import org.tarndb.planner.SqlEngine;
+import org.tarndb.planner.api.Session;
+import org.tarndb.planner.session.SqlEngine;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.txn.IsolationLevel;
 

@@ -14,10 +14,10 @@ import org.tarndb.jdbc.metadata.ForeignKeyRows.Named;
 import org.tarndb.jdbc.metadata.Limits;
 import org.tarndb.jdbc.metadata.MetadataColumns;
 import org.tarndb.jdbc.metadata.TypeRows;
-import org.tarndb.planner.Session;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.api.Session;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.env.Cancellation;
+import org.tarndb.storage.error.Cancellation;
 
 /** What the database holds and can do, as the connection's transaction sees it. */
 final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {

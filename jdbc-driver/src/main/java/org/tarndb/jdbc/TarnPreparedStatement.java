@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
-import org.tarndb.planner.Prepared;
-import org.tarndb.planner.StatementKind;
-import org.tarndb.planner.result.Parameters;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.Prepared;
+import org.tarndb.planner.api.StatementKind;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
 

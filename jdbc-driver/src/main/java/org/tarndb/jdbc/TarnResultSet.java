@@ -6,8 +6,8 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
-import org.tarndb.planner.result.Rows;
-import org.tarndb.storage.env.Cancellation;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 
 /**

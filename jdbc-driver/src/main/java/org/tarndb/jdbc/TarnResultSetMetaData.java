@@ -7,7 +7,7 @@ import org.tarndb.jdbc.convert.JdbcTypes;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.jdbc.metadata.CatalogRows;
 import org.tarndb.jdbc.metadata.TypeFacts;
-import org.tarndb.planner.result.ResultColumn;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;

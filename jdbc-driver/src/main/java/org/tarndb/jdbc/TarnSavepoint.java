@@ -3,7 +3,7 @@ package org.tarndb.jdbc;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import org.tarndb.jdbc.error.SqlErrors;
-import org.tarndb.planner.SessionSavepoint;
+import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.storage.error.ErrorCode;
 
 /** A savepoint of one connection. */

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.jdbc.escape.Escapes;
 import org.tarndb.jdbc.metadata.CatalogRows;
-import org.tarndb.planner.Prepared;
-import org.tarndb.planner.Result;
-import org.tarndb.planner.StatementKind;
-import org.tarndb.planner.result.Parameters;
-import org.tarndb.planner.result.Rows;
-import org.tarndb.storage.env.Cancellation;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.Prepared;
+import org.tarndb.planner.api.Result;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.api.StatementKind;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.jdbc.embed.ConnectionSettings;
 import org.tarndb.jdbc.embed.Lease;
-import org.tarndb.planner.SqlEngine;
+import org.tarndb.planner.session.SqlEngine;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;

@@ -2,7 +2,7 @@ package org.tarndb.txn;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.env.Cancellation;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;

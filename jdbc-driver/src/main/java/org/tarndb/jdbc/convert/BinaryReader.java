@@ -3,7 +3,7 @@ package org.tarndb.jdbc.convert;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.util.UUID;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.type.SqlType;
 
 /** BINARY and VARBINARY. The bytes handed out are copies: stored values are never changed. */

@@ -1,7 +1,7 @@
 package org.tarndb.jdbc.convert;
 
 import java.math.BigDecimal;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.type.SqlType;
 
 /** BOOLEAN; as a number, true is 1 and false is 0. */

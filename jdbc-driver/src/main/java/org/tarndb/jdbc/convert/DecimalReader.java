@@ -3,7 +3,7 @@ package org.tarndb.jdbc.convert;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.type.SqlType;
 
 /** DECIMAL; read as an integer, a fraction is cut. */

@@ -2,7 +2,7 @@ package org.tarndb.jdbc.convert;
 
 import java.math.BigDecimal;
 import java.sql.SQLException;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 

@@ -1,7 +1,7 @@
 package org.tarndb.jdbc.convert;
 
 import java.math.BigDecimal;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 

@@ -7,7 +7,7 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Calendar;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.Rows;
 
 /**
  * Columns read as {@code java.sql} dates. Of a type that is an instant the instant is kept, and the calendar shows the

@@ -26,7 +26,7 @@ import java.util.GregorianCalendar;
 import java.util.Map;
 import java.util.UUID;
 import org.tarndb.jdbc.error.SqlErrors;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.error.ErrorCode;
 
 /** The classes that {@code getObject(column, class)} gives. */

@@ -3,8 +3,8 @@ package org.tarndb.jdbc.convert;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.result.ResultColumn;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.Rows;
 
 /** A single value read as a row of one column, so that parameters convert by the same rules as columns. */
 final class OneValue implements Rows {

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.type.SqlType;
 
 /** Converts a Java object to the SQL type that {@code setObject(index, value, type)} asks for. */

@@ -3,7 +3,7 @@ package org.tarndb.jdbc.convert;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.type.SqlType;
 
 /** TIME; as a timestamp it lies on 1970-01-01 (JDBC 4.3, java.sql.Time). */

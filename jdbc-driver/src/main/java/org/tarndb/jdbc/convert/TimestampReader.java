@@ -5,7 +5,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.Values;
 

@@ -2,7 +2,7 @@ package org.tarndb.jdbc.convert;
 
 import java.nio.ByteBuffer;
 import java.util.UUID;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.type.SqlType;
 
 /** UUID; as bytes, its 16 bytes in the order of RFC 9562. */

@@ -1,7 +1,7 @@
 package org.tarndb.jdbc.embed;
 
 import java.util.List;
-import org.tarndb.planner.SqlEngine;
+import org.tarndb.planner.session.SqlEngine;
 
 /** A connection's share of an open database. Thread-safe. */
 public interface Lease extends AutoCloseable {

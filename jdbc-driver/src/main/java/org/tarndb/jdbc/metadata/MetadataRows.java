@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.result.ResultColumn;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.type.SqlType;
 
 /** Rows made by the driver itself. */

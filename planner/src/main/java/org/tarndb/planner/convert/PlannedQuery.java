@@ -1,8 +1,8 @@
 package org.tarndb.planner.convert;
 
 import java.util.List;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.result.ResultColumn;
 import org.tarndb.storage.type.SqlType;
 
 /**

@@ -2,8 +2,8 @@ package org.tarndb.planner.ddl;
 
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.CreateTable;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.bind.ObjectNames;
-import org.tarndb.planner.result.Rows;
 import org.tarndb.planner.statement.CommandPlan;
 import org.tarndb.planner.statement.SessionControl;
 import org.tarndb.storage.catalog.TableName;

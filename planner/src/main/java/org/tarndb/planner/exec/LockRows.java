@@ -2,9 +2,9 @@ package org.tarndb.planner.exec;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.expr.CompiledExpr;
-import org.tarndb.planner.result.ResultColumn;
-import org.tarndb.planner.result.Rows;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;

@@ -2,15 +2,15 @@ package org.tarndb.planner.exec;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.result.ResultColumn;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.planner.vector.ObjectVector;
-import org.tarndb.storage.env.Cancellation;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 
 /** Runs a plan and gives its rows one at a time. */

@@ -4,7 +4,7 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.result.Parameters;
+import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;

@@ -2,7 +2,7 @@ package org.tarndb.planner.expr;
 
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.result.Parameters;
+import org.tarndb.planner.api.Parameters;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.TarnException;
 

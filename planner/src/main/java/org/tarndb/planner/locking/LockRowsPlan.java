@@ -1,11 +1,11 @@
 package org.tarndb.planner.locking;
 
 import java.util.List;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.LockRows;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.explain.Explainer;
-import org.tarndb.planner.result.ResultColumn;
-import org.tarndb.planner.result.Rows;
 import org.tarndb.planner.statement.LockingPlan;
 import org.tarndb.planner.statement.StatementContext;
 import org.tarndb.storage.type.SqlType;

@@ -8,7 +8,7 @@ import org.tarndb.parser.ast.Literal;
 import org.tarndb.parser.ast.LockClause;
 import org.tarndb.parser.ast.LockClause.WaitPolicy;
 import org.tarndb.parser.ast.Parameter;
-import org.tarndb.planner.result.Parameters;
+import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.statement.Unsupported;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;

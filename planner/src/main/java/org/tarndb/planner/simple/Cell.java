@@ -2,13 +2,13 @@ package org.tarndb.planner.simple;
 
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.dml.RowAssembler;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.ParameterRef;
-import org.tarndb.planner.result.Parameters;
 import org.tarndb.planner.statement.StatementContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;

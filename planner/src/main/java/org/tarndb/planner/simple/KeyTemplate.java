@@ -2,10 +2,10 @@ package org.tarndb.planner.simple;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.ParameterRef;
-import org.tarndb.planner.result.Parameters;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;

@@ -2,11 +2,11 @@ package org.tarndb.planner.simple;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.bind.TableScope;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.result.ResultColumn;
-import org.tarndb.planner.result.Rows;
 import org.tarndb.planner.statement.QueryPlan;
 import org.tarndb.planner.statement.RowsPlan;
 import org.tarndb.planner.statement.StatementContext;

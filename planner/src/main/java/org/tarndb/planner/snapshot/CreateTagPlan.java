@@ -3,7 +3,7 @@ package org.tarndb.planner.snapshot;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.CreateTag;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.statement.CommandPlan;
 import org.tarndb.planner.statement.SessionControl;
 import org.tarndb.storage.type.SqlType;

@@ -2,7 +2,7 @@ package org.tarndb.planner.snapshot;
 
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.DropTag;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.statement.CommandPlan;
 import org.tarndb.planner.statement.SessionControl;
 import org.tarndb.txn.snapshot.SnapshotLocation;

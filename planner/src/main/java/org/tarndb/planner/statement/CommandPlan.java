@@ -2,7 +2,7 @@ package org.tarndb.planner.statement;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.Rows;
 
 /**
  * A statement that acts on its session, on the database as a whole, or on the schema. It looks everything up when it

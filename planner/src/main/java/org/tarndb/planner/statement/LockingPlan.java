@@ -1,6 +1,6 @@
 package org.tarndb.planner.statement;
 
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.txn.StatementScope;
 
 /** A query that locks the rows it gives: it reads, but runs as a statement that writes does. */

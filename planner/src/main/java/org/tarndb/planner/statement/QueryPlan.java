@@ -1,6 +1,6 @@
 package org.tarndb.planner.statement;
 
-import org.tarndb.planner.result.Rows;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.txn.view.ReadView;
 
 /** A statement that reads. */

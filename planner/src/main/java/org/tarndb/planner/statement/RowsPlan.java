@@ -1,11 +1,11 @@
 package org.tarndb.planner.statement;
 
 import java.util.List;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.planner.explain.Explainer;
-import org.tarndb.planner.result.ResultColumn;
-import org.tarndb.planner.result.Rows;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 

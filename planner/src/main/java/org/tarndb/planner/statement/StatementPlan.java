@@ -2,8 +2,8 @@ package org.tarndb.planner.statement;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.result.ResultColumn;
 import org.tarndb.storage.type.SqlType;
 
 /**

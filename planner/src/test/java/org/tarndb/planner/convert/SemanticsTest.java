@@ -263,7 +263,7 @@ class SemanticsTest {
 
     private List<String> labels(String sql) {
         return tarn.plan(sql).columns().stream()
-                .map(org.tarndb.planner.result.ResultColumn::label)
+                .map(org.tarndb.planner.api.ResultColumn::label)
                 .toList();
     }
 

@@ -8,13 +8,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.expr.SessionInfo;
 import org.tarndb.planner.expr.TransactionQueries;
-import org.tarndb.planner.result.Parameters;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.env.Cancellation;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.TableView;
 

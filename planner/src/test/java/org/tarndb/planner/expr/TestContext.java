@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.result.Parameters;
+import org.tarndb.planner.api.Parameters;
 import org.tarndb.storage.env.Entropy;
 
 /** An execution at a fixed time. */

@@ -10,6 +10,8 @@ import org.jetbrains.lincheck.datastructures.Param;
 import org.junit.jupiter.api.Test;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Statement;
+import org.tarndb.planner.session.ParsedStatement;
+import org.tarndb.planner.session.PlanCache;
 
 /** Checks that, without eviction, the plan cache behaves like a map with put-if-absent semantics. */
 @Param(name = "text", gen = IntGen.class, conf = "0:2")

@@ -1,6 +1,6 @@
 package org.tarndb.txn.commit;
 
-import org.tarndb.storage.env.Cancellation;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.status.TransactionId;

@@ -3,8 +3,8 @@ package org.tarndb.txn.indexbuild;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import org.tarndb.storage.env.Cancellation;
 import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.commit.RowGate;
 
 /** Paces a running build: as fast as its limit allows, until it is paused or stopped. Used by the build's thread. */

@@ -7,9 +7,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.env.Cancellation;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Waits;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 
 /**

@@ -6,8 +6,8 @@ import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.CheckpointStore;
 import org.tarndb.storage.checkpoint.CheckpointWriter;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
-import org.tarndb.storage.env.Cancellation;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.Origin;
 

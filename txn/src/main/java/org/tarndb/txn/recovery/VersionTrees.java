@@ -4,7 +4,7 @@ import java.util.function.BiConsumer;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.checkpoint.TreeRef;
-import org.tarndb.storage.env.Cancellation;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.EntrySource;
 import org.tarndb.storage.tree.Cursor;

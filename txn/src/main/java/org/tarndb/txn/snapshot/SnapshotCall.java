@@ -1,8 +1,8 @@
 package org.tarndb.txn.snapshot;
 
 import java.util.function.Consumer;
-import org.tarndb.storage.env.Cancellation;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.Cancellation;
 
 /**
  * What every call of a provider runs in.

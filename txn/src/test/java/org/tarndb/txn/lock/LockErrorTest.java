@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.tarndb.storage.env.Cancellation;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
+import org.tarndb.storage.error.Cancellation;
 
 /** Errors such as a lack of memory while a wait begins or lasts: nothing of it is left, and the owner can release. */
 class LockErrorTest {

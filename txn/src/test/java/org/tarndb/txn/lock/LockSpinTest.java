@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
-import org.tarndb.storage.env.Cancellation;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 
 /** A lock that is not free is tried for a moment before it is waited for. */

@@ -28,8 +28,8 @@ import org.tarndb.snapshots.manifest.ManifestRow;
 import org.tarndb.snapshots.manifest.ManifestTable;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.snapshots.testkit.MemoryObjectStore;
-import org.tarndb.storage.env.Cancellation;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.Cancellation;
 
 /** Tests retries and error reporting for lost responses, server errors, throttling and conflicts. */
 class DynamoDbFailureTest {

@@ -4,8 +4,8 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.objectstore.BreakOff;
-import org.tarndb.storage.env.Cancellation;
 import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.error.Cancellation;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 

@@ -15,8 +15,8 @@ import org.tarndb.snapshots.manifest.OutcomeVerification;
 import org.tarndb.snapshots.manifest.ProtocolListener;
 import org.tarndb.snapshots.manifest.PutResult;
 import org.tarndb.snapshots.objectstore.ObjectStore;
-import org.tarndb.storage.env.Cancellation;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 

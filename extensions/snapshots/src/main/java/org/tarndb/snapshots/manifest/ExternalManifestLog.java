@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.tarndb.storage.env.Cancellation;
 import org.tarndb.storage.env.Entropy;
+import org.tarndb.storage.error.Cancellation;
 
 /**
  * The external manifest protocol: an {@link ExternalManifestStore} decides who has a version, the object store holds it. Steps

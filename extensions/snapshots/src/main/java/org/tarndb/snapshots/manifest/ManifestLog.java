@@ -2,7 +2,7 @@ package org.tarndb.snapshots.manifest;
 
 import java.util.List;
 import java.util.Optional;
-import org.tarndb.storage.env.Cancellation;
+import org.tarndb.storage.error.Cancellation;
 
 /**
  * The versions of tables, each with its manifest: a sequence from 1 without gaps, of which all readers see the same.

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.tarndb.snapshots.objectstore.NotWrittenException;
-import org.tarndb.storage.env.Cancellation;
 import org.tarndb.storage.env.Entropy;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 

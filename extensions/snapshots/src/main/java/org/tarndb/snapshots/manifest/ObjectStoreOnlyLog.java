@@ -9,7 +9,7 @@ import java.util.SortedSet;
 import org.tarndb.snapshots.manifest.ProtocolListener.Step;
 import org.tarndb.snapshots.objectstore.NotWrittenException;
 import org.tarndb.snapshots.objectstore.ObjectInfo;
-import org.tarndb.storage.env.Cancellation;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 

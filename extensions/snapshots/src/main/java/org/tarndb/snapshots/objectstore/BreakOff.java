@@ -1,6 +1,6 @@
 package org.tarndb.snapshots.objectstore;
 
-import org.tarndb.storage.env.Cancellation;
+import org.tarndb.storage.error.Cancellation;
 
 /**
  * What ends a store's calls before its time-outs do.

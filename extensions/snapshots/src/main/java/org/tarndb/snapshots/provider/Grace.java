@@ -1,9 +1,9 @@
 package org.tarndb.snapshots.provider;
 
 import java.util.concurrent.TimeUnit;
-import org.tarndb.storage.env.Cancellation;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 

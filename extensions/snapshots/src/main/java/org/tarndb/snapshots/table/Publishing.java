@@ -1,9 +1,9 @@
 package org.tarndb.snapshots.table;
 
 import org.tarndb.snapshots.objectstore.ObjectStore;
-import org.tarndb.storage.env.Cancellation;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.TimeSlice;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.snapshot.PublishListener;
 
 /**

@@ -1,8 +1,8 @@
 package org.tarndb.snapshots.table;
 
 import java.util.function.LongSupplier;
-import org.tarndb.storage.env.Cancellation;
 import org.tarndb.storage.env.TimeSlice;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.snapshot.PublishListener;
 import org.tarndb.txn.snapshot.PublishPhase;
 import org.tarndb.txn.snapshot.PublishProgress;

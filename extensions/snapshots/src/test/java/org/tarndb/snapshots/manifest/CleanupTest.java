@@ -20,7 +20,7 @@ import org.tarndb.snapshots.testkit.MemoryManifestStore;
 import org.tarndb.snapshots.testkit.MemoryObjectStore;
 import org.tarndb.snapshots.testkit.ScriptedFaults;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
-import org.tarndb.storage.env.Cancellation;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.DeterministicScheduler;

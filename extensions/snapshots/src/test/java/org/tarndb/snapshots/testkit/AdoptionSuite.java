@@ -17,7 +17,7 @@ import org.tarndb.snapshots.manifest.ManifestRow;
 import org.tarndb.snapshots.manifest.ManifestTable;
 import org.tarndb.snapshots.manifest.Sha256;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
-import org.tarndb.storage.env.Cancellation;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 

@@ -21,7 +21,7 @@ import org.tarndb.snapshots.manifest.ManifestRow;
 import org.tarndb.snapshots.manifest.PutResult;
 import org.tarndb.snapshots.manifest.Sha256;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
-import org.tarndb.storage.env.Cancellation;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Interleavings;

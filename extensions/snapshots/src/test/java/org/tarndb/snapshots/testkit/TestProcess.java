@@ -16,8 +16,8 @@ import org.tarndb.snapshots.manifest.ManifestTable;
 import org.tarndb.snapshots.manifest.OutcomeVerification;
 import org.tarndb.snapshots.manifest.ProtocolListener;
 import org.tarndb.snapshots.manifest.PutResult;
-import org.tarndb.storage.env.Cancellation;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.Cancellation;
 
 /** A process that publishes and reads through stores with its own faults. For one thread at a time. */
 public final class TestProcess {

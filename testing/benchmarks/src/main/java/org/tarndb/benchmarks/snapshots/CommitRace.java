@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.manifest.CommitLoop;
 import org.tarndb.snapshots.manifest.ManifestLog;
 import org.tarndb.snapshots.manifest.ManifestTable;
-import org.tarndb.storage.env.Cancellation;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.Cancellation;
 
 /** Writers that commit tiny manifests, each to one table, one after the other, until the time is over. */
 final class CommitRace {

@@ -19,8 +19,8 @@ import org.tarndb.snapshots.table.TableSnapshotWriter;
 import org.tarndb.snapshots.testkit.SampleDatabase;
 import org.tarndb.snapshots.testkit.SampleTables;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.env.Cancellation;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.publication.LastPublished;
 
 /** A test fixture that publishes a sample table to a directory. */
