@@ -14,7 +14,7 @@ import org.tarndb.storage.catalog.TableName;
 /** The views of INFORMATION_SCHEMA, asked for in SQL: the catalog holds stored tables alone. */
 final class SystemViews {
     private static final String NAMES =
-            "SELECT table_name FROM information_schema.tables WHERE table_schema = 'INFORMATION_SCHEMA'";
+            "SELECT table_name FROM information_schema.tables WHERE table_schema = 'information_schema'";
 
     private SystemViews() {}
 

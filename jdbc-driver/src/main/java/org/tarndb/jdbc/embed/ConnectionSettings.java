@@ -135,7 +135,7 @@ public final class ConnectionSettings {
     /** After case folding, as for an unquoted identifier; null when not given. */
     public @Nullable String schema() {
         String schema = given.get(Property.SCHEMA);
-        return schema == null ? null : schema.toUpperCase(Locale.ROOT);
+        return schema == null ? null : schema.toLowerCase(Locale.ROOT);
     }
 
     public boolean readOnly() {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public enum Property {
     USER("user", false, "", "Accepted and shown in metadata; not checked: Tarn has no authentication yet"),
     PASSWORD("password", false, "", "Accepted and ignored: Tarn has no authentication yet"),
-    SCHEMA("schema", false, "PUBLIC", "The schema in which unqualified names are looked up first"),
+    SCHEMA("schema", false, "public", "The schema in which unqualified names are looked up first"),
     ISOLATION(
             "isolation",
             false,

@@ -32,7 +32,7 @@ public abstract class SqlCapabilities implements DatabaseMetaData {
 
     @Override
     public final boolean storesLowerCaseIdentifiers() {
-        return false;
+        return true;
     }
 
     @Override
@@ -52,7 +52,7 @@ public abstract class SqlCapabilities implements DatabaseMetaData {
 
     @Override
     public final boolean storesUpperCaseIdentifiers() {
-        return true;
+        return false;
     }
 
     @Override

@@ -7,7 +7,7 @@ public record ShowVariable(QualifiedName name, Position position) implements Sta
 
     /** Whether all variables are shown. */
     public boolean isAll() {
-        return name.toString().equals("ALL");
+        return name.toString().equals("all");
     }
 
     @Override

@@ -79,8 +79,9 @@ final class CallBuilder {
     Expression extract(ExtractContext context) {
         String field = context.STRING() == null
                 ? builders.names.identifier(context.identifier()).text()
-                : Strings.unquote(context.STRING()).toUpperCase(Locale.ROOT);
-        return new Extract(field, expression(context.expression()), builders.source.position(context));
+                : Strings.unquote(context.STRING());
+        return new Extract(
+                field.toUpperCase(Locale.ROOT), expression(context.expression()), builders.source.position(context));
     }
 
     Expression position(PositionContext context) {

@@ -29,7 +29,7 @@ final class NameBuilder {
     Identifier identifier(Token token) {
         String text = token.getText();
         if (token.getType() != TarnLexer.QUOTED_IDENTIFIER) {
-            return new Identifier(text.toUpperCase(Locale.ROOT), false, source.position(token));
+            return new Identifier(text.toLowerCase(Locale.ROOT), false, source.position(token));
         }
         String unquoted = text.substring(1, text.length() - 1).replace("\"\"", "\"");
         if (unquoted.isEmpty()) {

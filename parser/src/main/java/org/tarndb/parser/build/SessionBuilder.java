@@ -143,7 +143,7 @@ final class SessionBuilder {
     SetVariable setTimeZone(SetTimeZoneContext context) {
         Position position = builders.source.position(context);
         Identifier name = new Identifier(
-                "TIME_ZONE", false, builders.source.position(context.TIME().getSymbol()));
+                "time_zone", false, builders.source.position(context.TIME().getSymbol()));
         Expression value = context.LOCAL() == null
                 ? builders.expressions.value(context.value())
                 : new ColumnReference(

@@ -37,7 +37,7 @@ final class CallPrinter {
     private Output arguments(FunctionCall call) {
         Identifier name = call.name().last();
         boolean position =
-                call.name().isSimple() && !name.quoted() && name.text().equals("POSITION");
+                call.name().isSimple() && !name.quoted() && name.text().equals("position");
         List<Expression> arguments = call.arguments();
         if (!position || arguments.isEmpty()) {
             return out.list(arguments, out::expression);

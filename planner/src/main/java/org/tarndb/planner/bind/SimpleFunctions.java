@@ -29,14 +29,14 @@ final class SimpleFunctions {
             }
             arguments.add(bound);
         }
-        return switch (node.name().last().text().toUpperCase(Locale.ROOT)) {
-            case "RANDOM_UUID", "GEN_RANDOM_UUID" ->
+        return switch (node.name().last().text().toLowerCase(Locale.ROOT)) {
+            case "random_uuid", "gen_random_uuid" ->
                 arguments.isEmpty() ? Call.of(Function.RANDOM_UUID, SqlType.UUID) : null;
-            case "TARN_TRANSACTION_ID" ->
+            case "tarn_transaction_id" ->
                 arguments.isEmpty() ? Call.of(Function.TARN_TRANSACTION_ID, SqlType.VARCHAR) : null;
-            case "UPPER" -> ofText(Function.UPPER, arguments);
-            case "LOWER" -> ofText(Function.LOWER, arguments);
-            case "COALESCE" -> coalesce(arguments);
+            case "upper" -> ofText(Function.UPPER, arguments);
+            case "lower" -> ofText(Function.LOWER, arguments);
+            case "coalesce" -> coalesce(arguments);
             default -> null;
         };
     }

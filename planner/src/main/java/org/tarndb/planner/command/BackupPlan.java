@@ -19,7 +19,7 @@ import org.tarndb.txn.recovery.BackupResult;
 /** BACKUP TO: copies the newest confirmed version to a directory; a row that says where and what. */
 record BackupPlan(Backup node) implements CommandPlan {
     private static final List<ResultColumn> COLUMNS =
-            List.of(ListRows.text("DIRECTORY"), ListRows.number("CSN"), ListRows.number("BYTES"));
+            List.of(ListRows.text("directory"), ListRows.number("csn"), ListRows.number("bytes"));
 
     @Override
     public List<ResultColumn> columns() {

@@ -29,7 +29,7 @@ import org.tarndb.txn.view.VersionReadView;
  */
 record CheckTablePlan(CheckTable node, String schema) implements CommandPlan {
     private static final List<ResultColumn> COLUMNS = List.of(
-            ListRows.text("STATUS"), ListRows.text("OBJECT"), ListRows.number("ENTRIES"), ListRows.text("DETAIL"));
+            ListRows.text("status"), ListRows.text("object"), ListRows.number("entries"), ListRows.text("detail"));
 
     @Override
     public List<ResultColumn> columns() {

@@ -19,7 +19,7 @@ import org.tarndb.storage.type.SqlType;
  * for values of the types they have; it does not read them.
  */
 public record ExplainPlan(StatementPlan explained) implements CommandPlan {
-    private static final List<ResultColumn> COLUMNS = List.of(ListRows.text("PLAN"));
+    private static final List<ResultColumn> COLUMNS = List.of(ListRows.text("plan"));
 
     /** Throws FEATURE_NOT_SUPPORTED. */
     public static void requireSupported(Explain node) {

@@ -17,7 +17,7 @@ record ShowPlan(ShowVariable node) implements CommandPlan {
     @Override
     public List<ResultColumn> columns() {
         String name = node.name().toString();
-        return node.isAll() ? List.of(ListRows.text("NAME"), ListRows.text("VALUE")) : List.of(ListRows.text(name));
+        return node.isAll() ? List.of(ListRows.text("name"), ListRows.text("value")) : List.of(ListRows.text(name));
     }
 
     @Override

@@ -40,21 +40,21 @@ import org.tarndb.storage.error.TarnException;
 final class FunctionToSql {
     /** Functions whose first argument is the name of a field and may be written as a bare word. */
     private static final Set<String> FIELD_FIRST =
-            Set.of("TIMESTAMPADD", "TIMESTAMPDIFF", "DATEADD", "DATEDIFF", "DATE_TRUNC", "DATE_PART");
+            Set.of("timestampadd", "timestampdiff", "dateadd", "datediff", "date_trunc", "date_part");
 
     /** Functions of a window that are no aggregates. */
     private static final Set<String> WINDOW_ONLY = Set.of(
-            "ROW_NUMBER",
-            "RANK",
-            "DENSE_RANK",
-            "PERCENT_RANK",
-            "CUME_DIST",
-            "NTILE",
-            "LAG",
-            "LEAD",
-            "FIRST_VALUE",
-            "LAST_VALUE",
-            "NTH_VALUE");
+            "row_number",
+            "rank",
+            "dense_rank",
+            "percent_rank",
+            "cume_dist",
+            "ntile",
+            "lag",
+            "lead",
+            "first_value",
+            "last_value",
+            "nth_value");
 
     private final ExpressionToSql expressions;
 
@@ -155,9 +155,9 @@ final class FunctionToSql {
 
     SqlNode trim(Trim node) {
         String name = switch (node.side()) {
-            case BOTH -> "TRIM";
-            case LEADING -> "LTRIM";
-            case TRAILING -> "RTRIM";
+            case BOTH -> "trim";
+            case LEADING -> "ltrim";
+            case TRAILING -> "rtrim";
         };
         List<SqlNode> arguments = new ArrayList<>();
         arguments.add(expressions.expression(node.source()));

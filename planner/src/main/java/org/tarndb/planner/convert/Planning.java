@@ -3,6 +3,7 @@ package org.tarndb.planner.convert;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -223,6 +224,9 @@ final class Planning {
     private static String label(String name, String column, Set<String> known) {
         if (known.contains(name)) {
             return name;
+        }
+        if (name.startsWith("EXPR$")) { // Calcite's name for an expression without an alias
+            return name.toLowerCase(Locale.ROOT);
         }
         if (name.startsWith(column)
                 && DIGITS.matcher(name.substring(column.length())).matches()) {

@@ -21,7 +21,7 @@ import org.tarndb.txn.snapshot.VersionChoice;
  * table must be known when the statement is planned.
  */
 final class SnapshotArguments {
-    private static final String NAME = "SNAPSHOT";
+    private static final String NAME = "snapshot";
 
     private SnapshotArguments() {}
 

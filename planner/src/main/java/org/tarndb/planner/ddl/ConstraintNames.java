@@ -25,19 +25,19 @@ final class ConstraintNames {
     }
 
     String primaryKey(@Nullable Identifier given) {
-        return given == null ? free(table.name() + "_PKEY") : reserve(given);
+        return given == null ? free(table.name() + "_pkey") : reserve(given);
     }
 
     String unique(@Nullable Identifier given, List<String> columns) {
-        return given == null ? free(table.name() + "_" + String.join("_", columns) + "_KEY") : reserve(given);
+        return given == null ? free(table.name() + "_" + String.join("_", columns) + "_key") : reserve(given);
     }
 
     String check(@Nullable Identifier given) {
-        return given == null ? free(table.name() + "_CHECK") : reserve(given);
+        return given == null ? free(table.name() + "_check") : reserve(given);
     }
 
     String foreignKey(@Nullable Identifier given, List<String> columns) {
-        return given == null ? free(table.name() + "_" + String.join("_", columns) + "_FKEY") : reserve(given);
+        return given == null ? free(table.name() + "_" + String.join("_", columns) + "_fkey") : reserve(given);
     }
 
     private String reserve(Identifier given) {

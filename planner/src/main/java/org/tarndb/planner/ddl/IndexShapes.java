@@ -31,7 +31,7 @@ import org.tarndb.storage.error.TarnException;
  * go into the catalog as text in which columns have no qualifiers and only the quotes that they need.
  */
 final class IndexShapes {
-    private static final Pattern WORD = Pattern.compile("[A-Z_][A-Z0-9_]*");
+    private static final Pattern WORD = Pattern.compile("[a-z_][a-z0-9_]*");
 
     private final TableDef table;
 

@@ -3,6 +3,7 @@ package org.tarndb.planner.operator;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
@@ -21,7 +22,7 @@ final class OperatorTable implements SqlOperatorTable {
     OperatorTable(List<SqlOperator> operators) {
         this.operators = List.copyOf(operators);
         for (SqlOperator operator : operators) {
-            byName.computeIfAbsent(operator.getName(), name -> new ArrayList<>())
+            byName.computeIfAbsent(operator.getName().toUpperCase(Locale.ROOT), name -> new ArrayList<>())
                     .add(operator);
         }
     }
@@ -36,7 +37,8 @@ final class OperatorTable implements SqlOperatorTable {
         if (!name.isSimple()) {
             return;
         }
-        for (SqlOperator operator : byName.getOrDefault(name.getSimple(), List.of())) {
+        // SQL identifiers fold to lower case, but Calcite names its operators in upper case.
+        for (SqlOperator operator : byName.getOrDefault(name.getSimple().toUpperCase(Locale.ROOT), List.of())) {
             boolean called = syntax.family == SqlSyntax.FUNCTION && operator instanceof SqlFunction;
             if (called || operator.getSyntax().family == syntax.family) {
                 found.add(operator);

@@ -2,6 +2,7 @@ package org.tarndb.planner.operator;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlOperator;
@@ -41,7 +42,7 @@ public final class Operators {
     /** Of the functions that a statement can call. */
     public static List<String> functionNames() {
         return all().stream()
-                .map(SqlOperator::getName)
+                .map(operator -> operator.getName().toLowerCase(Locale.ROOT))
                 .filter(name -> !name.isEmpty()
                         && Character.isLetter(name.charAt(0))
                         && name.indexOf('(') < 0

@@ -27,31 +27,31 @@ final class ConstraintViews {
     static List<VirtualTable> all() {
         return List.of(
                 view(
-                        "TABLE_CONSTRAINTS",
+                        "table_constraints",
                         ConstraintViews::tableConstraints,
-                        text("TABLE_SCHEMA"),
-                        text("TABLE_NAME"),
-                        text("CONSTRAINT_TYPE"),
-                        text("IS_DEFERRABLE"),
-                        text("INITIALLY_DEFERRED")),
+                        text("table_schema"),
+                        text("table_name"),
+                        text("constraint_type"),
+                        text("is_deferrable"),
+                        text("initially_deferred")),
                 view(
-                        "KEY_COLUMN_USAGE",
+                        "key_column_usage",
                         ConstraintViews::keyColumnUsage,
-                        text("TABLE_SCHEMA"),
-                        text("TABLE_NAME"),
-                        text("COLUMN_NAME"),
-                        number("ORDINAL_POSITION"),
-                        number("POSITION_IN_UNIQUE_CONSTRAINT")),
+                        text("table_schema"),
+                        text("table_name"),
+                        text("column_name"),
+                        number("ordinal_position"),
+                        number("position_in_unique_constraint")),
                 view(
-                        "REFERENTIAL_CONSTRAINTS",
+                        "referential_constraints",
                         ConstraintViews::referentialConstraints,
-                        text("UNIQUE_CONSTRAINT_CATALOG"),
-                        text("UNIQUE_CONSTRAINT_SCHEMA"),
-                        text("UNIQUE_CONSTRAINT_NAME"),
-                        text("MATCH_OPTION"),
-                        text("UPDATE_RULE"),
-                        text("DELETE_RULE")),
-                view("CHECK_CONSTRAINTS", ConstraintViews::checkConstraints, text("CHECK_CLAUSE")));
+                        text("unique_constraint_catalog"),
+                        text("unique_constraint_schema"),
+                        text("unique_constraint_name"),
+                        text("match_option"),
+                        text("update_rule"),
+                        text("delete_rule")),
+                view("check_constraints", ConstraintViews::checkConstraints, text("check_clause")));
     }
 
     private static Column text(String name) {
@@ -64,7 +64,7 @@ final class ConstraintViews {
 
     private static VirtualTable view(String name, TableRows source, Column... more) {
         List<Column> columns = new ArrayList<>(
-                List.of(text("CONSTRAINT_CATALOG"), text("CONSTRAINT_SCHEMA"), text("CONSTRAINT_NAME")));
+                List.of(text("constraint_catalog"), text("constraint_schema"), text("constraint_name")));
         columns.addAll(List.of(more));
         return new VirtualTable(name, columns, context -> {
             List<@Nullable Object[]> rows = new ArrayList<>();

@@ -19,36 +19,36 @@ import org.tarndb.txn.indexbuild.BuildStatus;
 
 /** TARN_INDEX_BUILDS: the online builds that run, and the last ones that ended. Each query reads the live state. */
 final class IndexBuildsView {
-    static final String NAME = "TARN_INDEX_BUILDS";
+    static final String NAME = "tarn_index_builds";
 
     private static final List<Column> COLUMNS = List.of(
-            column("ID", BIGINT),
-            column("TABLE_SCHEMA", VARCHAR),
-            column("TABLE_NAME", VARCHAR),
-            column("INDEX_NAME", VARCHAR),
-            column("KIND", VARCHAR),
-            column("IS_UNIQUE", VARCHAR),
-            column("PHASE", VARCHAR),
-            column("ROWS_DONE", BIGINT),
-            column("ROWS_TOTAL", BIGINT),
-            column("ROWS_PER_SECOND", BIGINT),
-            column("MAX_ROWS_PER_SECOND", BIGINT),
-            column("MEMORY_BYTES", BIGINT),
-            column("STARTED", TIMESTAMP_TZ),
-            column("ESTIMATED_END", TIMESTAMP_TZ),
-            column("ENDED", TIMESTAMP_TZ),
-            column("WAIT_REASON", VARCHAR),
-            column("WAITS_FOR", VARCHAR),
-            column("RESTARTS", BIGINT),
-            column("SPILLED_BYTES", BIGINT),
-            column("CATCH_UP_ROUNDS", BIGINT),
-            column("LATCH_SHARE_PERCENT", BIGINT),
-            column("LATCH_HOLDS", BIGINT),
-            column("LATCH_P99_MICROS", BIGINT),
-            column("LONGEST_LATCH_MICROS", BIGINT),
-            column("ERROR_CODE", BIGINT),
-            column("SQL_STATE", VARCHAR),
-            column("ERROR", VARCHAR));
+            column("id", BIGINT),
+            column("table_schema", VARCHAR),
+            column("table_name", VARCHAR),
+            column("index_name", VARCHAR),
+            column("kind", VARCHAR),
+            column("is_unique", VARCHAR),
+            column("phase", VARCHAR),
+            column("rows_done", BIGINT),
+            column("rows_total", BIGINT),
+            column("rows_per_second", BIGINT),
+            column("max_rows_per_second", BIGINT),
+            column("memory_bytes", BIGINT),
+            column("started", TIMESTAMP_TZ),
+            column("estimated_end", TIMESTAMP_TZ),
+            column("ended", TIMESTAMP_TZ),
+            column("wait_reason", VARCHAR),
+            column("waits_for", VARCHAR),
+            column("restarts", BIGINT),
+            column("spilled_bytes", BIGINT),
+            column("catch_up_rounds", BIGINT),
+            column("latch_share_percent", BIGINT),
+            column("latch_holds", BIGINT),
+            column("latch_p99_micros", BIGINT),
+            column("longest_latch_micros", BIGINT),
+            column("error_code", BIGINT),
+            column("sql_state", VARCHAR),
+            column("error", VARCHAR));
 
     private IndexBuildsView() {}
 

@@ -95,7 +95,7 @@ public final class InformationSchema {
     }
 
     private void schemata() {
-        add("SCHEMATA", List.of(text("CATALOG_NAME"), text("SCHEMA_NAME")), (context, rows) -> {
+        add("schemata", List.of(text("catalog_name"), text("schema_name")), (context, rows) -> {
             rows.add(row(database(context), Catalog.INFORMATION_SCHEMA));
             for (String schema : catalog(context).schemas()) {
                 rows.add(row(database(context), schema));
@@ -105,8 +105,8 @@ public final class InformationSchema {
 
     private void tables() {
         List<Column> columns =
-                List.of(text("TABLE_CATALOG"), text("TABLE_SCHEMA"), text("TABLE_NAME"), text("TABLE_TYPE"));
-        add("TABLES", columns, (context, rows) -> {
+                List.of(text("table_catalog"), text("table_schema"), text("table_name"), text("table_type"));
+        add("tables", columns, (context, rows) -> {
             for (TableDef table : catalog(context).tables()) {
                 rows.add(row(
                         database(context), table.name().schema(), table.name().name(), "BASE TABLE"));
@@ -119,20 +119,20 @@ public final class InformationSchema {
 
     private void columns() {
         List<Column> columns = List.of(
-                text("TABLE_CATALOG"),
-                text("TABLE_SCHEMA"),
-                text("TABLE_NAME"),
-                text("COLUMN_NAME"),
-                number("ORDINAL_POSITION"),
-                text("COLUMN_DEFAULT"),
-                text("IS_NULLABLE"),
-                text("DATA_TYPE"),
-                number("CHARACTER_MAXIMUM_LENGTH"),
-                number("NUMERIC_PRECISION"),
-                number("NUMERIC_PRECISION_RADIX"),
-                number("NUMERIC_SCALE"),
-                number("DATETIME_PRECISION"));
-        add("COLUMNS", columns, (context, rows) -> {
+                text("table_catalog"),
+                text("table_schema"),
+                text("table_name"),
+                text("column_name"),
+                number("ordinal_position"),
+                text("column_default"),
+                text("is_nullable"),
+                text("data_type"),
+                number("character_maximum_length"),
+                number("numeric_precision"),
+                number("numeric_precision_radix"),
+                number("numeric_scale"),
+                number("datetime_precision"));
+        add("columns", columns, (context, rows) -> {
             for (TableDef table : catalog(context).tables()) {
                 for (int i = 0; i < table.columns().size(); i++) {
                     rows.add(column(context, table, i));
@@ -170,16 +170,16 @@ public final class InformationSchema {
 
     private void indexes() {
         List<Column> columns = List.of(
-                text("TABLE_CATALOG"),
-                text("TABLE_SCHEMA"),
-                text("TABLE_NAME"),
-                text("INDEX_NAME"),
-                text("IS_UNIQUE"),
-                text("IS_PRIMARY"),
-                text("STATE"),
-                text("NULLS_DISTINCT"),
-                text("FILTER_CONDITION"));
-        add("INDEXES", columns, (context, rows) -> {
+                text("table_catalog"),
+                text("table_schema"),
+                text("table_name"),
+                text("index_name"),
+                text("is_unique"),
+                text("is_primary"),
+                text("state"),
+                text("nulls_distinct"),
+                text("filter_condition"));
+        add("indexes", columns, (context, rows) -> {
             for (TableDef table : catalog(context).tables()) {
                 if (table.hasPrimaryKey()) {
                     rows.add(index(
@@ -219,17 +219,17 @@ public final class InformationSchema {
 
     private void indexColumns() {
         List<Column> columns = List.of(
-                text("TABLE_CATALOG"),
-                text("TABLE_SCHEMA"),
-                text("TABLE_NAME"),
-                text("INDEX_NAME"),
-                text("COLUMN_NAME"),
-                number("ORDINAL_POSITION"),
-                text("ORDERING"),
-                text("NULL_ORDERING"),
-                text("EXPRESSION"),
-                text("IS_INCLUDED"));
-        add("INDEX_COLUMNS", columns, (context, rows) -> {
+                text("table_catalog"),
+                text("table_schema"),
+                text("table_name"),
+                text("index_name"),
+                text("column_name"),
+                number("ordinal_position"),
+                text("ordering"),
+                text("null_ordering"),
+                text("expression"),
+                text("is_included"));
+        add("index_columns", columns, (context, rows) -> {
             for (TableDef table : catalog(context).tables()) {
                 List<IndexColumn> key = table.primaryKey().stream()
                         .map(ordinal -> new IndexColumn(ordinal, false, false))
@@ -283,22 +283,22 @@ public final class InformationSchema {
 
     private void databaseStatus(@Nullable Database database) {
         List<Column> columns = List.of(
-                text("NAME"),
-                text("DIRECTORY"),
-                big("TIP_CSN"),
-                big("CONFIRMED_CSN"),
-                big("PREPARED_COMMITS"),
-                new Column("RETENTION", SqlType.INTERVAL_DAY_TIME),
-                big("HISTORY_VERSIONS"),
-                big("HISTORY_OLDEST_CSN"),
-                new Column("HISTORY_OLDEST_TIME", SqlType.TIMESTAMP_TZ),
-                big("HISTORY_BYTES"),
-                big("TRANSACTION_BYTES"),
-                big("MEMORY_LIMIT_BYTES"),
-                big("JOURNAL_BYTES"),
-                big("JOURNAL_RECORDS"),
-                big("JOURNAL_FORCES"));
-        add("TARN_DATABASE", columns, (context, rows) -> {
+                text("name"),
+                text("directory"),
+                big("tip_csn"),
+                big("confirmed_csn"),
+                big("prepared_commits"),
+                new Column("retention", SqlType.INTERVAL_DAY_TIME),
+                big("history_versions"),
+                big("history_oldest_csn"),
+                new Column("history_oldest_time", SqlType.TIMESTAMP_TZ),
+                big("history_bytes"),
+                big("transaction_bytes"),
+                big("memory_limit_bytes"),
+                big("journal_bytes"),
+                big("journal_records"),
+                big("journal_forces"));
+        add("tarn_database", columns, (context, rows) -> {
             if (database != null) {
                 rows.add(status(database.status(), context.session().zone()));
             }

@@ -37,16 +37,16 @@ final class LiveViews {
 
     private VirtualTable transactions() {
         List<Column> columns = List.of(
-                text("TRANSACTION_ID"),
-                text("STATE"),
-                text("ISOLATION"),
-                text("IS_READ_ONLY"),
-                big("AGE_MICROS"),
-                text("STATEMENT"),
-                big("CHANGED_ROWS"),
-                big("SNAPSHOT_CSN"),
-                text("WAITS_FOR"));
-        return new VirtualTable("TARN_TRANSACTIONS", columns, context -> {
+                text("transaction_id"),
+                text("state"),
+                text("isolation"),
+                text("is_read_only"),
+                big("age_micros"),
+                text("statement"),
+                big("changed_rows"),
+                big("snapshot_csn"),
+                text("waits_for"));
+        return new VirtualTable("tarn_transactions", columns, context -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
             if (database != null) {
                 addTransactions(database, rows);
@@ -93,14 +93,14 @@ final class LiveViews {
 
     private VirtualTable locks() {
         List<Column> columns = List.of(
-                text("OBJECT"),
-                text("KIND"),
-                text("MODE"),
-                text("IS_GRANTED"),
-                text("OWNER_ID"),
-                text("OWNER"),
-                text("WAITS_FOR"));
-        return new VirtualTable("TARN_LOCKS", columns, context -> {
+                text("object"),
+                text("kind"),
+                text("mode"),
+                text("is_granted"),
+                text("owner_id"),
+                text("owner"),
+                text("waits_for"));
+        return new VirtualTable("tarn_locks", columns, context -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
             if (database != null) {
                 for (LockStatus lock : database.lockStatuses()) {
@@ -120,14 +120,14 @@ final class LiveViews {
 
     private VirtualTable limbo() {
         List<Column> columns = List.of(
-                big("CSN"),
-                text("TRANSACTION_ID"),
-                text("KIND"),
-                text("IS_SYNCHRONOUS"),
-                big("AGE_MICROS"),
-                big("CHANGED_ROWS"),
-                text("WAITS_FOR"));
-        return new VirtualTable("TARN_LIMBO", columns, context -> {
+                big("csn"),
+                text("transaction_id"),
+                text("kind"),
+                text("is_synchronous"),
+                big("age_micros"),
+                big("changed_rows"),
+                text("waits_for"));
+        return new VirtualTable("tarn_limbo", columns, context -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
             if (database != null) {
                 for (LimboEntry entry : database.limbo()) {

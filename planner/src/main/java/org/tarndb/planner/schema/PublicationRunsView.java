@@ -21,26 +21,26 @@ import org.tarndb.txn.snapshot.PublishProgress;
  * were. Each query reads the live state.
  */
 final class PublicationRunsView {
-    static final String NAME = "TARN_PUBLICATION_RUNS";
+    static final String NAME = "tarn_publication_runs";
 
     private static final List<Column> COLUMNS = List.of(
-            new Column("ID", BIGINT),
-            new Column("PUBLICATION_NAME", VARCHAR),
-            new Column("TABLE_SCHEMA", VARCHAR),
-            new Column("TABLE_NAME", VARCHAR),
-            new Column("LOCATION", VARCHAR),
-            new Column("PHASE", VARCHAR),
-            new Column("ROWS_DONE", BIGINT),
-            new Column("ROWS_TOTAL", BIGINT),
-            new Column("ROWS_PER_SECOND", BIGINT),
-            new Column("BYTES_WRITTEN", BIGINT),
-            new Column("STARTED", TIMESTAMP_TZ),
-            new Column("ESTIMATED_END", TIMESTAMP_TZ),
-            new Column("ENDED", TIMESTAMP_TZ),
-            new Column("RESTARTS", BIGINT),
-            new Column("ERROR_CODE", BIGINT),
-            new Column("SQL_STATE", VARCHAR),
-            new Column("ERROR", VARCHAR));
+            new Column("id", BIGINT),
+            new Column("publication_name", VARCHAR),
+            new Column("table_schema", VARCHAR),
+            new Column("table_name", VARCHAR),
+            new Column("location", VARCHAR),
+            new Column("phase", VARCHAR),
+            new Column("rows_done", BIGINT),
+            new Column("rows_total", BIGINT),
+            new Column("rows_per_second", BIGINT),
+            new Column("bytes_written", BIGINT),
+            new Column("started", TIMESTAMP_TZ),
+            new Column("estimated_end", TIMESTAMP_TZ),
+            new Column("ended", TIMESTAMP_TZ),
+            new Column("restarts", BIGINT),
+            new Column("error_code", BIGINT),
+            new Column("sql_state", VARCHAR),
+            new Column("error", VARCHAR));
 
     private PublicationRunsView() {}
 

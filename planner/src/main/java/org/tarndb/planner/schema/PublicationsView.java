@@ -22,28 +22,28 @@ import org.tarndb.txn.publication.PublicationStatus;
 
 /** TARN_PUBLICATIONS: the tables that are published again and again, and how that goes. Each query reads the live state. */
 final class PublicationsView {
-    static final String NAME = "TARN_PUBLICATIONS";
+    static final String NAME = "tarn_publications";
 
     private static final List<Column> COLUMNS = List.of(
-            new Column("PUBLICATION_NAME", VARCHAR),
-            new Column("TABLES", VARCHAR),
-            new Column("LOCATION", VARCHAR),
-            new Column("EVERY_MILLIS", BIGINT),
-            new Column("RETAIN_VERSIONS", BIGINT),
-            new Column("RETAIN_MILLIS", BIGINT),
-            new Column("STATE", VARCHAR),
-            new Column("DUE", TIMESTAMP_TZ),
-            new Column("LAST_PUBLISHED", TIMESTAMP_TZ),
-            new Column("LAST_CSN", BIGINT),
-            new Column("LAST_FILES", BIGINT),
-            new Column("LAST_ROWS", BIGINT),
-            new Column("LAST_BYTES", BIGINT),
-            new Column("FAILURES", BIGINT),
-            new Column("ERROR_CODE", BIGINT),
-            new Column("SQL_STATE", VARCHAR),
-            new Column("ERROR", VARCHAR),
-            new Column("WARNINGS", BIGINT),
-            new Column("LAST_WARNING", VARCHAR));
+            new Column("publication_name", VARCHAR),
+            new Column("tables", VARCHAR),
+            new Column("location", VARCHAR),
+            new Column("every_millis", BIGINT),
+            new Column("retain_versions", BIGINT),
+            new Column("retain_millis", BIGINT),
+            new Column("state", VARCHAR),
+            new Column("due", TIMESTAMP_TZ),
+            new Column("last_published", TIMESTAMP_TZ),
+            new Column("last_csn", BIGINT),
+            new Column("last_files", BIGINT),
+            new Column("last_rows", BIGINT),
+            new Column("last_bytes", BIGINT),
+            new Column("failures", BIGINT),
+            new Column("error_code", BIGINT),
+            new Column("sql_state", VARCHAR),
+            new Column("error", VARCHAR),
+            new Column("warnings", BIGINT),
+            new Column("last_warning", VARCHAR));
 
     private PublicationsView() {}
 

@@ -46,7 +46,7 @@ public final class VirtualTable extends AbstractTable {
     /** A scan of all columns. */
     public Plan scan(double estimatedRows) {
         Plan scan = new VirtualScan(
-                "INFORMATION_SCHEMA." + name, columns.stream().map(Column::type).toList(), source, estimatedRows);
+                "information_schema." + name, columns.stream().map(Column::type).toList(), source, estimatedRows);
         return asOf == null ? scan : asOf.at(scan);
     }
 

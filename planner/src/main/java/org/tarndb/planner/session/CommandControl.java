@@ -21,13 +21,13 @@ import org.tarndb.txn.view.ReadView;
 /** A session as one running command sees it. */
 final class CommandControl implements SessionControl {
     private static final List<String> VARIABLES = List.of(
-            "AUTOCOMMIT",
-            "SCHEMA",
-            "STATEMENT_TIMEOUT",
-            "TIME_ZONE",
-            "TRANSACTION_DURABILITY",
-            "TRANSACTION_ISOLATION",
-            "TRANSACTION_READ_ONLY");
+            "autocommit",
+            "schema",
+            "statement_timeout",
+            "time_zone",
+            "transaction_durability",
+            "transaction_isolation",
+            "transaction_read_only");
 
     private final DefaultSession session;
     private final String sql;
@@ -181,13 +181,13 @@ final class CommandControl implements SessionControl {
     @Override
     public @Nullable String variable(String name) {
         return switch (name) {
-            case "AUTOCOMMIT" -> onOff(session.autoCommit());
-            case "SCHEMA" -> session.schema();
-            case "STATEMENT_TIMEOUT" -> Long.toString(session.settings().timeoutMillis());
-            case "TIME_ZONE" -> session.settings().info().zone().getId();
-            case "TRANSACTION_DURABILITY" -> session.transaction().durability().name();
-            case "TRANSACTION_ISOLATION" -> session.isolation().name().replace('_', ' ');
-            case "TRANSACTION_READ_ONLY" -> onOff(session.readOnly());
+            case "autocommit" -> onOff(session.autoCommit());
+            case "schema" -> session.schema();
+            case "statement_timeout" -> Long.toString(session.settings().timeoutMillis());
+            case "time_zone" -> session.settings().info().zone().getId();
+            case "transaction_durability" -> session.transaction().durability().name();
+            case "transaction_isolation" -> session.isolation().name().replace('_', ' ');
+            case "transaction_read_only" -> onOff(session.readOnly());
             default -> null;
         };
     }
@@ -199,14 +199,14 @@ final class CommandControl implements SessionControl {
     @Override
     public void setVariable(String name, @Nullable String value) {
         switch (name) {
-            case "AUTOCOMMIT" -> session.setAutoCommit(value == null || isOn(name, value));
-            case "SCHEMA" -> session.setSchema(value == null ? "PUBLIC" : value);
-            case "STATEMENT_TIMEOUT" -> session.settings().setTimeout(value);
-            case "TIME_ZONE" -> session.settings().setTimeZone(value == null ? "LOCAL" : value);
-            case "TRANSACTION_DURABILITY" ->
+            case "autocommit" -> session.setAutoCommit(value == null || isOn(name, value));
+            case "schema" -> session.setSchema(value == null ? "public" : value);
+            case "statement_timeout" -> session.settings().setTimeout(value);
+            case "time_zone" -> session.settings().setTimeZone(value == null ? "LOCAL" : value);
+            case "transaction_durability" ->
                 session.transaction().setSessionDurability(value == null ? Durability.DEFAULT : durabilityNamed(value));
-            case "TRANSACTION_READ_ONLY" -> session.setReadOnly(value != null && isOn(name, value));
-            case "TRANSACTION_ISOLATION" ->
+            case "transaction_read_only" -> session.setReadOnly(value != null && isOn(name, value));
+            case "transaction_isolation" ->
                 session.setIsolation(value == null ? IsolationLevel.READ_COMMITTED : isolationNamed(value));
             default ->
                 throw new TarnException(

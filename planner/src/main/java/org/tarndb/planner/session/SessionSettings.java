@@ -2,6 +2,7 @@ package org.tarndb.planner.session;
 
 import java.time.DateTimeException;
 import java.time.ZoneId;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.SessionInfo;
@@ -37,7 +38,9 @@ final class SessionSettings {
     void setTimeZone(String text) {
         ZoneId zone;
         try {
-            zone = text.equalsIgnoreCase("LOCAL") ? ZoneId.systemDefault() : ZoneId.of(text);
+            zone = text.equalsIgnoreCase("LOCAL")
+                    ? ZoneId.systemDefault()
+                    : ZoneId.of(ZoneId.getAvailableZoneIds().contains(text) ? text : text.toUpperCase(Locale.ROOT));
         } catch (DateTimeException e) {
             throw new TarnException(
                     ErrorCode.INVALID_PARAMETER_VALUE,

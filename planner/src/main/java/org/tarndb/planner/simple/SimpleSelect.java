@@ -123,7 +123,7 @@ final class SimpleSelect {
     private static boolean isPlainCount(FunctionCall call) {
         return call.star()
                 && call.name().isSimple()
-                && call.name().last().text().equals("COUNT")
+                && call.name().last().text().equals("count")
                 && call.filter() == null
                 && call.over() == null
                 && !call.distinct();
@@ -189,7 +189,7 @@ final class SimpleSelect {
 
     /** The next column's label: an expression without an alias is numbered, as by the query planner. */
     private String label(@Nullable Identifier alias) {
-        return alias == null ? "EXPR$" + columns.size() : alias.text();
+        return alias == null ? "expr$" + columns.size() : alias.text();
     }
 
     private void addColumn(int ordinal, @Nullable Identifier alias) {

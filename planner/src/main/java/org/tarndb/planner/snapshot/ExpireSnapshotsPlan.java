@@ -35,10 +35,10 @@ record ExpireSnapshotsPlan(
         @Nullable CommandValue orphansOlderThan)
         implements CommandPlan {
     private static final List<ResultColumn> COLUMNS = List.of(
-            ListRows.number("VERSIONS"),
-            ListRows.number("FILES"),
-            ListRows.number("BYTES"),
-            ListRows.number("ORPHANS"));
+            ListRows.number("versions"),
+            ListRows.number("files"),
+            ListRows.number("bytes"),
+            ListRows.number("orphans"));
     private static final String ORPHANS_OLDER_THAN = "orphans_older_than";
 
     static ExpireSnapshotsPlan of(ExpireSnapshots node) {

@@ -18,12 +18,12 @@ import org.tarndb.txn.snapshot.SnapshotLocation;
 /** PUBLISH TABLE: publishes the newest confirmed version of some tables; a row for each of them. */
 record PublishPlan(List<QualifiedName> tables, String schema, SnapshotLocation to) implements CommandPlan {
     private static final List<ResultColumn> COLUMNS = List.of(
-            ListRows.text("TABLE"),
-            ListRows.text("URI"),
-            ListRows.number("VERSION"),
-            ListRows.number("FILES"),
-            ListRows.number("ROWS"),
-            ListRows.number("BYTES"));
+            ListRows.text("table"),
+            ListRows.text("uri"),
+            ListRows.number("version"),
+            ListRows.number("files"),
+            ListRows.number("rows"),
+            ListRows.number("bytes"));
 
     static PublishPlan of(PublishTables node, String schema) {
         return new PublishPlan(node.tables(), schema, Locations.of(node.location(), node.options()));

@@ -19,14 +19,14 @@ import org.tarndb.txn.snapshot.Snapshots;
 /** SHOW SNAPSHOTS: the published versions of a table, a row for each, oldest first. */
 record ShowSnapshotsPlan(SnapshotLocation from) implements CommandPlan {
     private static final List<ResultColumn> COLUMNS = List.of(
-            ListRows.number("VERSION"),
-            new ResultColumn("PUBLISHED", "PUBLISHED", SqlType.TIMESTAMP_TZ, true, null),
-            ListRows.number("CSN"),
-            ListRows.text("PUBLICATION_ID"),
-            ListRows.number("FILES"),
-            ListRows.number("ROWS"),
-            ListRows.number("BYTES"),
-            ListRows.text("TAGS"));
+            ListRows.number("version"),
+            new ResultColumn("published", "published", SqlType.TIMESTAMP_TZ, true, null),
+            ListRows.number("csn"),
+            ListRows.text("publication_id"),
+            ListRows.number("files"),
+            ListRows.number("rows"),
+            ListRows.number("bytes"),
+            ListRows.text("tags"));
 
     @Override
     public List<ResultColumn> columns() {

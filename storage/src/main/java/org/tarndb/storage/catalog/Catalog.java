@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Catalog {
     /** The name of the one catalog that a database is, in the sense of SQL: the first part of a table's full name. */
-    public static final String SQL_NAME = "TARN";
+    public static final String SQL_NAME = "tarn";
 
-    public static final String DEFAULT_SCHEMA = "PUBLIC";
-    public static final String INFORMATION_SCHEMA = "INFORMATION_SCHEMA";
+    public static final String DEFAULT_SCHEMA = "public";
+    public static final String INFORMATION_SCHEMA = "information_schema";
 
     private final SortedSet<String> schemas;
     private final Map<Long, TableDef> tablesById;

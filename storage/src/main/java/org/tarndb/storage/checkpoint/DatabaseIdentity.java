@@ -11,7 +11,7 @@ import org.tarndb.storage.format.Sealed;
 
 /** The file that makes a directory a database: a sealed section, whose body is the database's id, 16 bytes. */
 final class DatabaseIdentity {
-    static final FileKind KIND = new FileKind("TARN-DB\n", 1, "database identity");
+    static final FileKind KIND = new FileKind("TARN-DB\n", 2, "database identity");
     static final String FILE_NAME = "tarn.identity";
     static final String TEMPORARY_NAME = FILE_NAME + ".tmp";
 

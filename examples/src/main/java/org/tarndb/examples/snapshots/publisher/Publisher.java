@@ -57,12 +57,12 @@ final class Publisher implements AutoCloseable {
         long version = 0;
         long files = 0;
         while (published.next()) {
-            long next = published.getLong("VERSION");
+            long next = published.getLong("version");
             if (version != 0 && next != version) {
                 return new Reply(Kind.FAILED, next, "the tables got the versions " + version + " and " + next);
             }
             version = next;
-            files += published.getLong("FILES");
+            files += published.getLong("files");
         }
         return new Reply(files == 0 ? Kind.SAME : Kind.PUBLISHED, version, files + " files");
     }

@@ -48,7 +48,7 @@ final class Look {
         try (ResultSet shown = sql.executeQuery("SHOW SNAPSHOTS " + destination.fromClause(table))) {
             while (shown.next()) {
                 versions.add(new PublishedVersion(
-                        shown.getLong("VERSION"), shown.getLong("CSN"), shown.getString("PUBLICATION_ID")));
+                        shown.getLong("version"), shown.getLong("csn"), shown.getString("publication_id")));
             }
         }
         return versions;

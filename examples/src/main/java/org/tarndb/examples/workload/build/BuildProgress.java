@@ -23,12 +23,12 @@ public record BuildProgress(
     private static final Set<String> ENDED = Set.of("DONE", "FAILED", "CANCELED");
     private static final String QUERY = "SELECT phase, rows_done, rows_total, error"
             + " FROM information_schema.tarn_index_builds"
-            + " WHERE table_schema = 'TARN_DEMO' AND table_name = 'ORDERS' AND index_name = ?";
+            + " WHERE table_schema = 'tarn_demo' AND table_name = 'orders' AND index_name = ?";
 
     /** The newest build of this index since the database was opened; null when there was none. */
     public static @Nullable BuildProgress read(Connection connection, OrderIndex index) throws SQLException {
         try (PreparedStatement query = connection.prepareStatement(QUERY)) {
-            query.setString(1, index.indexName().toUpperCase(Locale.ROOT));
+            query.setString(1, index.indexName());
             BuildProgress newest = null;
             try (ResultSet rows = query.executeQuery()) {
                 while (rows.next()) {

@@ -96,7 +96,7 @@ final class LayoutTokens {
         if (!isNext(WORD)) {
             throw invalid("a column is missing " + (atEnd() ? "at its end" : "before " + rest()));
         }
-        return tokens.get(next++).text().toUpperCase(Locale.ROOT);
+        return tokens.get(next++).text().toLowerCase(Locale.ROOT);
     }
 
     int requirePositive() {

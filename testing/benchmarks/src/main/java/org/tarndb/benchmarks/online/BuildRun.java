@@ -6,7 +6,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.tarndb.benchmarks.workload.AllocationSampler;
 import org.tarndb.benchmarks.workload.GcPauses;
@@ -89,7 +88,7 @@ final class BuildRun {
         }
         try (ResultSet build = statement.executeQuery("SELECT latch_holds, latch_p99_micros, longest_latch_micros"
                 + " FROM information_schema.tarn_index_builds WHERE UPPER(index_name) = '"
-                + kind.indexName().toUpperCase(Locale.ROOT) + "'")) {
+                + kind.indexName() + "'")) {
             BuildFigures.Latch last = BuildFigures.Latch.UNKNOWN;
             while (build.next()) { // the last one: earlier builds of an index of that name are listed too
                 last = new BuildFigures.Latch(build.getLong(1), build.getLong(2), build.getLong(3));
