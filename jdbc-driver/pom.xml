@@ -9,7 +9,7 @@
   </parent>
   <artifactId>tarn-jdbc</artifactId>
   <name>Tarn JDBC driver</name>
-  <description>java.sql for Tarn</description>
+  <description>JDBC driver for the Tarn embedded database</description>
   <dependencies>
     <dependency>
       <groupId>org.tarndb</groupId>
@@ -40,7 +40,7 @@
   </dependencies>
   <build>
     <resources>
-      <!-- The version is written into version.properties. -->
+      <!-- Filtering inserts the project version into version.properties. -->
       <resource>
         <directory>src/main/resources</directory>
         <filtering>true</filtering>

@@ -40,7 +40,6 @@ abstract class ColumnResultSet extends LabelledResultSet {
     private final ColumnReader[] readers;
     private boolean wasNull;
 
-    /** Whether the cursor is on a row; kept by the subclass. */
     protected boolean onRow;
 
     ColumnResultSet(Rows rows, RowShape shape) {
@@ -49,19 +48,19 @@ abstract class ColumnResultSet extends LabelledResultSet {
         this.readers = shape.readers();
     }
 
-    /** Why there is no row to read. */
     protected abstract SQLException noRow();
 
     protected abstract void requireOpen() throws SQLException;
 
-    /** The reader of a column of the current row; notes whether the column is NULL. */
+    /** Validates the cursor position and column number, updates {@link #wasNull()}, and returns the reader. */
     private ColumnReader reader(int column) throws SQLException {
         if (!onRow) {
             throw noRow();
         }
         if (column < 1 || column > readers.length) {
             throw SqlErrors.of(
-                    ErrorCode.INVALID_INDEX, "There is no column " + column + "; the result has " + readers.length);
+                    ErrorCode.INVALID_INDEX,
+                    "column index " + column + " is out of range for a result with " + readers.length + " columns");
         }
         wasNull = rows.isNull(column - 1);
         return readers[column - 1];
@@ -191,24 +190,23 @@ abstract class ColumnResultSet extends LabelledResultSet {
     }
 
     @Override
-    public final <T> @Nullable T getObject(int column, @Nullable Class<T> wanted) throws SQLException {
+    public final <T> @Nullable T getObject(int column, @Nullable Class<T> type) throws SQLException {
         ColumnReader reader = reader(column);
-        if (wanted == null) {
-            throw SqlErrors.of(ErrorCode.INVALID_PARAMETER_VALUE, "getObject needs a class to give the value as");
+        if (type == null) {
+            throw SqlErrors.of(ErrorCode.INVALID_PARAMETER_VALUE, "target class must not be null");
         }
-        return wasNull ? null : ObjectClasses.read(wanted, reader, rows, column - 1);
+        return wasNull ? null : ObjectClasses.read(type, reader, rows, column - 1);
     }
 
-    /** A map from SQL's own type names is allowed and has nothing to map. */
     @Override
     public final @Nullable Object getObject(int column, @Nullable Map<String, Class<?>> map) throws SQLException {
         if (map != null && !map.isEmpty()) {
-            throw SqlErrors.notSupported("user-defined types, so no map of them");
+            throw SqlErrors.notSupported("custom type mapping");
         }
         return getObject(column);
     }
 
-    /** Characters beyond ASCII become question marks. */
+    /** Returns the value as ASCII, replacing other characters with question marks. */
     @Override
     public final @Nullable InputStream getAsciiStream(int column) throws SQLException {
         String value = getString(column);
@@ -262,27 +260,27 @@ abstract class ColumnResultSet extends LabelledResultSet {
         try {
             return value == null ? null : new URL(value);
         } catch (MalformedURLException e) {
-            throw SqlErrors.of(ErrorCode.INVALID_CAST, "'" + value + "' cannot be read as a URL", e);
+            throw SqlErrors.of(ErrorCode.INVALID_CAST, "invalid input syntax for type URL: \"" + value + "\"", e);
         }
     }
 
     @Override
     public final @Nullable Array getArray(int column) throws SQLException {
-        throw SqlErrors.notSupported("arrays");
+        throw SqlErrors.notSupported("type ARRAY");
     }
 
     @Override
     public final @Nullable Ref getRef(int column) throws SQLException {
-        throw SqlErrors.notSupported("references (REF)");
+        throw SqlErrors.notSupported("type REF");
     }
 
     @Override
     public final @Nullable RowId getRowId(int column) throws SQLException {
-        throw SqlErrors.notSupported("row ids");
+        throw SqlErrors.notSupported("type ROWID");
     }
 
     @Override
     public final @Nullable SQLXML getSQLXML(int column) throws SQLException {
-        throw SqlErrors.notSupported("XML");
+        throw SqlErrors.notSupported("type XML");
     }
 }

@@ -5,15 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An online index build at one moment, in the terms of {@code information_schema.tarn_index_builds}.
+ * A progress report for an online index build. The values match {@code information_schema.tarn_index_builds}.
  *
- * @param phase such as SCANNING, SORTING, CATCHING UP, PUBLISHING, PAUSED; DONE, FAILED or CANCELED when it is over
- * @param rowsDone rows that were read
- * @param rowsTotal rows of the table now
- * @param rowsPerSecond over the last seconds; 0 while it is not known
- * @param estimatedEnd when all rows will have been read at this speed; null when that can't be said
- * @param waitReason why it waits, such as DUPLICATE, RESUME, RATE LIMIT; null when it does not
- * @param waitsFor the transactions that it waits for, by their ids; empty when it waits for none
+ * @param phase the current phase, such as SCANNING or SORTING; DONE, FAILED or CANCELED once the build has ended
+ * @param rowsDone the number of rows scanned
+ * @param rowsTotal the current number of rows in the table
+ * @param rowsPerSecond the recent scan rate, or 0 if unknown
+ * @param estimatedEnd the expected end of the scan, or null if unknown
+ * @param waitReason the reason for waiting, such as RATE LIMIT, or null if the build is not waiting
+ * @param waitsFor the IDs of the transactions that the build is waiting for
  */
 public record IndexBuildProgress(
         String schema,
@@ -30,7 +30,7 @@ public record IndexBuildProgress(
         waitsFor = List.copyOf(waitsFor);
     }
 
-    /** The share of the rows that were read, from 0 to 100. */
+    /** Returns the percentage of rows scanned, from 0 to 100. */
     public int percent() {
         return rowsTotal == 0 ? 100 : (int) Math.min(100, rowsDone * 100 / rowsTotal);
     }

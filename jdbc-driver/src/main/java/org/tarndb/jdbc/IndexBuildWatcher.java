@@ -4,22 +4,23 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a Tarn statement offers beyond JDBC for {@code CREATE INDEX ... ONLINE}; also through a pool:
+ * A statement extension for following the progress of {@code CREATE INDEX ... ONLINE}. Obtain it with {@code unwrap},
+ * which also works through a connection pool:
  *
  * <pre>{@code
  * statement.unwrap(IndexBuildWatcher.class).setIndexBuildListener(progress -> bar.set(progress.percent()));
  * statement.execute("CREATE INDEX i ON t (a) ONLINE");
  * }</pre>
  *
- * <p>Without a listener the same is told in short by the statement's warnings, which any thread may read while the
- * statement runs: one for each phase, and one for each tenth of the rows, with SQLSTATE 01000.
+ * <p>Progress is also reported as statement warnings with SQLSTATE 01000, one per phase and per 10% of the rows. Any
+ * thread may read them while the statement runs.
  */
 public interface IndexBuildWatcher {
     /**
-     * Sets who is told of online index builds that this statement waits for, from its next execution on.
+     * Sets the listener for online index builds that this statement waits for.
      *
-     * @param listener null for nobody
-     * @throws SQLException when the statement is closed
+     * @param listener the listener, or null to remove it
+     * @throws SQLException if the statement is closed
      */
     void setIndexBuildListener(@Nullable IndexBuildListener listener) throws SQLException;
 }

@@ -5,7 +5,7 @@ import java.sql.Wrapper;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.storage.error.ErrorCode;
 
-/** Unwraps to the object itself. */
+/** The {@link Wrapper} implementation for objects that do not wrap another object. */
 interface JdbcWrapper extends Wrapper {
     @Override
     default <T> T unwrap(Class<T> type) throws SQLException {

@@ -123,8 +123,8 @@ abstract class LabelledResultSet extends ReadOnlyResultSet {
     }
 
     @Override
-    public final <T> @Nullable T getObject(String label, Class<T> wanted) throws SQLException {
-        return getObject(findColumn(label), wanted);
+    public final <T> @Nullable T getObject(String label, Class<T> type) throws SQLException {
+        return getObject(findColumn(label), type);
     }
 
     @Override

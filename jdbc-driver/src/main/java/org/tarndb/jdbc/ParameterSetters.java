@@ -36,19 +36,13 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
         super(connection, scrollable);
     }
 
-    /**
-     * Sets a parameter.
-     *
-     * @param index from 1
-     * @param value in internal form of the type
-     */
     protected abstract void set(int index, SqlType type, @Nullable Object value) throws SQLException;
 
     private void set(int index, SqlValue value) throws SQLException {
         set(index, value.type(), value.value());
     }
 
-    private void setOfClass(int index, SqlType typeOfNull, @Nullable Object value) throws SQLException {
+    private void setNullable(int index, SqlType typeOfNull, @Nullable Object value) throws SQLException {
         if (value == null) {
             set(index, typeOfNull, null);
         } else {
@@ -103,7 +97,7 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
 
     @Override
     public final void setBigDecimal(int index, @Nullable BigDecimal value) throws SQLException {
-        setOfClass(index, SqlType.decimal(SqlType.DEFAULT_DECIMAL_PRECISION, 0), value);
+        setNullable(index, SqlType.decimal(SqlType.DEFAULT_DECIMAL_PRECISION, 0), value);
     }
 
     @Override
@@ -191,10 +185,10 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
 
     @Override
     public final void setURL(int index, @Nullable URL value) throws SQLException {
-        setOfClass(index, SqlType.VARCHAR, value);
+        setNullable(index, SqlType.VARCHAR, value);
     }
 
-    // Streams: read at once, so that the statement can be run more than once
+    // Streams are read immediately, so that the statement can be executed more than once.
 
     private void setText(int index, @Nullable Reader reader, long length) throws SQLException {
         set(index, SqlType.VARCHAR, reader == null ? null : Streams.text(reader, length));
@@ -215,22 +209,22 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
 
     @Override
     public final void setAsciiStream(int index, @Nullable InputStream stream, int length) throws SQLException {
-        setAscii(index, stream, given(length));
+        setAscii(index, stream, checkLength(length));
     }
 
     @Override
     public final void setAsciiStream(int index, @Nullable InputStream stream, long length) throws SQLException {
-        setAscii(index, stream, given(length));
+        setAscii(index, stream, checkLength(length));
     }
 
-    /** The length counts bytes, two for each char. */
+    /** Reads a UTF-16 stream. The length is in bytes. */
     @Deprecated
     @Override
     public final void setUnicodeStream(int index, @Nullable InputStream stream, int length) throws SQLException {
         setText(
                 index,
                 stream == null ? null : new InputStreamReader(stream, StandardCharsets.UTF_16BE),
-                given(length) / 2);
+                checkLength(length) / 2);
     }
 
     @Override
@@ -240,12 +234,12 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
 
     @Override
     public final void setBinaryStream(int index, @Nullable InputStream stream, int length) throws SQLException {
-        setBinary(index, stream, given(length));
+        setBinary(index, stream, checkLength(length));
     }
 
     @Override
     public final void setBinaryStream(int index, @Nullable InputStream stream, long length) throws SQLException {
-        setBinary(index, stream, given(length));
+        setBinary(index, stream, checkLength(length));
     }
 
     @Override
@@ -255,12 +249,12 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
 
     @Override
     public final void setCharacterStream(int index, @Nullable Reader reader, int length) throws SQLException {
-        setText(index, reader, given(length));
+        setText(index, reader, checkLength(length));
     }
 
     @Override
     public final void setCharacterStream(int index, @Nullable Reader reader, long length) throws SQLException {
-        setText(index, reader, given(length));
+        setText(index, reader, checkLength(length));
     }
 
     @Override
@@ -270,12 +264,12 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
 
     @Override
     public final void setNCharacterStream(int index, @Nullable Reader reader, long length) throws SQLException {
-        setText(index, reader, given(length));
+        setText(index, reader, checkLength(length));
     }
 
     @Override
     public final void setClob(int index, @Nullable Clob value) throws SQLException {
-        setOfClass(index, SqlType.VARCHAR, value);
+        setNullable(index, SqlType.VARCHAR, value);
     }
 
     @Override
@@ -285,12 +279,12 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
 
     @Override
     public final void setClob(int index, @Nullable Reader reader, long length) throws SQLException {
-        setText(index, reader, given(length));
+        setText(index, reader, checkLength(length));
     }
 
     @Override
     public final void setNClob(int index, @Nullable NClob value) throws SQLException {
-        setOfClass(index, SqlType.VARCHAR, value);
+        setNullable(index, SqlType.VARCHAR, value);
     }
 
     @Override
@@ -300,12 +294,12 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
 
     @Override
     public final void setNClob(int index, @Nullable Reader reader, long length) throws SQLException {
-        setText(index, reader, given(length));
+        setText(index, reader, checkLength(length));
     }
 
     @Override
     public final void setBlob(int index, @Nullable Blob value) throws SQLException {
-        setOfClass(index, SqlType.VARBINARY, value);
+        setNullable(index, SqlType.VARBINARY, value);
     }
 
     @Override
@@ -315,31 +309,31 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
 
     @Override
     public final void setBlob(int index, @Nullable InputStream stream, long length) throws SQLException {
-        setBinary(index, stream, given(length));
+        setBinary(index, stream, checkLength(length));
     }
 
-    /** A length that the caller gave: never the one that means "to the end". */
-    private static long given(long length) throws SQLException {
-        return StatementOptions.requireNotNegative(length, "A stream's length");
+    /** Rejects negative lengths, which could be mistaken for {@link Streams#TO_THE_END}. */
+    private static long checkLength(long length) throws SQLException {
+        return StatementOptions.requireNotNegative(length, "stream length");
     }
 
     @Override
     public final void setArray(int index, @Nullable Array value) throws SQLException {
-        throw SqlErrors.notSupported("arrays");
+        throw SqlErrors.notSupported("type ARRAY");
     }
 
     @Override
     public final void setRef(int index, @Nullable Ref value) throws SQLException {
-        throw SqlErrors.notSupported("references (REF)");
+        throw SqlErrors.notSupported("type REF");
     }
 
     @Override
     public final void setRowId(int index, @Nullable RowId value) throws SQLException {
-        throw SqlErrors.notSupported("row ids");
+        throw SqlErrors.notSupported("type ROWID");
     }
 
     @Override
     public final void setSQLXML(int index, @Nullable SQLXML value) throws SQLException {
-        throw SqlErrors.notSupported("XML");
+        throw SqlErrors.notSupported("type XML");
     }
 }

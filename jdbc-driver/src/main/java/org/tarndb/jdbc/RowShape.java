@@ -9,10 +9,11 @@ import org.tarndb.jdbc.convert.ColumnReader;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 
 /**
- * What a result's columns are called and how they are read. A statement keeps it from one execution to the next, for as
- * long as the columns stay the same. Not thread-safe.
+ * The column readers and label index of a result. A statement reuses them across executions while its columns stay the
+ * same. Not thread-safe.
  */
 final class RowShape {
     private final List<ResultColumn> columns;
@@ -25,9 +26,9 @@ final class RowShape {
                 columns.stream().map(column -> ColumnReader.of(column.type())).toArray(ColumnReader[]::new);
     }
 
-    /** The shape of these columns: the known one, if it is of the same list. */
-    static RowShape of(List<ResultColumn> columns, @Nullable RowShape known) {
-        return known != null && known.columns == columns ? known : new RowShape(columns);
+    /** Returns {@code cached} if it was created for the same column list, or else a new instance. */
+    static RowShape of(List<ResultColumn> columns, @Nullable RowShape cached) {
+        return cached != null && cached.columns == columns ? cached : new RowShape(columns);
     }
 
     List<ResultColumn> columns() {
@@ -39,18 +40,18 @@ final class RowShape {
     }
 
     /**
-     * The number, from 1, of the first column with a label: spelt exactly so, else in any case (JDBC 4.3, ResultSet).
+     * Returns the 1-based index of the first column with a label, preferring a case-sensitive match.
      *
-     * @throws SQLException UNDEFINED_COLUMN
+     * @throws SQLException if no column has the label
      */
     int find(@Nullable String label) throws SQLException {
-        Map<String, Integer> known = indexByLabel;
-        if (known == null) {
-            known = index();
-            indexByLabel = known;
+        Map<String, Integer> cached = indexByLabel;
+        if (cached == null) {
+            cached = index();
+            indexByLabel = cached;
         }
-        Integer found = known.get(label);
-        return found != null ? found : findInAnyCase(known, label);
+        Integer found = cached.get(label);
+        return found != null ? found : findIgnoringCase(cached, label);
     }
 
     private Map<String, Integer> index() {
@@ -61,15 +62,17 @@ final class RowShape {
         return index;
     }
 
-    private int findInAnyCase(Map<String, Integer> known, @Nullable String label) throws SQLException {
+    private int findIgnoringCase(Map<String, Integer> cached, @Nullable String label) throws SQLException {
         for (int i = 0; i < columns.size(); i++) {
             if (columns.get(i).label().equalsIgnoreCase(label)) {
-                known.put(String.valueOf(label), i + 1);
+                cached.put(String.valueOf(label), i + 1);
                 return i + 1;
             }
         }
         String labels =
                 String.join(", ", columns.stream().map(ResultColumn::label).toList());
-        throw SqlErrors.of(ErrorCode.UNDEFINED_COLUMN, "The result has no column '" + label + "'; it has: " + labels);
+        throw SqlErrors.of(
+                new TarnException(ErrorCode.UNDEFINED_COLUMN, "column \"" + label + "\" does not exist in the result")
+                        .withHint("Available columns: " + labels + "."));
     }
 }

@@ -34,12 +34,10 @@ abstract class StatementOptions implements JdbcWrapper, Statement, IndexBuildWat
         return scrollable;
     }
 
-    /** 0 for no limit. */
     protected final long maxRows() {
         return maxRows;
     }
 
-    /** 0 for no limit. */
     protected final long timeoutNanos() {
         return timeoutNanos;
     }
@@ -48,13 +46,13 @@ abstract class StatementOptions implements JdbcWrapper, Statement, IndexBuildWat
         return escapes;
     }
 
-    static int requireNotNegative(int value, String what) throws SQLException {
-        return (int) requireNotNegative((long) value, what);
+    static int requireNotNegative(int value, String name) throws SQLException {
+        return (int) requireNotNegative((long) value, name);
     }
 
-    static long requireNotNegative(long value, String what) throws SQLException {
+    static long requireNotNegative(long value, String name) throws SQLException {
         if (value < 0) {
-            throw SqlErrors.of(ErrorCode.INVALID_PARAMETER_VALUE, what + " cannot be negative: " + value);
+            throw SqlErrors.of(ErrorCode.INVALID_PARAMETER_VALUE, name + " must not be negative: " + value);
         }
         return value;
     }
@@ -74,7 +72,7 @@ abstract class StatementOptions implements JdbcWrapper, Statement, IndexBuildWat
     @Override
     public final void setQueryTimeout(int seconds) throws SQLException {
         requireOpen();
-        timeoutNanos = TimeUnit.SECONDS.toNanos(requireNotNegative(seconds, "A query timeout"));
+        timeoutNanos = TimeUnit.SECONDS.toNanos(requireNotNegative(seconds, "query timeout"));
     }
 
     @Override
@@ -97,7 +95,7 @@ abstract class StatementOptions implements JdbcWrapper, Statement, IndexBuildWat
     @Override
     public final void setLargeMaxRows(long max) throws SQLException {
         requireOpen();
-        maxRows = requireNotNegative(max, "A row limit");
+        maxRows = requireNotNegative(max, "row limit");
     }
 
     @Override
@@ -109,8 +107,8 @@ abstract class StatementOptions implements JdbcWrapper, Statement, IndexBuildWat
     @Override
     public final void setMaxFieldSize(int max) throws SQLException {
         requireOpen();
-        if (requireNotNegative(max, "A field size limit") > 0) {
-            throw SqlErrors.notSupported("cutting values at a field size limit");
+        if (requireNotNegative(max, "field size limit") > 0) {
+            throw SqlErrors.notSupported("a maximum field size");
         }
     }
 
@@ -124,7 +122,7 @@ abstract class StatementOptions implements JdbcWrapper, Statement, IndexBuildWat
     public final void setFetchDirection(int direction) throws SQLException {
         requireOpen();
         if (direction != ResultSet.FETCH_FORWARD && !scrollable) {
-            throw SqlErrors.notSupported("a fetch direction other than FETCH_FORWARD here");
+            throw SqlErrors.notSupported("a fetch direction other than FETCH_FORWARD");
         }
     }
 
@@ -134,11 +132,11 @@ abstract class StatementOptions implements JdbcWrapper, Statement, IndexBuildWat
         return ResultSet.FETCH_FORWARD;
     }
 
-    /** A hint only: rows are in this process. */
+    /** Stores the fetch size, which has no effect on an embedded database. */
     @Override
     public final void setFetchSize(int rows) throws SQLException {
         requireOpen();
-        fetchSize = requireNotNegative(rows, "A fetch size");
+        fetchSize = requireNotNegative(rows, "fetch size");
     }
 
     @Override
@@ -161,7 +159,7 @@ abstract class StatementOptions implements JdbcWrapper, Statement, IndexBuildWat
 
     @Override
     public final void setCursorName(String name) throws SQLException {
-        throw SqlErrors.notSupported("named cursors");
+        throw SqlErrors.notSupported("naming a cursor");
     }
 
     @Override

@@ -20,13 +20,13 @@ import org.tarndb.planner.session.SqlEngine;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.txn.IsolationLevel;
 
-/** A connection: one session with an open database. See the package for what threads may do. */
+/** A JDBC connection backed by one {@link Session}. The package documentation describes thread safety. */
 final class TarnConnection extends ConnectionOptions {
     private final ConnectionSettings settings;
     private final Lease lease;
     private final Session session;
 
-    /** Held around every use of the session and of rows. Fair to no one: threads that share a connection are few. */
+    /** Serializes all access to the session and to its rows. */
     private final ReentrantLock lock = new ReentrantLock();
 
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -64,14 +64,14 @@ final class TarnConnection extends ConnectionOptions {
         }
     }
 
-    // For statements and result sets of this connection
+    // Session access for statements and result sets
 
-    /** Begins a use of the session; {@link #exit()} must follow. */
+    /** Acquires the session lock. The caller must call {@link #exit()}. */
     void enter() {
         lock.lock();
     }
 
-    /** As {@link #enter()}, but what another thread runs for the statement is canceled rather than waited for. */
+    /** Acquires the session lock. If another thread holds it, cancels {@code statement} before waiting. */
     void enterAfterCanceling(TarnStatement statement) {
         if (!lock.tryLock()) {
             statement.cancelExecution();
@@ -94,17 +94,17 @@ final class TarnConnection extends ConnectionOptions {
     @Override
     void requireOpen() throws SQLException {
         if (closed.get()) {
-            throw SqlErrors.of(ErrorCode.CONNECTION_CLOSED, "The connection is closed; open a new one");
+            throw SqlErrors.of(ErrorCode.CONNECTION_CLOSED, "connection is closed");
         }
     }
 
-    /** Work on the session that gives a value. */
+    /** An operation that needs the session lock. */
     @FunctionalInterface
     interface Work<T extends @Nullable Object> {
         T run() throws SQLException;
     }
 
-    /** Runs work on the session in turn with other threads, and reports its errors as SQLExceptions. */
+    /** Runs an operation under the session lock and translates engine errors to SQLExceptions. */
     <T extends @Nullable Object> T inTurn(Work<T> work) throws SQLException {
         enter();
         try {
@@ -117,7 +117,7 @@ final class TarnConnection extends ConnectionOptions {
         }
     }
 
-    private void doInTurn(Runnable work) throws SQLException {
+    private void runLocked(Runnable work) throws SQLException {
         inTurn(() -> {
             work.run();
             return Boolean.TRUE;
@@ -125,11 +125,11 @@ final class TarnConnection extends ConnectionOptions {
     }
 
     /**
-     * Runs several statements of an auto-commit connection as one transaction. What was done before a failure is
-     * committed, as it would have been statement by statement; an error that rolled the transaction back leaves nothing.
+     * Runs several auto-commit statements as one transaction. If a statement fails, the preceding ones are still
+     * committed, unless the error rolled back the transaction.
      *
-     * @throws SQLException that of the work when what was done before it is committed; that of the commit, with the other
-     *     one suppressed, when nothing is
+     * @throws SQLException the statement's error or, if the commit also fails, the commit's error with the statement's
+     *     error suppressed
      */
     <T> T inOneTransaction(Work<T> work) throws SQLException {
         return inTurn(() -> {
@@ -150,13 +150,13 @@ final class TarnConnection extends ConnectionOptions {
         try {
             session.setAutoCommit(true);
         } catch (RuntimeException e) {
-            SQLException undone = SqlErrors.of(e);
-            undone.addSuppressed(failure);
-            throw undone;
+            SQLException commitError = SqlErrors.of(e);
+            commitError.addSuppressed(failure);
+            throw commitError;
         }
     }
 
-    /** Whether a statement that runs now is a transaction of its own: auto-commit is on, and no BEGIN is open. */
+    /** Returns whether auto-commit is on and no transaction block is open. */
     boolean commitsEachStatement() throws SQLException {
         return inTurn(() -> session.autoCommit() && !session.inTransaction());
     }
@@ -196,53 +196,51 @@ final class TarnConnection extends ConnectionOptions {
 
     @Override
     public void setAutoCommit(boolean autoCommit) throws SQLException {
-        doInTurn(() -> session.setAutoCommit(autoCommit));
+        runLocked(() -> session.setAutoCommit(autoCommit));
     }
 
-    /** A transaction that SQL's BEGIN opened in auto-commit mode is as good as one of manual mode. */
-    private void requireTransaction(String what) throws SQLException {
+    /** Fails in auto-commit mode, unless BEGIN has opened a transaction block. */
+    private void requireTransaction(String operation) throws SQLException {
         if (commitsEachStatement()) {
-            throw SqlErrors.of(
-                    ErrorCode.NO_ACTIVE_TRANSACTION,
-                    what + " is not possible in auto-commit mode; call setAutoCommit(false) first");
+            throw SqlErrors.of(ErrorCode.NO_ACTIVE_TRANSACTION, "cannot " + operation + " when auto-commit is enabled");
         }
     }
 
     @Override
     public void commit() throws SQLException {
-        requireTransaction("A commit");
-        doInTurn(session::commit);
+        requireTransaction("commit");
+        runLocked(session::commit);
     }
 
     @Override
     public void rollback() throws SQLException {
-        requireTransaction("A rollback");
-        doInTurn(session::rollback);
+        requireTransaction("roll back");
+        runLocked(session::rollback);
     }
 
     @Override
     public Savepoint setSavepoint() throws SQLException {
-        requireTransaction("A savepoint");
+        requireTransaction("set a savepoint");
         return inTurn(() -> new TarnSavepoint(this, session.setSavepoint(null)));
     }
 
     @Override
     public Savepoint setSavepoint(String name) throws SQLException {
-        requireTransaction("A savepoint");
+        requireTransaction("set a savepoint");
         return inTurn(() -> new TarnSavepoint(this, session.setSavepoint(name)));
     }
 
     @Override
     public void rollback(Savepoint savepoint) throws SQLException {
-        requireTransaction("A rollback");
-        var own = TarnSavepoint.of(savepoint, this);
-        doInTurn(() -> session.rollbackTo(own));
+        requireTransaction("roll back");
+        var target = TarnSavepoint.of(savepoint, this);
+        runLocked(() -> session.rollbackTo(target));
     }
 
     @Override
     public void releaseSavepoint(Savepoint savepoint) throws SQLException {
-        var own = TarnSavepoint.of(savepoint, this);
-        doInTurn(() -> session.release(own));
+        var target = TarnSavepoint.of(savepoint, this);
+        runLocked(() -> session.release(target));
     }
 
     @Override
@@ -254,18 +252,17 @@ final class TarnConnection extends ConnectionOptions {
         });
     }
 
-    /** READ UNCOMMITTED gives READ COMMITTED, which keeps all that it promises and more. */
+    /** Sets the isolation level. READ UNCOMMITTED is upgraded to READ COMMITTED. */
     @Override
     public void setTransactionIsolation(int level) throws SQLException {
-        IsolationLevel wanted = switch (level) {
+        IsolationLevel isolation = switch (level) {
             case TRANSACTION_READ_UNCOMMITTED, TRANSACTION_READ_COMMITTED -> IsolationLevel.READ_COMMITTED;
             case TRANSACTION_REPEATABLE_READ -> IsolationLevel.REPEATABLE_READ;
             case TRANSACTION_SERIALIZABLE -> IsolationLevel.SERIALIZABLE;
             default ->
-                throw SqlErrors.of(
-                        ErrorCode.INVALID_PARAMETER_VALUE, "There is no isolation level with number " + level);
+                throw SqlErrors.of(ErrorCode.INVALID_PARAMETER_VALUE, "invalid transaction isolation level: " + level);
         };
-        doInTurn(() -> session.setIsolation(wanted));
+        runLocked(() -> session.setIsolation(isolation));
     }
 
     @Override
@@ -275,20 +272,20 @@ final class TarnConnection extends ConnectionOptions {
 
     @Override
     public void setReadOnly(boolean readOnly) throws SQLException {
-        doInTurn(() -> session.setReadOnly(readOnly));
+        runLocked(() -> session.setReadOnly(readOnly));
     }
 
-    // Names
+    // Schema and catalog
 
     @Override
     public String getSchema() throws SQLException {
         return inTurn(session::schema);
     }
 
-    /** @param schema spelt as it is stored: upper case, unless it was created in quotes */
+    /** Sets the schema by its stored name, which is lower case unless it was created with quotes. */
     @Override
     public void setSchema(String schema) throws SQLException {
-        doInTurn(() -> session.setSchema(schema));
+        runLocked(() -> session.setSchema(schema));
     }
 
     @Override
@@ -301,15 +298,13 @@ final class TarnConnection extends ConnectionOptions {
     public void setCatalog(String catalog) throws SQLException {
         requireOpen();
         if (!CatalogRows.CATALOG.equalsIgnoreCase(catalog)) {
-            throw SqlErrors.of(
-                    ErrorCode.UNDEFINED_OBJECT,
-                    "There is no catalog '" + catalog + "'; the only one is " + CatalogRows.CATALOG);
+            throw SqlErrors.of(ErrorCode.UNDEFINED_OBJECT, "catalog \"" + catalog + "\" does not exist");
         }
     }
 
-    // Ending
+    // Closing
 
-    /** Rolls back what is open. A statement that another thread runs fails with CONNECTION_CLOSED. */
+    /** Rolls back the open transaction. A statement running on another thread fails with SQLSTATE 08003. */
     @Override
     public void close() throws SQLException {
         if (closed.compareAndSet(false, true)) {
@@ -338,18 +333,20 @@ final class TarnConnection extends ConnectionOptions {
         return closed.get();
     }
 
-    /** Never waits: the database is in this process. */
+    /** Returns immediately, ignoring the timeout, because the database runs in this process. */
     @Override
     public boolean isValid(int timeoutSeconds) throws SQLException {
-        StatementOptions.requireNotNegative(timeoutSeconds, "A timeout");
+        StatementOptions.requireNotNegative(timeoutSeconds, "timeout");
         return !closed.get() && lease.isOpen();
     }
 
-    /** Ends what runs at once; the rest of closing is the executor's, or done here when the executor refuses. */
+    /**
+     * Stops the running statement and cleans up on the executor, or on this thread if the executor rejects the task.
+     */
     @Override
     public void abort(@Nullable Executor executor) throws SQLException {
         if (executor == null) {
-            throw SqlErrors.of(ErrorCode.INVALID_PARAMETER_VALUE, "abort needs an executor");
+            throw SqlErrors.of(ErrorCode.INVALID_PARAMETER_VALUE, "executor must not be null");
         }
         if (closed.compareAndSet(false, true)) {
             session.stop();

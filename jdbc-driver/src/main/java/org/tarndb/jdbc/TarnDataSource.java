@@ -13,8 +13,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.txn.quorum.Quorum;
 
 /**
- * A source of connections to one URL, as a bean. It does not pool: each call opens a session, which costs little while
- * the database is open. Thread-safe once it is set up.
+ * A {@link DataSource} bean for one URL. It does not pool connections; connecting to a database that is already open is
+ * cheap. Thread-safe.
  */
 public final class TarnDataSource implements JdbcWrapper, DataSource {
     private volatile @Nullable String url;
@@ -24,10 +24,10 @@ public final class TarnDataSource implements JdbcWrapper, DataSource {
     private volatile @Nullable PrintWriter logWriter;
     private volatile int loginTimeoutSeconds;
 
-    /** For {@link #setUrl}. */
+    /** Creates a data source whose URL must be set with {@link #setUrl}. */
     public TarnDataSource() {}
 
-    /** @param url as for {@code DriverManager}, with properties by {@code ;name=value} */
+    /** Creates a data source for a JDBC URL, which may include {@code ;name=value} properties. */
     public TarnDataSource(String url) {
         this.url = url;
     }
@@ -53,9 +53,8 @@ public final class TarnDataSource implements JdbcWrapper, DataSource {
     }
 
     /**
-     * Whose acknowledgements the database's synchronous commits wait for; null, the default, for none. It belongs to the
-     * database that a connection opens: a connection to one that is open with another quorum is refused, and closing the
-     * database closes it.
+     * Sets a function that adjusts the settings of each new connection. Use it for settings that a URL cannot express,
+     * for example {@code settings -> settings.withQuorum(quorum)}.
      */
     public void setQuorum(@Nullable Quorum quorum) {
         this.quorum = quorum;
@@ -67,17 +66,17 @@ public final class TarnDataSource implements JdbcWrapper, DataSource {
     }
 
     @Override
-    public Connection getConnection(@Nullable String asUser, @Nullable String withPassword) throws SQLException {
+    public Connection getConnection(@Nullable String userName, @Nullable String userPassword) throws SQLException {
         String target = url;
         if (target == null) {
-            throw SqlErrors.of(ErrorCode.INVALID_URL, "The data source has no URL; call setUrl");
+            throw SqlErrors.of(ErrorCode.INVALID_URL, "data source URL is not set");
         }
         Properties properties = new Properties();
-        if (asUser != null) {
-            properties.setProperty("user", asUser);
+        if (userName != null) {
+            properties.setProperty("user", userName);
         }
-        if (withPassword != null) {
-            properties.setProperty("password", withPassword);
+        if (userPassword != null) {
+            properties.setProperty("password", userPassword);
         }
         return TarnDriver.open(target, properties, quorum);
     }
@@ -87,16 +86,16 @@ public final class TarnDataSource implements JdbcWrapper, DataSource {
         return logWriter;
     }
 
-    /** Kept and not used. */
+    /** Stores the writer. The driver never writes to it. */
     @Override
     public void setLogWriter(@Nullable PrintWriter out) {
         logWriter = out;
     }
 
-    /** Kept and not used: nothing that opening waits for can be given up halfway. */
+    /** Stores the timeout. It has no effect because opening a database cannot be abandoned halfway. */
     @Override
     public void setLoginTimeout(int seconds) throws SQLException {
-        loginTimeoutSeconds = StatementOptions.requireNotNegative(seconds, "A login timeout");
+        loginTimeoutSeconds = StatementOptions.requireNotNegative(seconds, "login timeout");
     }
 
     @Override
@@ -106,6 +105,6 @@ public final class TarnDataSource implements JdbcWrapper, DataSource {
 
     @Override
     public Logger getParentLogger() throws SQLFeatureNotSupportedException {
-        throw SqlErrors.notSupported("java.util.logging; errors are in the exceptions");
+        throw SqlErrors.notSupported("java.util.logging");
     }
 }

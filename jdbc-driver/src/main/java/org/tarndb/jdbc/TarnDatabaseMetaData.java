@@ -19,7 +19,7 @@ import org.tarndb.planner.api.Session;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.Cancellation;
 
-/** What the database holds and can do, as the connection's transaction sees it. */
+/** The database's capabilities, and its schema objects as seen by the connection's transaction. */
 final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
     private final TarnConnection connection;
 
@@ -29,22 +29,21 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
 
     private ResultSet result(Function<Session, Rows> rows) throws SQLException {
         return connection.inTurn(() -> {
-            Rows made = rows.apply(connection.session());
+            Rows result = rows.apply(connection.session());
             return new TarnResultSet(
-                    connection, null, made, RowShape.of(made.columns(), null), 0, Cancellation.never());
+                    connection, null, result, RowShape.of(result.columns(), null), 0, Cancellation.never());
         });
     }
 
-    /** The session's catalog, with the views of the system where a pattern asks for their schema. */
     private static Catalog catalog(Session session, @Nullable String schemaPattern) {
         return CatalogRows.asksForSystemSchema(schemaPattern) ? SystemViews.addTo(session) : session.catalog();
     }
 
-    private ResultSet none(String columns) throws SQLException {
+    private ResultSet emptyResult(String columns) throws SQLException {
         return result(session -> CatalogRows.none(columns));
     }
 
-    // What there is
+    // Schema objects
 
     @Override
     public ResultSet getTables(
@@ -99,7 +98,7 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
         return result(session -> CatalogRows.primaryKeys(session.catalog(), catalog, schema, table));
     }
 
-    /** Cardinalities are row counts, exact and cheap, so {@code approximate} makes no difference. */
+    /** Lists indexes. The cardinality is always the exact row count, so {@code approximate} is ignored. */
     @Override
     public ResultSet getIndexInfo(
             @Nullable String catalog,
@@ -132,8 +131,6 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
         return result(session -> TypeRows.typeInfo());
     }
 
-    // What there is not
-
     @Override
     public ResultSet getImportedKeys(@Nullable String catalog, @Nullable String schema, @Nullable String table)
             throws SQLException {
@@ -164,14 +161,14 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
     @Override
     public ResultSet getVersionColumns(@Nullable String catalog, @Nullable String schema, @Nullable String table)
             throws SQLException {
-        return none(MetadataColumns.VERSION_COLUMNS);
+        return emptyResult(MetadataColumns.VERSION_COLUMNS);
     }
 
     @Override
     public ResultSet getProcedures(
             @Nullable String catalog, @Nullable String schemaPattern, @Nullable String procedurePattern)
             throws SQLException {
-        return none(MetadataColumns.PROCEDURES);
+        return emptyResult(MetadataColumns.PROCEDURES);
     }
 
     @Override
@@ -181,14 +178,14 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
             @Nullable String procedurePattern,
             @Nullable String columnPattern)
             throws SQLException {
-        return none(MetadataColumns.PROCEDURE_COLUMNS);
+        return emptyResult(MetadataColumns.PROCEDURE_COLUMNS);
     }
 
     @Override
     public ResultSet getFunctions(
             @Nullable String catalog, @Nullable String schemaPattern, @Nullable String functionPattern)
             throws SQLException {
-        return none(MetadataColumns.FUNCTIONS);
+        return emptyResult(MetadataColumns.FUNCTIONS);
     }
 
     @Override
@@ -198,21 +195,21 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
             @Nullable String functionPattern,
             @Nullable String columnPattern)
             throws SQLException {
-        return none(MetadataColumns.FUNCTION_COLUMNS);
+        return emptyResult(MetadataColumns.FUNCTION_COLUMNS);
     }
 
     @Override
     public ResultSet getColumnPrivileges(
             @Nullable String catalog, @Nullable String schema, @Nullable String table, @Nullable String columnPattern)
             throws SQLException {
-        return none(MetadataColumns.COLUMN_PRIVILEGES);
+        return emptyResult(MetadataColumns.COLUMN_PRIVILEGES);
     }
 
     @Override
     public ResultSet getTablePrivileges(
             @Nullable String catalog, @Nullable String schemaPattern, @Nullable String tablePattern)
             throws SQLException {
-        return none(MetadataColumns.TABLE_PRIVILEGES);
+        return emptyResult(MetadataColumns.TABLE_PRIVILEGES);
     }
 
     @Override
@@ -222,21 +219,21 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
             @Nullable String typePattern,
             int @Nullable [] types)
             throws SQLException {
-        return none(MetadataColumns.UDTS);
+        return emptyResult(MetadataColumns.UDTS);
     }
 
     @Override
     public ResultSet getSuperTypes(
             @Nullable String catalog, @Nullable String schemaPattern, @Nullable String typePattern)
             throws SQLException {
-        return none(MetadataColumns.SUPER_TYPES);
+        return emptyResult(MetadataColumns.SUPER_TYPES);
     }
 
     @Override
     public ResultSet getSuperTables(
             @Nullable String catalog, @Nullable String schemaPattern, @Nullable String tablePattern)
             throws SQLException {
-        return none(MetadataColumns.SUPER_TABLES);
+        return emptyResult(MetadataColumns.SUPER_TABLES);
     }
 
     @Override
@@ -246,7 +243,7 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
             @Nullable String typePattern,
             @Nullable String attributePattern)
             throws SQLException {
-        return none(MetadataColumns.ATTRIBUTES);
+        return emptyResult(MetadataColumns.ATTRIBUTES);
     }
 
     @Override
@@ -256,16 +253,16 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
             @Nullable String tablePattern,
             @Nullable String columnPattern)
             throws SQLException {
-        return none(MetadataColumns.PSEUDO_COLUMNS);
+        return emptyResult(MetadataColumns.PSEUDO_COLUMNS);
     }
 
-    /** None has a meaning to Tarn; any name may be set. */
+    /** Returns no rows: any client info name may be set, but Tarn interprets none. */
     @Override
     public ResultSet getClientInfoProperties() throws SQLException {
-        return none(MetadataColumns.CLIENT_INFO_PROPERTIES);
+        return emptyResult(MetadataColumns.CLIENT_INFO_PROPERTIES);
     }
 
-    // Who and where
+    // Product and connection
 
     @Override
     public Connection getConnection() {
@@ -276,7 +273,7 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
         return connection.settings();
     }
 
-    /** Without properties. */
+    /** Returns the URL without its properties, which may contain a password. */
     @Override
     public String getURL() {
         return settings().url();
@@ -337,7 +334,7 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
         return Version.MINOR;
     }
 
-    // Words
+    // Syntax and terminology
 
     @Override
     public String getIdentifierQuoteString() {

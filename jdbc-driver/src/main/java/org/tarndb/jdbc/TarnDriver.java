@@ -17,8 +17,8 @@ import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.txn.quorum.Quorum;
 
 /**
- * The JDBC driver, found by {@link DriverManager} through {@link java.util.ServiceLoader}. Its URLs begin with
- * {@code jdbc:tarn:}; {@code docs/jdbc.md} lists them and their properties. Thread-safe.
+ * The JDBC driver for {@code jdbc:tarn:} URLs. {@link DriverManager} discovers it automatically. URLs and properties
+ * are described in {@code docs/reference/jdbc.md}. Thread-safe.
  */
 public final class TarnDriver implements Driver {
     static {
@@ -30,9 +30,9 @@ public final class TarnDriver implements Driver {
     }
 
     /**
-     * Opens a connection, and the database if no other connection of this JVM has it open.
+     * Opens a connection, opening the database first if necessary.
      *
-     * @return null when the URL is for another driver
+     * @return the connection, or null if the URL belongs to another driver
      */
     @Override
     public @Nullable Connection connect(@Nullable String url, @Nullable Properties properties) throws SQLException {
@@ -93,7 +93,7 @@ public final class TarnDriver implements Driver {
         return Version.MINOR;
     }
 
-    /** Not compliant: that takes full SQL-92 Entry Level and a licensed test kit. */
+    /** Returns false because the driver has not been certified by the JDBC compliance tests. */
     @Override
     public boolean jdbcCompliant() {
         return false;
@@ -101,6 +101,6 @@ public final class TarnDriver implements Driver {
 
     @Override
     public Logger getParentLogger() throws SQLFeatureNotSupportedException {
-        throw SqlErrors.notSupported("java.util.logging; errors are in the exceptions");
+        throw SqlErrors.notSupported("java.util.logging");
     }
 }

@@ -9,7 +9,7 @@ import org.tarndb.jdbc.metadata.TypeFacts;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
 
-/** What the parameters of a statement are, as far as their places tell. */
+/** The inferred types of a prepared statement's parameters. */
 final class TarnParameterMetaData implements JdbcWrapper, ParameterMetaData {
     private final List<SqlType> types;
 
@@ -21,7 +21,8 @@ final class TarnParameterMetaData implements JdbcWrapper, ParameterMetaData {
         if (parameter < 1 || parameter > types.size()) {
             throw SqlErrors.of(
                     ErrorCode.INVALID_INDEX,
-                    "There is no parameter " + parameter + "; the statement has " + types.size());
+                    "parameter index " + parameter + " is out of range for a statement with " + types.size()
+                            + " parameters");
         }
         return types.get(parameter - 1);
     }

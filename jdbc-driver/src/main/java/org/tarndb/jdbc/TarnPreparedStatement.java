@@ -15,12 +15,12 @@ import org.tarndb.planner.api.StatementKind;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
 
-/** A prepared statement: the same SQL, run again and again with other parameters. */
+/** A JDBC prepared statement. Every setter converts its argument to the engine's representation immediately. */
 final class TarnPreparedStatement extends ParameterSetters {
     private final Prepared prepared;
     private final List<Parameters> batch = new ArrayList<>();
 
-    /** Kept from one execution to the next, but never changed under rows that are still being read with it. */
+    /** The current values. Copied before modification while an open result set may still read them. */
     private Parameters parameters;
 
     TarnPreparedStatement(TarnConnection connection, boolean scrollable, Prepared prepared) {
@@ -35,12 +35,13 @@ final class TarnPreparedStatement extends ParameterSetters {
         int count = parameters.count();
         if (index < 1 || index > count) {
             throw SqlErrors.of(
-                    ErrorCode.INVALID_INDEX, "There is no parameter " + index + "; the statement has " + count);
+                    ErrorCode.INVALID_INDEX,
+                    "parameter index " + index + " is out of range for a statement with " + count + " parameters");
         }
-        changeable().set(index - 1, type, value);
+        writableParameters().set(index - 1, type, value);
     }
 
-    private Parameters changeable() {
+    private Parameters writableParameters() {
         if (hasOpenRows()) {
             parameters = parameters.copy();
         }
@@ -50,13 +51,13 @@ final class TarnPreparedStatement extends ParameterSetters {
     @Override
     public void clearParameters() throws SQLException {
         requireOpen();
-        changeable().clear();
+        writableParameters().clear();
     }
 
     private void requireAllSet() throws SQLException {
         for (int i = 0; i < parameters.count(); i++) {
             if (parameters.type(i) == null) {
-                throw SqlErrors.of(ErrorCode.PARAMETER_COUNT, "Parameter " + (i + 1) + " has not been set");
+                throw SqlErrors.of(ErrorCode.PARAMETER_COUNT, "no value specified for parameter " + (i + 1));
             }
         }
     }
@@ -107,9 +108,8 @@ final class TarnPreparedStatement extends ParameterSetters {
     }
 
     /**
-     * Runs the statement with each set of parameters, and stops at the first that fails; those before it stay done. In
-     * auto-commit mode the whole batch is one transaction, and so waits once for its commit to become durable; after
-     * BEGIN it is a part of the transaction that is open.
+     * Executes the batch until an entry fails, keeping the changes of the preceding entries. In auto-commit mode the
+     * batch runs as one transaction, so that it waits for durability only once.
      */
     @Override
     public long[] executeLargeBatch() throws SQLException {
@@ -129,11 +129,7 @@ final class TarnPreparedStatement extends ParameterSetters {
             throw e;
         } catch (SQLException e) {
             throw new BatchUpdateException(
-                    "The batch was run but could not be committed: " + e.getMessage(),
-                    e.getSQLState(),
-                    e.getErrorCode(),
-                    new long[0],
-                    e);
+                    "could not commit batch: " + e.getMessage(), e.getSQLState(), e.getErrorCode(), new long[0], e);
         }
     }
 
@@ -151,7 +147,7 @@ final class TarnPreparedStatement extends ParameterSetters {
         return counts;
     }
 
-    /** Null when the statement is not a query. */
+    /** Returns the result columns, or null if the statement is not a query. */
     @Override
     public @Nullable ResultSetMetaData getMetaData() throws SQLException {
         requireOpen();
@@ -164,12 +160,10 @@ final class TarnPreparedStatement extends ParameterSetters {
         return new TarnParameterMetaData(prepared.parameterTypes());
     }
 
-    // A prepared statement has its SQL already
+    // JDBC forbids the methods that take SQL text on a prepared statement.
 
     private static SQLException alreadyPrepared() {
-        return SqlErrors.of(
-                ErrorCode.OBJECT_NOT_IN_STATE,
-                "A prepared statement runs the SQL that it was made with; use a plain Statement for other SQL");
+        return SqlErrors.of(ErrorCode.OBJECT_NOT_IN_STATE, "cannot pass SQL text to a prepared statement");
     }
 
     @Override

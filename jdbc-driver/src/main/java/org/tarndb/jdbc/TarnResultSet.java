@@ -11,8 +11,10 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 
 /**
- * The rows of a query, read forwards. It reads the version of the database that was current when the query began, and
- * stays readable after a commit or rollback. Used by one thread at a time; may be closed by any.
+ * A read-only JDBC result set. It shows the database as of the start of its query and stays readable after commit or
+ * rollback. A forward-only result set streams its rows; a scrollable one holds them all in memory.
+ *
+ * <p>One thread at a time may read it, and any thread may close it.
  */
 class TarnResultSet extends ColumnResultSet {
     private final TarnConnection connection;
@@ -20,21 +22,23 @@ class TarnResultSet extends ColumnResultSet {
     private final long maxRows;
     private final Cancellation cancellation;
 
-    /** Rows passed, the current one included. */
+    /** The 1-based number of the current row, or the row count once the cursor is past the end. */
     private long position;
 
     private boolean exhausted;
 
-    /** Whether {@link #isBeforeFirst()} has moved the rows to the first one already. */
+    /** Whether {@link #isBeforeFirst()} has already fetched the first row. */
     private boolean peeked;
 
     private int fetchSize;
     private volatile boolean closed;
 
     /**
-     * @param statement null for a result of metadata
-     * @param maxRows rows to show at most; 0 for all
-     * @param cancellation of the execution that gave the rows
+     * Creates a result set.
+     *
+     * @param statement the owning statement, or null for a metadata result
+     * @param maxRows the row limit, or 0 for none
+     * @param cancellation the token of the execution that produced the rows
      */
     TarnResultSet(
             TarnConnection connection,
@@ -92,7 +96,7 @@ class TarnResultSet extends ColumnResultSet {
         }
     }
 
-    /** Closes the result set without a word to its statement. */
+    /** Closes the result set without notifying its statement. */
     final void release() throws SQLException {
         connection.enter();
         try {
@@ -116,9 +120,7 @@ class TarnResultSet extends ColumnResultSet {
     @Override
     protected final void requireOpen() throws SQLException {
         if (closed) {
-            throw SqlErrors.of(
-                    ErrorCode.OBJECT_NOT_IN_STATE,
-                    "The result set is closed; running its statement again or closing it closes it too");
+            throw SqlErrors.of(ErrorCode.OBJECT_NOT_IN_STATE, "result set is closed");
         }
         connection.requireOpen();
     }
@@ -133,11 +135,10 @@ class TarnResultSet extends ColumnResultSet {
         return SqlErrors.of(
                 ErrorCode.INVALID_CURSOR_STATE,
                 isPastEnd()
-                        ? "The result set has no more rows"
-                        : "The result set is before its first row; call next()");
+                        ? "result set is positioned after the last row"
+                        : "result set is positioned before the first row; call next()");
     }
 
-    /** Whether the cursor has left the last row. */
     protected boolean isPastEnd() {
         return exhausted;
     }
@@ -154,7 +155,7 @@ class TarnResultSet extends ColumnResultSet {
         return TYPE_FORWARD_ONLY;
     }
 
-    /** Reads the first row ahead, to know that there is one. */
+    /** Prefetches the first row if necessary, because JDBC requires false for an empty result. */
     @Override
     public boolean isBeforeFirst() throws SQLException {
         connection.enter();
@@ -233,7 +234,7 @@ class TarnResultSet extends ColumnResultSet {
     public void setFetchDirection(int direction) throws SQLException {
         requireOpen();
         if (direction != FETCH_FORWARD) {
-            throw SqlErrors.notSupported("a fetch direction other than FETCH_FORWARD here");
+            throw SqlErrors.notSupported("a fetch direction other than FETCH_FORWARD");
         }
     }
 
@@ -243,11 +244,11 @@ class TarnResultSet extends ColumnResultSet {
         return FETCH_FORWARD;
     }
 
-    /** A hint only: rows are in this process. */
+    /** Stores the fetch size, which has no effect on an embedded database. */
     @Override
     public final void setFetchSize(int rowCount) throws SQLException {
         requireOpen();
-        fetchSize = StatementOptions.requireNotNegative(rowCount, "A fetch size");
+        fetchSize = StatementOptions.requireNotNegative(rowCount, "fetch size");
     }
 
     @Override
@@ -282,7 +283,7 @@ class TarnResultSet extends ColumnResultSet {
 
     @Override
     public final String getCursorName() throws SQLException {
-        throw SqlErrors.notSupported("named cursors");
+        throw SqlErrors.notSupported("naming a cursor");
     }
 
     @Override

@@ -12,7 +12,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** What the columns of a result are. */
+/** The names and types of a result's columns. */
 final class TarnResultSetMetaData implements JdbcWrapper, ResultSetMetaData {
     private final List<ResultColumn> columns;
 
@@ -23,7 +23,8 @@ final class TarnResultSetMetaData implements JdbcWrapper, ResultSetMetaData {
     private ResultColumn column(int number) throws SQLException {
         if (number < 1 || number > columns.size()) {
             throw SqlErrors.of(
-                    ErrorCode.INVALID_INDEX, "There is no column " + number + "; the result has " + columns.size());
+                    ErrorCode.INVALID_INDEX,
+                    "column index " + number + " is out of range for a result with " + columns.size() + " columns");
         }
         return columns.get(number - 1);
     }
@@ -47,7 +48,6 @@ final class TarnResultSetMetaData implements JdbcWrapper, ResultSetMetaData {
         return column(column).name();
     }
 
-    /** Empty for an expression, as the names of table and catalog are. */
     @Override
     public String getSchemaName(int column) throws SQLException {
         var table = column(column).table();

@@ -6,7 +6,7 @@ import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.storage.error.ErrorCode;
 
-/** A savepoint of one connection. */
+/** A JDBC savepoint, valid only on the connection that created it. */
 final class TarnSavepoint implements Savepoint {
     private final TarnConnection connection;
     private final SessionSavepoint savepoint;
@@ -16,18 +16,18 @@ final class TarnSavepoint implements Savepoint {
         this.savepoint = savepoint;
     }
 
-    /** The session's savepoint behind a JDBC one. */
+    /** Returns the underlying savepoint after checking that it belongs to the connection. */
     static SessionSavepoint of(Savepoint savepoint, TarnConnection connection) throws SQLException {
-        if (savepoint instanceof TarnSavepoint own && own.connection == connection) {
-            return own.savepoint;
+        if (savepoint instanceof TarnSavepoint candidate && candidate.connection == connection) {
+            return candidate.savepoint;
         }
-        throw SqlErrors.of(ErrorCode.INVALID_SAVEPOINT, "The savepoint is not of this connection");
+        throw SqlErrors.of(ErrorCode.INVALID_SAVEPOINT, "savepoint belongs to another connection");
     }
 
     @Override
     public int getSavepointId() throws SQLException {
         if (savepoint.name() != null) {
-            throw SqlErrors.of(ErrorCode.INVALID_SAVEPOINT, "A named savepoint has no id; ask for its name");
+            throw SqlErrors.of(ErrorCode.INVALID_SAVEPOINT, "cannot retrieve the ID of a named savepoint");
         }
         return savepoint.id();
     }
@@ -36,7 +36,7 @@ final class TarnSavepoint implements Savepoint {
     public String getSavepointName() throws SQLException {
         String name = savepoint.name();
         if (name == null) {
-            throw SqlErrors.of(ErrorCode.INVALID_SAVEPOINT, "The savepoint has no name; ask for its id");
+            throw SqlErrors.of(ErrorCode.INVALID_SAVEPOINT, "cannot retrieve the name of an unnamed savepoint");
         }
         return name;
     }

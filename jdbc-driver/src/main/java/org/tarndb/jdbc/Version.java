@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Properties;
 
-/** The version of Tarn, as the build wrote it. */
+/** The Tarn version, read from a resource that the Maven build fills in. */
 final class Version {
     static final String TEXT = read();
     static final int MAJOR = part(0);

@@ -2,7 +2,7 @@ package org.tarndb.jdbc;
 
 /** Lists of words for metadata. The functions are those that {@code {fn ...}} takes (JDBC 4.3, appendix C). */
 final class Words {
-    /** Reserved words that SQL:2003 does not reserve. */
+    /** The reserved words that are not reserved in SQL:2003. */
     static final String KEYWORDS = "CURRENT_CATALOG,CURRENT_SCHEMA,ILIKE,LIMIT,OFFSET,QUALIFY,RETURNING";
 
     static final String NUMERIC_FUNCTIONS = "ABS,CEILING,EXP,FLOOR,LOG,MOD,POWER,ROUND,SIGN,SQRT";

@@ -1,9 +1,9 @@
 /**
- * The JDBC driver: the objects of {@code java.sql} over a {@link org.tarndb.planner.api.Session}.
+ * The JDBC driver, implemented on top of {@link org.tarndb.planner.api}.
  *
- * <p>Threads: a connection and what it made may be used from several threads; one lock per connection lets them take
- * turns. {@code cancel}, {@code close}, {@code abort} and {@code isValid} do not wait for that lock before they act, so
- * a pool or a watchdog can stop a statement that another thread runs.
+ * <p>Several threads may share a connection; one lock per connection serializes their calls. {@code cancel},
+ * {@code close}, {@code abort} and {@code isValid} take effect without waiting for that lock, so a pool or watchdog can
+ * stop a statement that another thread is running.
  */
 @NullMarked
 package org.tarndb.jdbc;

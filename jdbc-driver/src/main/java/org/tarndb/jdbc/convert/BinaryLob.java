@@ -11,21 +11,21 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.storage.error.ErrorCode;
 
-/** A BLOB that is a copy in memory of a VARBINARY. Not thread-safe. */
+/** A {@link Blob} backed by an in-memory copy of a binary value. Not thread-safe. */
 public final class BinaryLob implements Blob {
     private byte @Nullable [] content;
 
-    /** @param content taken over, not copied */
+    /** Creates a blob that takes ownership of the array. */
     public BinaryLob(byte[] content) {
         this.content = content;
     }
 
     private byte[] content() throws SQLException {
-        byte[] present = content;
-        if (present == null) {
-            throw SqlErrors.of(ErrorCode.OBJECT_NOT_IN_STATE, "The Blob has been freed");
+        byte[] data = content;
+        if (data == null) {
+            throw SqlErrors.of(ErrorCode.OBJECT_NOT_IN_STATE, "Blob has been freed");
         }
-        return present;
+        return data;
     }
 
     @Override
@@ -35,10 +35,10 @@ public final class BinaryLob implements Blob {
 
     @Override
     public byte[] getBytes(long position, int length) throws SQLException {
-        byte[] all = content();
-        LobRange.check(position, length, all.length);
+        byte[] data = content();
+        LobRange.check(position, length, data.length);
         int from = (int) position - 1;
-        return Arrays.copyOfRange(all, from, Math.min(from + length, all.length));
+        return Arrays.copyOfRange(data, from, Math.min(from + length, data.length));
     }
 
     @Override
@@ -48,17 +48,17 @@ public final class BinaryLob implements Blob {
 
     @Override
     public InputStream getBinaryStream(long position, long length) throws SQLException {
-        byte[] all = content();
-        LobRange.checkWithin(position, length, all.length);
-        return new ByteArrayInputStream(all, (int) position - 1, (int) length);
+        byte[] data = content();
+        LobRange.checkWithin(position, length, data.length);
+        return new ByteArrayInputStream(data, (int) position - 1, (int) length);
     }
 
     @Override
     public long position(byte[] pattern, long start) throws SQLException {
-        byte[] all = content();
-        LobRange.check(start, 0, all.length);
-        for (int from = (int) start - 1; from <= all.length - pattern.length; from++) {
-            if (Arrays.equals(all, from, from + pattern.length, pattern, 0, pattern.length)) {
+        byte[] data = content();
+        LobRange.check(start, 0, data.length);
+        for (int from = (int) start - 1; from <= data.length - pattern.length; from++) {
+            if (Arrays.equals(data, from, from + pattern.length, pattern, 0, pattern.length)) {
                 return from + 1L;
             }
         }
@@ -86,7 +86,7 @@ public final class BinaryLob implements Blob {
         return length;
     }
 
-    /** What is written becomes part of the BLOB when the stream is closed. */
+    /** Returns a stream whose bytes are applied to this blob when the stream is closed. */
     @Override
     public OutputStream setBinaryStream(long position) throws SQLException {
         LobRange.check(position, 0, content().length);
@@ -105,9 +105,9 @@ public final class BinaryLob implements Blob {
 
     @Override
     public void truncate(long length) throws SQLException {
-        byte[] all = content();
-        LobRange.checkWithin(1, length, all.length);
-        content = Arrays.copyOf(all, (int) length);
+        byte[] data = content();
+        LobRange.checkWithin(1, length, data.length);
+        content = Arrays.copyOf(data, (int) length);
     }
 
     @Override

@@ -26,7 +26,7 @@ final class DateTimeText {
 
     private DateTimeText() {}
 
-    /** A date alone is its midnight; an offset is not looked at. Throws DateTimeException. */
+    /** Parses a timestamp, ignoring any offset. A date without a time means midnight. */
     static LocalDateTime timestamp(String text) {
         String iso = iso(text);
         if (iso.indexOf('T') < 0) {
@@ -37,7 +37,7 @@ final class DateTimeText {
                 : LocalDateTime.parse(iso, LOCAL);
     }
 
-    /** Without an offset in the text, that of the zone at that time. Throws DateTimeException. */
+    /** Parses a timestamp with an offset, which defaults to that of {@code zone}. */
     static OffsetDateTime offset(String text, ZoneId zone) {
         String iso = iso(text);
         if (iso.indexOf('T') >= 0 && hasOffset(iso)) {

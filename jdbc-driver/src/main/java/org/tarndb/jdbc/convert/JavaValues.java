@@ -24,20 +24,20 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.Values;
 
-/** The SQL type and the internal form of Java objects (JDBC 4.3, table B-4, and what java.time adds). */
+/** Conversions from Java objects to SQL parameter values (JDBC 4.3, tables B-4 and B-5). */
 public final class JavaValues {
     private static final int NANOS_PER_MICRO = 1000;
 
     private JavaValues() {}
 
     /**
-     * The type and internal form of an object.
+     * Converts an object to the default SQL type for its class.
      *
-     * @throws SQLException INVALID_CAST for a class that has no SQL type, NUMERIC_OUT_OF_RANGE or DATETIME_OVERFLOW for a
-     *     value that no SQL value can hold
+     * @throws SQLException if the class has no SQL type or the value is out of range
      */
     public static SqlValue of(@Nullable Object value) throws SQLException {
         if (value == null) {
@@ -56,7 +56,7 @@ public final class JavaValues {
             return new SqlValue(SqlType.UUID, value);
         }
         SqlValue temporal = ofTemporal(value);
-        return temporal != null ? temporal : ofLarge(value);
+        return temporal != null ? temporal : ofTextOrBinary(value);
     }
 
     private static SqlValue ofNumber(Number number) throws SQLException {
@@ -87,7 +87,7 @@ public final class JavaValues {
         throw unknownClass(number);
     }
 
-    /** DECIMAL of exactly the digits of the value. */
+    /** Converts a number to the narrowest DECIMAL type that holds it exactly. */
     public static SqlValue ofDecimal(BigDecimal value) throws SQLException {
         int integerDigits = Math.max(value.precision() - value.scale(), 0);
         int scale = Math.max(value.scale(), 0);
@@ -95,8 +95,7 @@ public final class JavaValues {
         if (integerDigits > SqlType.MAX_DECIMAL_PRECISION || precision > SqlType.MAX_DECIMAL_PRECISION) {
             throw SqlErrors.of(
                     ErrorCode.NUMERIC_OUT_OF_RANGE,
-                    "A decimal of " + value.precision() + " digits and scale " + value.scale()
-                            + " has no SQL type; at most " + SqlType.MAX_DECIMAL_PRECISION + " digits fit");
+                    "decimal value exceeds the maximum precision of " + SqlType.MAX_DECIMAL_PRECISION);
         }
         return new SqlValue(SqlType.decimal(precision, scale), value.scale() < 0 ? value.setScale(0) : value);
     }
@@ -108,17 +107,17 @@ public final class JavaValues {
         if (value instanceof LocalTime time) {
             return ofTime(time);
         }
-        if (value instanceof LocalDateTime at) {
-            return ofTimestamp(at);
+        if (value instanceof LocalDateTime dateTime) {
+            return ofTimestamp(dateTime);
         }
-        if (value instanceof OffsetDateTime at) {
-            return ofOffset(at);
+        if (value instanceof OffsetDateTime dateTime) {
+            return ofOffset(dateTime);
         }
-        if (value instanceof ZonedDateTime at) {
-            return ofOffset(at.toOffsetDateTime());
+        if (value instanceof ZonedDateTime dateTime) {
+            return ofOffset(dateTime.toOffsetDateTime());
         }
-        if (value instanceof Instant at) {
-            return ofOffset(at.atOffset(ZoneOffset.UTC));
+        if (value instanceof Instant dateTime) {
+            return ofOffset(dateTime.atOffset(ZoneOffset.UTC));
         }
         if (value instanceof Period period) {
             return ofPeriod(period);
@@ -137,8 +136,8 @@ public final class JavaValues {
         if (value instanceof Time time) {
             return ofTime(LegacyDates.toLocalTime(time, null));
         }
-        if (value instanceof Timestamp at) {
-            return ofTimestamp(LegacyDates.toLocalDateTime(at, null));
+        if (value instanceof Timestamp dateTime) {
+            return ofTimestamp(LegacyDates.toLocalDateTime(dateTime, null));
         }
         if (value instanceof Calendar calendar) {
             return ofOffset(calendar.toInstant()
@@ -152,27 +151,25 @@ public final class JavaValues {
         return new SqlValue(new SqlType(SqlType.TIME.kind(), SqlType.MAX_TIME_PRECISION, 0), time.toNanoOfDay());
     }
 
-    /** Digits finer than microseconds are cut. */
-    public static SqlValue ofTimestamp(LocalDateTime at) throws SQLException {
+    /** Converts a date and time to a TIMESTAMP, truncating to microseconds. */
+    public static SqlValue ofTimestamp(LocalDateTime dateTime) throws SQLException {
         try {
-            return new SqlValue(SqlType.TIMESTAMP, Values.toMicros(at));
+            return new SqlValue(SqlType.TIMESTAMP, Values.toMicros(dateTime));
         } catch (ArithmeticException e) {
-            throw SqlErrors.of(ErrorCode.DATETIME_OVERFLOW, at + " is out of range for TIMESTAMP", e);
+            throw SqlErrors.of(ErrorCode.DATETIME_OVERFLOW, "timestamp out of range: \"" + dateTime + "\"", e);
         }
     }
 
-    private static SqlValue ofOffset(OffsetDateTime at) {
-        int micros = at.getNano() / NANOS_PER_MICRO;
-        return new SqlValue(SqlType.TIMESTAMP_TZ, at.withNano(micros * NANOS_PER_MICRO));
+    private static SqlValue ofOffset(OffsetDateTime dateTime) {
+        int micros = dateTime.getNano() / NANOS_PER_MICRO;
+        return new SqlValue(SqlType.TIMESTAMP_TZ, dateTime.withNano(micros * NANOS_PER_MICRO));
     }
 
     private static SqlValue ofPeriod(Period period) throws SQLException {
         if (period.getDays() != 0) {
             throw SqlErrors.of(
-                    ErrorCode.INVALID_CAST,
-                    "The period " + period
-                            + " mixes months and days; SQL has no such interval. Use a Period of years and"
-                            + " months, or a Duration");
+                    new TarnException(ErrorCode.INVALID_CAST, "cannot convert period \"" + period + "\" to an interval")
+                            .withHint("Use a Period for years and months, and a Duration for days."));
         }
         return new SqlValue(SqlType.INTERVAL_YEAR_MONTH, period.toTotalMonths());
     }
@@ -183,11 +180,11 @@ public final class JavaValues {
                     Math.multiplyExact(duration.getSeconds(), 1_000_000L), duration.getNano() / NANOS_PER_MICRO);
             return new SqlValue(SqlType.INTERVAL_DAY_TIME, micros);
         } catch (ArithmeticException e) {
-            throw SqlErrors.of(ErrorCode.DATETIME_OVERFLOW, duration + " is out of range for INTERVAL", e);
+            throw SqlErrors.of(ErrorCode.DATETIME_OVERFLOW, "interval out of range: \"" + duration + "\"", e);
         }
     }
 
-    private static SqlValue ofLarge(Object value) throws SQLException {
+    private static SqlValue ofTextOrBinary(Object value) throws SQLException {
         if (value instanceof byte[] bytes) {
             return new SqlValue(SqlType.VARBINARY, bytes.clone());
         }
@@ -214,6 +211,7 @@ public final class JavaValues {
 
     private static SQLException unknownClass(Object value) {
         return SqlErrors.of(
-                ErrorCode.INVALID_CAST, "An object of class " + value.getClass().getName() + " is not an SQL value");
+                ErrorCode.INVALID_CAST,
+                "cannot infer an SQL type for class " + value.getClass().getName());
     }
 }

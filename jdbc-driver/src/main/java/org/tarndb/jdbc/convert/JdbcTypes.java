@@ -7,11 +7,11 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** Between SQL types and the numbers of {@link java.sql.Types}. */
+/** The JDBC view of Tarn's SQL types: {@link Types} codes, Java classes and sizes. */
 public final class JdbcTypes {
     private JdbcTypes() {}
 
-    /** The number that metadata gives for a type; UUID and intervals have none of their own and are OTHER. */
+    /** Returns the {@link Types} code of a type. UUID and intervals map to OTHER. */
     public static int number(TypeKind kind) {
         return switch (kind) {
             case BOOLEAN -> Types.BOOLEAN;
@@ -35,7 +35,7 @@ public final class JdbcTypes {
         };
     }
 
-    /** The class of the object that {@code getObject} gives for a type. */
+    /** Returns the class of the values that {@code ResultSet.getObject} returns for a type. */
     public static Class<?> javaClass(TypeKind kind) {
         return switch (kind) {
             case BOOLEAN -> Boolean.class;
@@ -58,13 +58,13 @@ public final class JdbcTypes {
     }
 
     /**
-     * The type that a number of {@link java.sql.Types} asks for as a parameter's. OTHER and JAVA_OBJECT ask for none: the
-     * value keeps its own, as {@link SqlType#NULL} tells.
+     * Returns the SQL type for a {@link Types} code. OTHER and JAVA_OBJECT map to {@link SqlType#NULL}, which means
+     * that no conversion is requested.
      *
-     * @throws SQLException FEATURE_NOT_SUPPORTED for a type that Tarn does not have
+     * @throws SQLException if Tarn has no corresponding type
      */
-    public static SqlType ofNumber(int number) throws SQLException {
-        return switch (number) {
+    public static SqlType ofNumber(int typeCode) throws SQLException {
+        return switch (typeCode) {
             case Types.BIT, Types.BOOLEAN -> SqlType.BOOLEAN;
             case Types.TINYINT -> SqlType.TINYINT;
             case Types.SMALLINT -> SqlType.SMALLINT;
@@ -88,8 +88,7 @@ public final class JdbcTypes {
             case Types.TIMESTAMP_WITH_TIMEZONE -> SqlType.TIMESTAMP_TZ;
             case Types.NULL, Types.OTHER, Types.JAVA_OBJECT -> SqlType.NULL;
             default ->
-                throw SqlErrors.of(
-                        ErrorCode.FEATURE_NOT_SUPPORTED, "Tarn has no type for java.sql.Types number " + number);
+                throw SqlErrors.of(ErrorCode.FEATURE_NOT_SUPPORTED, "JDBC type " + typeCode + " is not supported");
         };
     }
 }

@@ -11,9 +11,11 @@ import java.util.GregorianCalendar;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Between {@code java.time} and the classes of {@code java.sql} before it. Those are instants of which the fields count
- * as shown by a calendar: the one given, or the JVM's default. The fields are kept, never the instant: 2024-03-31 02:30
- * stays that, also by a Julian calendar, except where the calendar's time zone skips it.
+ * Conversions between {@code java.time} and the older date classes of {@code java.sql}.
+ *
+ * <p>The older classes store an instant, whose fields (year to second) depend on a calendar. A null calendar means the
+ * JVM's default. These conversions preserve the fields, even for Julian dates. The exception is a local time that the
+ * calendar's time zone skips, which moves forward.
  */
 public final class LegacyDates {
     private static final long NANOS_PER_MILLI = 1_000_000L;
@@ -21,39 +23,39 @@ public final class LegacyDates {
     private LegacyDates() {}
 
     public static Date toDate(LocalDate date, @Nullable Calendar calendar) {
-        return new Date(millis(date, LocalTime.MIDNIGHT, calendar));
+        return new Date(epochMillis(date, LocalTime.MIDNIGHT, calendar));
     }
 
-    /** Keeps milliseconds; finer digits are cut. */
+    /** Converts a time, truncating to milliseconds. */
     public static Time toTime(LocalTime time, @Nullable Calendar calendar) {
-        return new Time(millis(LocalDate.EPOCH, time, calendar) + time.getNano() / NANOS_PER_MILLI);
+        return new Time(epochMillis(LocalDate.EPOCH, time, calendar) + time.getNano() / NANOS_PER_MILLI);
     }
 
-    public static Timestamp toTimestamp(LocalDateTime at, @Nullable Calendar calendar) {
-        Timestamp timestamp = new Timestamp(millis(at.toLocalDate(), at.toLocalTime(), calendar));
-        timestamp.setNanos(at.getNano());
+    public static Timestamp toTimestamp(LocalDateTime dateTime, @Nullable Calendar calendar) {
+        Timestamp timestamp = new Timestamp(epochMillis(dateTime.toLocalDate(), dateTime.toLocalTime(), calendar));
+        timestamp.setNanos(dateTime.getNano());
         return timestamp;
     }
 
     public static LocalDate toLocalDate(java.util.Date date, @Nullable Calendar calendar) {
-        return dateOf(showing(date.getTime(), calendar));
+        return dateOf(calendarAt(date.getTime(), calendar));
     }
 
-    /** Keeps milliseconds. */
+    /** Returns the time of day, including fractional seconds. */
     public static LocalTime toLocalTime(java.util.Date time, @Nullable Calendar calendar) {
-        Calendar fields = showing(time.getTime(), calendar);
+        Calendar fields = calendarAt(time.getTime(), calendar);
         int nanos = time instanceof Timestamp exact
                 ? exact.getNanos()
                 : fields.get(Calendar.MILLISECOND) * (int) NANOS_PER_MILLI;
         return timeOf(fields, nanos);
     }
 
-    public static LocalDateTime toLocalDateTime(java.util.Date at, @Nullable Calendar calendar) {
-        return LocalDateTime.of(toLocalDate(at, calendar), toLocalTime(at, calendar));
+    public static LocalDateTime toLocalDateTime(java.util.Date dateTime, @Nullable Calendar calendar) {
+        return LocalDateTime.of(toLocalDate(dateTime, calendar), toLocalTime(dateTime, calendar));
     }
 
-    /** Whole seconds of the instant at which the calendar shows these fields, in milliseconds. */
-    private static long millis(LocalDate date, LocalTime time, @Nullable Calendar calendar) {
+    /** Returns the epoch milliseconds of a date and time in the calendar, ignoring fractional seconds. */
+    private static long epochMillis(LocalDate date, LocalTime time, @Nullable Calendar calendar) {
         Calendar fields = copy(calendar);
         fields.clear();
         boolean beforeChrist = date.getYear() <= 0;
@@ -80,13 +82,13 @@ public final class LegacyDates {
                 fields.get(Calendar.HOUR_OF_DAY), fields.get(Calendar.MINUTE), fields.get(Calendar.SECOND), nanos);
     }
 
-    private static Calendar showing(long millis, @Nullable Calendar calendar) {
+    private static Calendar calendarAt(long epochMillis, @Nullable Calendar calendar) {
         Calendar fields = copy(calendar);
-        fields.setTimeInMillis(millis);
+        fields.setTimeInMillis(epochMillis);
         return fields;
     }
 
-    /** The caller's calendar is its own: another thread may use it, and JDBC does not say that it changes. */
+    /** Copies the calendar, because the caller may share it between threads and does not expect it to change. */
     private static Calendar copy(@Nullable Calendar calendar) {
         return calendar == null ? new GregorianCalendar() : (Calendar) calendar.clone();
     }

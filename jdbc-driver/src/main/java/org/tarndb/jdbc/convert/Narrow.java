@@ -8,30 +8,30 @@ public final class Narrow {
 
     public static byte toByte(long value) throws SQLException {
         if (value != (byte) value) {
-            throw ColumnReader.outOfRange(value, "a byte");
+            throw ColumnReader.outOfRange(value, "byte");
         }
         return (byte) value;
     }
 
     public static short toShort(long value) throws SQLException {
         if (value != (short) value) {
-            throw ColumnReader.outOfRange(value, "a short");
+            throw ColumnReader.outOfRange(value, "short");
         }
         return (short) value;
     }
 
     public static int toInt(long value) throws SQLException {
         if (value != (int) value) {
-            throw ColumnReader.outOfRange(value, "an int");
+            throw ColumnReader.outOfRange(value, "int");
         }
         return (int) value;
     }
 
-    /** Rounds to the nearest float; infinity and NaN stay what they are. */
+    /** Rounds to the nearest float and rejects overflow. Infinity and NaN are preserved. */
     public static float toFloat(double value) throws SQLException {
         float narrow = (float) value;
         if (Float.isInfinite(narrow) && !Double.isInfinite(value)) {
-            throw ColumnReader.outOfRange(value, "a float");
+            throw ColumnReader.outOfRange(value, "float");
         }
         return narrow;
     }

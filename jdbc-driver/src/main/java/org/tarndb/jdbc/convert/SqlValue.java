@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * A value with its type.
+ * A typed SQL value.
  *
- * @param value in internal form of the type, or null for NULL
+ * @param value the value in the type's internal representation, or null for SQL NULL
  */
 public record SqlValue(SqlType type, @Nullable Object value) {}

@@ -8,37 +8,29 @@ import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
 
-/** Streams and readers read into values. A length given must be there: a shorter stream is an error. */
+/** Helpers that read stream parameters into memory. A stream shorter than its declared length is an error. */
 public final class Streams {
-    /** As a length: read all there is. */
+    /** The length argument that means "read until the end of the stream". */
     public static final long TO_THE_END = -1;
 
     private static final int BUFFER_SIZE = 8192;
 
     private Streams() {}
 
-    /**
-     * Reads bytes.
-     *
-     * @param length in bytes, or {@link #TO_THE_END}
-     */
+    /** Reads {@code length} bytes, or the whole stream for {@link #TO_THE_END}. */
     public static byte[] bytes(InputStream stream, long length) throws SQLException {
         requireLength(length);
         try {
             byte[] bytes =
                     length == TO_THE_END ? stream.readNBytes(SqlType.MAX_LENGTH + 1) : stream.readNBytes((int) length);
-            requireAll(bytes.length, length, "bytes");
+            requireComplete(bytes.length, length, "bytes");
             return bytes;
         } catch (IOException e) {
-            throw broken(e);
+            throw readError(e);
         }
     }
 
-    /**
-     * Reads text.
-     *
-     * @param length in chars, or {@link #TO_THE_END}
-     */
+    /** Reads {@code length} characters, or the whole stream for {@link #TO_THE_END}. */
     public static String text(Reader reader, long length) throws SQLException {
         requireLength(length);
         long limit = length == TO_THE_END ? SqlType.MAX_LENGTH + 1L : length;
@@ -53,9 +45,9 @@ public final class Streams {
                 text.append(buffer, 0, read);
             }
         } catch (IOException e) {
-            throw broken(e);
+            throw readError(e);
         }
-        requireAll(text.length(), length, "characters");
+        requireComplete(text.length(), length, "characters");
         return text.toString();
     }
 
@@ -63,23 +55,21 @@ public final class Streams {
         if (length < TO_THE_END || length > SqlType.MAX_LENGTH) {
             throw SqlErrors.of(
                     ErrorCode.INVALID_PARAMETER_VALUE,
-                    "A stream's length cannot be " + length + "; at most " + SqlType.MAX_LENGTH + " fit");
+                    "stream length " + length + " is not between 0 and " + SqlType.MAX_LENGTH);
         }
     }
 
-    private static void requireAll(int read, long length, String unit) throws SQLException {
+    private static void requireComplete(int read, long length, String unit) throws SQLException {
         if (length != TO_THE_END && read < length) {
             throw SqlErrors.of(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    "The stream ended after " + read + " " + unit + "; " + length + " were announced");
+                    ErrorCode.INVALID_PARAMETER_VALUE, "stream ended after " + read + " of " + length + " " + unit);
         }
         if (read > SqlType.MAX_LENGTH) {
-            throw SqlErrors.of(
-                    ErrorCode.STRING_TOO_LONG, "The stream is longer than " + SqlType.MAX_LENGTH + " " + unit);
+            throw SqlErrors.of(ErrorCode.STRING_TOO_LONG, "stream is longer than " + SqlType.MAX_LENGTH + " " + unit);
         }
     }
 
-    private static SQLException broken(IOException e) {
-        return SqlErrors.of(ErrorCode.IO_ERROR, "A parameter's stream could not be read: " + e, e);
+    private static SQLException readError(IOException e) {
+        return SqlErrors.of(ErrorCode.IO_ERROR, "could not read stream parameter: " + e, e);
     }
 }

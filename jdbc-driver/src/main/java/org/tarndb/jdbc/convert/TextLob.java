@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.storage.error.ErrorCode;
 
-/** A CLOB that is a copy in memory of a VARCHAR; positions count Java chars. Not thread-safe. */
+/** A {@link Clob} backed by an in-memory string. Positions count UTF-16 code units. Not thread-safe. */
 public final class TextLob implements NClob {
     private @Nullable String content;
 
@@ -25,11 +25,11 @@ public final class TextLob implements NClob {
     }
 
     private String content() throws SQLException {
-        String present = content;
-        if (present == null) {
-            throw SqlErrors.of(ErrorCode.OBJECT_NOT_IN_STATE, "The Clob has been freed");
+        String text = content;
+        if (text == null) {
+            throw SqlErrors.of(ErrorCode.OBJECT_NOT_IN_STATE, "Clob has been freed");
         }
-        return present;
+        return text;
     }
 
     @Override
@@ -39,10 +39,10 @@ public final class TextLob implements NClob {
 
     @Override
     public String getSubString(long position, int length) throws SQLException {
-        String all = content();
-        LobRange.check(position, length, all.length());
+        String text = content();
+        LobRange.check(position, length, text.length());
         int from = (int) position - 1;
-        return all.substring(from, Math.min(from + length, all.length()));
+        return text.substring(from, Math.min(from + length, text.length()));
     }
 
     @Override
@@ -63,10 +63,10 @@ public final class TextLob implements NClob {
 
     @Override
     public long position(String pattern, long start) throws SQLException {
-        String all = content();
-        LobRange.check(start, 0, all.length());
-        int at = all.indexOf(pattern, (int) start - 1);
-        return at < 0 ? -1 : at + 1L;
+        String text = content();
+        LobRange.check(start, 0, text.length());
+        int index = text.indexOf(pattern, (int) start - 1);
+        return index < 0 ? -1 : index + 1L;
     }
 
     @Override
@@ -89,7 +89,7 @@ public final class TextLob implements NClob {
         return length;
     }
 
-    /** What is written becomes part of the CLOB when the stream is closed. */
+    /** Returns a stream whose bytes are applied to this clob when the stream is closed. */
     @Override
     public OutputStream setAsciiStream(long position) throws SQLException {
         LobRange.check(position, 0, content().length());
@@ -102,7 +102,7 @@ public final class TextLob implements NClob {
         };
     }
 
-    /** What is written becomes part of the CLOB when the writer is closed. */
+    /** Returns a writer whose text is applied to this clob when the writer is closed. */
     @Override
     public Writer setCharacterStream(long position) throws SQLException {
         LobRange.check(position, 0, content().length());

@@ -1,7 +1,7 @@
 /**
- * Values between Java and SQL: {@link org.tarndb.jdbc.convert.ColumnReader} reads a column of a row as any Java type that
- * JDBC allows for its SQL type (JDBC 4.3, appendix B, tables B-5 and B-6), {@link org.tarndb.jdbc.convert.JavaValues}
- * gives a Java object its SQL type and internal form. A value that does not fit is an error, never cut or wrapped.
+ * Conversions between Java objects and SQL values, following JDBC 4.3, appendix B.
+ * {@link org.tarndb.jdbc.convert.ColumnReader} converts results and {@link org.tarndb.jdbc.convert.JavaValues} converts
+ * parameters. Numeric overflow is always an error.
  */
 @NullMarked
 package org.tarndb.jdbc.convert;

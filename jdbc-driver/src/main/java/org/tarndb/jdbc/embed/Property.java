@@ -6,16 +6,16 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The connection properties, by {@code ;name=value} in the URL or in {@code java.util.Properties}. */
+/** The connection properties that Tarn recognizes. */
 public enum Property {
-    USER("user", false, "", "Accepted and shown in metadata; not checked: Tarn has no authentication yet"),
-    PASSWORD("password", false, "", "Accepted and ignored: Tarn has no authentication yet"),
-    SCHEMA("schema", false, "public", "The schema in which unqualified names are looked up first"),
+    USER("user", false, "", "User name reported in metadata; not authenticated"),
+    PASSWORD("password", false, "", "Ignored; Tarn has no authentication"),
+    SCHEMA("schema", false, "public", "Schema for unqualified names"),
     ISOLATION(
             "isolation",
             false,
             "read_committed",
-            "The connection's isolation level",
+            "Default transaction isolation level",
             "read_committed",
             "repeatable_read",
             "serializable"),
@@ -24,22 +24,20 @@ public enum Property {
             "sync",
             true,
             "sync",
-            "When a commit is durable: sync, on return; interval, within sync_interval; off, when the operating system"
-                    + " writes it",
+            "When commits are forced to disk: immediately (sync), periodically (interval) or by the OS (off)",
             "sync",
             "interval",
             "off"),
-    SYNC_INTERVAL("sync_interval", true, "1s", "With sync=interval: the longest time between two forced writes"),
+    SYNC_INTERVAL("sync_interval", true, "1s", "Maximum delay before a commit is forced to disk with sync=interval"),
     LOCK_TIMEOUT("lock_timeout", true, "10s", "How long a statement waits for a lock before it fails with 55P03"),
     LIMBO_TIMEOUT(
             "limbo_timeout", true, "5s", "How long a synchronous commit waits for the quorum before it is rolled back"),
-    CHECKPOINT_SIZE("checkpoint_size", true, "64MB", "The journal size at which a checkpoint is written"),
+    CHECKPOINT_SIZE("checkpoint_size", true, "64MB", "Journal size that triggers a checkpoint"),
     MEMORY_LIMIT(
             "memory_limit",
             true,
             "25%",
-            "How much memory transactions' changes and versions kept for time travel may take: a size, or a share of the"
-                    + " largest heap"),
+            "Memory for uncommitted changes and time travel, as a size or a percentage of the maximum heap"),
     KEEP_OPEN(
             "keep_open",
             true,
@@ -52,7 +50,7 @@ public enum Property {
     private final boolean ofDatabase;
     private final String defaultValue;
     private final String description;
-    /** Made by {@code List.of}, which nobody can change. */
+    /** Immutable, although Error Prone cannot tell from the type. */
     @SuppressWarnings("Immutable")
     private final List<String> choices;
 
@@ -68,7 +66,7 @@ public enum Property {
         return key;
     }
 
-    /** Whether it is a property of the open database, and so the same for all its connections. */
+    /** Returns whether the property applies to the whole database and is fixed by the connection that opens it. */
     public boolean ofDatabase() {
         return ofDatabase;
     }
@@ -81,12 +79,12 @@ public enum Property {
         return description;
     }
 
-    /** The accepted values, or nothing where there are too many to list. */
+    /** Returns the valid values, or an empty list if they cannot be enumerated. */
     public List<String> choices() {
         return choices;
     }
 
-    /** The property of that name, in any case; null when there is none. */
+    /** Finds a property by its case-insensitive name, or returns null. */
     static @Nullable Property named(String name) {
         for (Property property : values()) {
             if (property.key.equalsIgnoreCase(name)) {
@@ -100,14 +98,14 @@ public enum Property {
         return Arrays.stream(values()).map(Property::key).collect(Collectors.joining(", "));
     }
 
-    /** The property whose name is at most two edits away from a misspelt one, or null. */
+    /** Returns the most similar property within two edits of a misspelled name, or null. */
     static @Nullable Property nearest(String name) {
         Property nearest = null;
-        int least = 3;
+        int minDistance = 3;
         for (Property property : values()) {
             int distance = EditDistance.between(property.key, name.toLowerCase(Locale.ROOT));
-            if (distance < least) {
-                least = distance;
+            if (distance < minDistance) {
+                minDistance = distance;
                 nearest = property;
             }
         }

@@ -19,38 +19,38 @@ final class PropertyValues {
 
     private PropertyValues() {}
 
-    /** @param interval within which what asks for interval is forced, whatever the value */
+    /** Parses the sync policy. The interval is always kept because a transaction may request DURABILITY INTERVAL. */
     static SyncPolicy sync(Property property, String value, Duration interval) {
-        return switch (folded(value)) {
+        return switch (normalize(value)) {
             case "sync" -> new SyncPolicy(Durability.SYNC, interval.toNanos());
             case "interval" -> SyncPolicy.interval(interval.toNanos());
             case "off" -> new SyncPolicy(Durability.OFF, interval.toNanos());
-            default -> throw refused(property, value, String.join(", ", property.choices()));
+            default -> throw invalidValue(property, value, String.join(", ", property.choices()));
         };
     }
 
     static IsolationLevel isolation(Property property, String value) {
-        return switch (folded(value)) {
+        return switch (normalize(value)) {
             case "read_committed" -> IsolationLevel.READ_COMMITTED;
             case "repeatable_read" -> IsolationLevel.REPEATABLE_READ;
             case "serializable" -> IsolationLevel.SERIALIZABLE;
-            default -> throw refused(property, value, String.join(", ", property.choices()));
+            default -> throw invalidValue(property, value, String.join(", ", property.choices()));
         };
     }
 
     static boolean truth(Property property, String value) {
-        return switch (folded(value)) {
+        return switch (normalize(value)) {
             case "true" -> true;
             case "false" -> false;
-            default -> throw refused(property, value, "true, false");
+            default -> throw invalidValue(property, value, "true, false");
         };
     }
 
-    /** A positive duration. */
+    /** Parses a positive duration such as {@code 500ms}. */
     static Duration duration(Property property, String value) {
-        Matcher matcher = DURATION.matcher(folded(value));
+        Matcher matcher = DURATION.matcher(normalize(value));
         if (!matcher.matches() || Long.parseLong(matcher.group(1)) == 0) {
-            throw refused(property, value, "a positive number with ms, s or min, as in 500ms or 10s");
+            throw invalidValue(property, value, "a positive number with ms, s or min, as in 500ms or 10s");
         }
         long amount = Long.parseLong(matcher.group(1));
         return switch (matcher.group(2)) {
@@ -60,11 +60,11 @@ final class PropertyValues {
         };
     }
 
-    /** A positive size; the units are powers of 1024. */
+    /** Parses a positive size such as {@code 64MB}. The units are powers of 1024. */
     static long sizeBytes(Property property, String value) {
         Matcher matcher = SIZE.matcher(value.strip().toUpperCase(Locale.ROOT));
         if (!matcher.matches() || Long.parseLong(matcher.group(1)) == 0) {
-            throw refused(property, value, "a positive number with B, KB, MB or GB, as in 64MB");
+            throw invalidValue(property, value, "a positive number with B, KB, MB or GB, as in 64MB");
         }
         long amount = Long.parseLong(matcher.group(1));
         return switch (matcher.group(2)) {
@@ -75,7 +75,7 @@ final class PropertyValues {
         };
     }
 
-    /** A positive size, or a share of the largest heap that the JVM may have. */
+    /** Parses a size or a percentage of the maximum heap. */
     static long memoryBytes(Property property, String value) {
         Matcher matcher = PERCENT.matcher(value.strip());
         if (!matcher.matches()) {
@@ -83,19 +83,20 @@ final class PropertyValues {
         }
         long percent = Long.parseLong(matcher.group(1));
         if (percent < 1 || percent > 100) {
-            throw refused(property, value, "1% to 100%, or a size as in 512MB");
+            throw invalidValue(property, value, "1% to 100%, or a size as in 512MB");
         }
         long heapBytes = Runtime.getRuntime().maxMemory();
         return heapBytes / 100 * percent + heapBytes % 100 * percent / 100;
     }
 
-    private static String folded(String value) {
+    private static String normalize(String value) {
         return value.strip().toLowerCase(Locale.ROOT);
     }
 
-    private static TarnException refused(Property property, String value, String accepted) {
+    private static TarnException invalidValue(Property property, String value, String accepted) {
         return new TarnException(
-                ErrorCode.INVALID_PROPERTY,
-                "Property " + property.key() + " cannot be '" + value + "'; accepted: " + accepted);
+                        ErrorCode.INVALID_PROPERTY,
+                        "invalid value for connection property \"" + property.key() + "\": \"" + value + "\"")
+                .withHint("Valid values: " + accepted + ".");
     }
 }

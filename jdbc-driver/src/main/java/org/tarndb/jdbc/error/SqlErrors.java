@@ -17,25 +17,27 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Makes SQLExceptions. SQLSTATE and vendor code are those of {@link ErrorCode}; the class follows from them as JDBC 4.3,
- * section 8.5, lays down.
+ * The translation between {@link TarnException} and {@link SQLException}. The {@link ErrorCode} determines the
+ * SQLSTATE, the vendor code and the exception subclass (JDBC 4.3, section 8.5).
+ *
+ * <p>Applications can call {@link #unwrap} to read an error's detail, hint and position.
  */
 public final class SqlErrors {
     private SqlErrors() {}
 
-    /** An error that the driver itself found. */
+    /** Creates the exception for an error detected by the driver. */
     public static SQLException of(ErrorCode code, String message) {
         return create(code, message, null);
     }
 
-    /** An error that the driver itself found, with what led to it. */
+    /** Creates the exception for an error detected by the driver, with an underlying cause. */
     public static SQLException of(ErrorCode code, String message, @Nullable Throwable cause) {
         return create(code, message, cause);
     }
 
     /**
-     * The exception for whatever the engine threw. An exception that the engine does not declare is a defect: it is
-     * reported as such, with its cause, and the connection stays usable.
+     * Translates anything thrown by the engine. An unexpected exception becomes an internal error (SQLSTATE XX000) and
+     * leaves the connection usable.
      */
     public static SQLException of(Throwable thrown) {
         if (thrown instanceof TarnException e) {
@@ -58,10 +60,10 @@ public final class SqlErrors {
         return create(defect.code(), String.valueOf(defect.getMessage()), thrown);
     }
 
-    /** A part of JDBC that Tarn does not have. */
+    /** Creates the exception for an unsupported JDBC feature. */
     public static SQLFeatureNotSupportedException notSupported(String what) {
         ErrorCode code = ErrorCode.FEATURE_NOT_SUPPORTED;
-        return new SQLFeatureNotSupportedException("Tarn does not support " + what, code.sqlState(), code.number());
+        return new SQLFeatureNotSupportedException(what + " is not supported", code.sqlState(), code.number());
     }
 
     private static SQLException create(ErrorCode code, String message, @Nullable Throwable cause) {
@@ -84,7 +86,7 @@ public final class SqlErrors {
             case "21", "22" -> new SQLDataException(message, state, number, cause);
             case "23" -> new SQLIntegrityConstraintViolationException(message, state, number, cause);
             case "40" -> new SQLTransactionRollbackException(message, state, number, cause);
-            // A canceled statement may well succeed when it is run again.
+            // A canceled statement may succeed when it is retried.
             case "57" -> new SQLTransientException(message, state, number, cause);
             default ->
                 code.retryable()

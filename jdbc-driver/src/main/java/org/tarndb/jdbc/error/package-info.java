@@ -1,4 +1,4 @@
-/** From an error of the engine to the {@link java.sql.SQLException} that JDBC promises for it. */
+/** Translation of engine errors to {@link java.sql.SQLException}. */
 @NullMarked
 package org.tarndb.jdbc.error;
 

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** Functions that JDBC (4.3, appendix C) names or writes otherwise than SQL does. */
 final class EscapedFunction {
-    private static final Map<String, String> WITHOUT_ARGUMENTS = Map.of(
+    private static final Map<String, String> NO_ARGUMENT_FUNCTIONS = Map.of(
             "CURDATE", "CURRENT_DATE",
             "CURRENT_DATE", "CURRENT_DATE",
             "CURTIME", "LOCALTIME",
@@ -16,7 +16,7 @@ final class EscapedFunction {
             "CURRENT_TIMESTAMP", "LOCALTIMESTAMP",
             "USER", "CURRENT_USER",
             "DATABASE", "CURRENT_CATALOG");
-    private static final Map<String, String> RENAMED = Map.of(
+    private static final Map<String, String> RENAMED_FUNCTIONS = Map.of(
             "UCASE", "UPPER",
             "LCASE", "LOWER",
             "LENGTH", "CHAR_LENGTH",
@@ -27,7 +27,7 @@ final class EscapedFunction {
 
     private EscapedFunction() {}
 
-    /** Rewrites the call that the builder holds from a position on. What is not known stays as it is. */
+    /** Rewrites the function call that starts at {@code start} in the output. Unknown functions are left unchanged. */
     static void rewrite(StringBuilder out, int start) {
         String call = out.substring(start).strip();
         out.setLength(start);
@@ -38,11 +38,11 @@ final class EscapedFunction {
         }
         String name = call.substring(0, open).strip().toUpperCase(Locale.ROOT);
         List<String> arguments = arguments(call.substring(open + 1, call.length() - 1));
-        out.append(rewritten(name, arguments, call));
+        out.append(translateCall(name, arguments, call));
     }
 
-    private static String rewritten(String name, List<String> arguments, String call) {
-        String constant = WITHOUT_ARGUMENTS.get(name);
+    private static String translateCall(String name, List<String> arguments, String call) {
+        String constant = NO_ARGUMENT_FUNCTIONS.get(name);
         if (constant != null && arguments.isEmpty()) {
             return constant;
         }
@@ -58,18 +58,18 @@ final class EscapedFunction {
         if (name.equals("DAYOFMONTH") && arguments.size() == 1) {
             return "EXTRACT(DAY FROM " + arguments.get(0) + ")";
         }
-        String other = RENAMED.get(name);
-        return other == null ? call : other + "(" + String.join(", ", arguments) + ")";
+        String sqlName = RENAMED_FUNCTIONS.get(name);
+        return sqlName == null ? call : sqlName + "(" + String.join(", ", arguments) + ")";
     }
 
-    /** JDBC's SQL_VARCHAR or VARCHAR as SQL's VARCHAR. */
+    /** Translates a JDBC type name such as SQL_VARCHAR to an SQL type name. */
     private static String typeName(String type) {
         String name = type.toUpperCase(Locale.ROOT);
         String bare = name.startsWith("SQL_") ? name.substring("SQL_".length()) : name;
         return bare.equals("DOUBLE") || bare.equals("FLOAT") ? "DOUBLE PRECISION" : bare;
     }
 
-    /** The arguments, split at the commas outside parentheses and quotes. */
+    /** Splits an argument list at the commas outside parentheses and quotes. */
     private static List<String> arguments(String text) {
         List<String> arguments = new ArrayList<>();
         int depth = 0;

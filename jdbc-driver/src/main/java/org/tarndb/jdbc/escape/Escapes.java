@@ -5,14 +5,15 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Rewrites JDBC escapes (JDBC 4.3, section 13.4) as SQL. Text in quotes and in comments is left alone.
+ * A translator from JDBC escape syntax (JDBC 4.3, section 13.4 and appendix C) to SQL. Quoted text and comments are
+ * left unchanged.
  */
 public final class Escapes {
-    private static final int THE_END = -1;
+    private static final int END_OF_INPUT = -1;
 
     private final String sql;
     private final StringBuilder out;
-    private int at;
+    private int position;
 
     private Escapes(String sql) {
         this.sql = sql;
@@ -20,55 +21,56 @@ public final class Escapes {
     }
 
     /**
-     * Gives SQL without escapes; the same object when there is none.
+     * Returns the SQL with all escapes translated.
      *
-     * @throws TarnException SYNTAX_ERROR for an unknown or unfinished escape, FEATURE_NOT_SUPPORTED for a procedure call
+     * @throws TarnException if an escape is unknown, unterminated or a procedure call
      */
     public static String process(String sql) {
         return sql.indexOf('{') < 0 ? sql : new Escapes(sql).run();
     }
 
     private String run() {
-        copyUntil(THE_END);
+        copyUntil(END_OF_INPUT);
         return out.toString();
     }
 
-    /** Copies up to the closing character, which is passed over, or to the end of the text. */
+    /** Translates the input up to the closing character, which is consumed but not copied. */
     private void copyUntil(int closing) {
-        while (at < sql.length()) {
-            char c = sql.charAt(at);
+        while (position < sql.length()) {
+            char c = sql.charAt(position);
             if (c == closing) {
-                at++;
+                position++;
                 return;
             }
             if (c == '{') {
-                escape();
+                translateEscape();
             } else {
-                int end = SqlText.endOfToken(sql, at);
-                out.append(sql, at, end);
-                at = end;
+                int end = SqlText.endOfToken(sql, position);
+                out.append(sql, position, end);
+                position = end;
             }
         }
-        if (closing != THE_END) {
-            throw error("An escape that begins with '{' has no '}'", sql.length());
+        if (closing != END_OF_INPUT) {
+            throw error(ErrorCode.SYNTAX_ERROR, "unterminated JDBC escape", sql.length());
         }
     }
 
-    private void escape() {
-        int start = at++;
+    private void translateEscape() {
+        int start = position++;
         skipSpaces();
-        int wordStart = at;
-        while (at < sql.length() && (Character.isLetter(sql.charAt(at)) || "?=".indexOf(sql.charAt(at)) >= 0)) {
-            at++;
+        int wordStart = position;
+        while (position < sql.length()
+                && (Character.isLetter(sql.charAt(position)) || "?=".indexOf(sql.charAt(position)) >= 0)) {
+            position++;
         }
-        String word = sql.substring(wordStart, at).toLowerCase(Locale.ROOT);
+        String word = sql.substring(wordStart, position).toLowerCase(Locale.ROOT);
         int outStart = out.length();
         switch (word) {
-            case "d" -> literal("DATE");
-            case "t" -> literal("TIME");
-            case "ts" -> literal("TIMESTAMP");
+            case "d" -> translateLiteral("DATE");
+            case "t" -> translateLiteral("TIME");
+            case "ts" -> translateLiteral("TIMESTAMP");
             case "oj" -> copyUntil('}');
-            case "escape" -> literal("ESCAPE");
+            case "escape" -> translateLiteral("ESCAPE");
             case "limit" -> {
                 out.append("LIMIT");
                 copyUntil('}');
@@ -78,29 +80,24 @@ public final class Escapes {
                 EscapedFunction.rewrite(out, outStart);
             }
             case "call", "?=call", "?" ->
-                throw new TarnException(
-                        ErrorCode.FEATURE_NOT_SUPPORTED, "Tarn has no stored procedures to call" + position(start));
-            default -> throw error("Unknown JDBC escape '{" + word + "'", start);
+                throw error(ErrorCode.FEATURE_NOT_SUPPORTED, "stored procedures are not supported", start);
+            default -> throw error(ErrorCode.SYNTAX_ERROR, "unrecognized JDBC escape \"" + word + "\"", start);
         }
     }
 
-    private void literal(String keyword) {
+    private void translateLiteral(String keyword) {
         out.append(keyword).append(' ');
         skipSpaces();
         copyUntil('}');
     }
 
     private void skipSpaces() {
-        while (at < sql.length() && Character.isWhitespace(sql.charAt(at))) {
-            at++;
+        while (position < sql.length() && Character.isWhitespace(sql.charAt(position))) {
+            position++;
         }
     }
 
-    private TarnException error(String what, int offset) {
-        return new TarnException(ErrorCode.SYNTAX_ERROR, what + position(offset));
-    }
-
-    private String position(int offset) {
+    private TarnException error(ErrorCode code, String message, int offset) {
         int line = 1;
         int column = 1;
         for (int i = 0; i < offset; i++) {
@@ -108,6 +105,6 @@ public final class Escapes {
             line += newLine ? 1 : 0;
             column = newLine ? 1 : column + 1;
         }
-        return " (line " + line + ", column " + column + ")";
+        return new TarnException(code, message).withPosition(line, column);
     }
 }

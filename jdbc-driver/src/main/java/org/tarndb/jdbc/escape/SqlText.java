@@ -4,27 +4,27 @@ package org.tarndb.jdbc.escape;
 final class SqlText {
     private SqlText() {}
 
-    /** The end of the quoted text or comment that begins here; of anything else, the next character. */
+    /** Returns the index after the quoted text, comment or single character at {@code start}. */
     static int endOfToken(String sql, int start) {
         char c = sql.charAt(start);
         if (c == '\'' || c == '"') {
             return endOfQuoted(sql, start, c);
         }
         if (sql.startsWith("--", start)) {
-            return orEnd(sql, sql.indexOf('\n', start), 1);
+            return indexAfter(sql, sql.indexOf('\n', start), 1);
         }
         if (sql.startsWith("/*", start)) {
-            return orEnd(sql, sql.indexOf("*/", start + 2), 2);
+            return indexAfter(sql, sql.indexOf("*/", start + 2), 2);
         }
         return start + 1;
     }
 
-    /** A doubled quote reads as the end of one quoted text and the start of the next: the same to us. */
+    /** Treats a doubled quote as two adjacent quoted texts, which is sufficient for skipping them. */
     private static int endOfQuoted(String sql, int start, char quote) {
-        return orEnd(sql, sql.indexOf(quote, start + 1), 1);
+        return indexAfter(sql, sql.indexOf(quote, start + 1), 1);
     }
 
-    private static int orEnd(String sql, int found, int length) {
+    private static int indexAfter(String sql, int found, int length) {
         return found < 0 ? sql.length() : found + length;
     }
 }

@@ -1,6 +1,9 @@
 package org.tarndb.jdbc.metadata;
 
-/** The columns of the results of {@code DatabaseMetaData}, in the notation of {@link MetadataRows#of}. */
+/**
+ * The column lists of {@code DatabaseMetaData} results. Each column is a type letter and a name: S for string, H for
+ * short, I for int, L for long and B for boolean.
+ */
 public final class MetadataColumns {
     static final String TABLES = "S TABLE_CAT, S TABLE_SCHEM, S TABLE_NAME, S TABLE_TYPE, S REMARKS, S TYPE_CAT,"
             + " S TYPE_SCHEM, S TYPE_NAME, S SELF_REFERENCING_COL_NAME, S REF_GENERATION";

@@ -14,8 +14,8 @@ public final class TypeFacts {
     private TypeFacts() {}
 
     /**
-     * COLUMN_SIZE: digits of numbers (binary ones of REAL and DOUBLE), characters of text and of dates and times as text,
-     * bytes of binary values.
+     * Returns the JDBC column size: digits for exact numbers, bits for floating-point numbers, characters for text and
+     * date/time values, and bytes for binary values.
      */
     public static int precision(SqlType type) {
         return switch (type.kind()) {
@@ -39,7 +39,7 @@ public final class TypeFacts {
         };
     }
 
-    /** The point and the digits of a fraction of a second. */
+    /** Returns the length of the fractional seconds, including the decimal point. */
     private static int fraction(SqlType type) {
         int digits = fractionDigits(type);
         return digits == 0 ? 0 : digits + 1;
@@ -49,7 +49,7 @@ public final class TypeFacts {
         return type.precision() == SqlType.UNSPECIFIED ? SqlType.MAX_TIMESTAMP_PRECISION : type.precision();
     }
 
-    /** Digits after the point: of DECIMAL, and of the seconds of times; 0 for all else. */
+    /** Returns the number of digits after the decimal point, or 0 if not applicable. */
     public static int scale(SqlType type) {
         return switch (type.kind()) {
             case DECIMAL -> type.scale();
@@ -58,12 +58,12 @@ public final class TypeFacts {
         };
     }
 
-    /** The most characters that a value takes when it is printed. */
+    /** Returns the maximum length of a value as text. */
     public static int displaySize(SqlType type) {
         return switch (type.kind()) {
             case BOOLEAN -> 5;
             case TINYINT, SMALLINT, INTEGER, BIGINT -> precision(type) + 1;
-            // A sign, a point, and a zero before the point.
+            // Allow for a sign, a leading zero and a decimal point.
             case DECIMAL -> precision(type) + 3;
             case REAL -> 15;
             case DOUBLE_PRECISION -> 24;
@@ -81,12 +81,12 @@ public final class TypeFacts {
         return type.kind().isCharacter();
     }
 
-    /** The base in which {@link #precision} counts digits; null for what is not a number. */
+    /** Returns the radix of {@link #precision}, or null for non-numeric types. */
     static @Nullable Integer radix(SqlType type) {
         return type.kind().isApproximate() ? (Integer) 2 : type.kind().isNumeric() ? (Integer) 10 : null;
     }
 
-    /** Bytes of the longest value of a character or binary type; null for all others. */
+    /** Returns the maximum size in bytes of a character or binary value, or null for other types. */
     static @Nullable Integer octetLength(SqlType type) {
         if (type.kind().isBinary()) {
             return precision(type);

@@ -10,11 +10,11 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** The types that a column can have, as {@code DatabaseMetaData.getTypeInfo} lists them. */
+/** The result of {@code DatabaseMetaData.getTypeInfo}. */
 public final class TypeRows {
     private TypeRows() {}
 
-    /** By number of the type, and then as close to JDBC's own type as can be. */
+    /** Lists the column types, ordered by JDBC type code. */
     public static Rows typeInfo() {
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (TypeKind kind : TypeKind.values()) {

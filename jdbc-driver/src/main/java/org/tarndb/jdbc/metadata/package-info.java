@@ -1,7 +1,4 @@
-/**
- * The rows and facts that {@link java.sql.DatabaseMetaData} gives, made from the session's catalog. Column names and
- * orders are those of JDBC 4.3's Javadoc.
- */
+/** The result sets of {@link java.sql.DatabaseMetaData}, with the columns and row order that JDBC 4.3 specifies. */
 @NullMarked
 package org.tarndb.jdbc.metadata;
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** Rows that a command has made before they are read. */
+/** Rows held in memory, with a cursor that can move to any position. */
 public final class ListRows implements Rows {
     private final List<ResultColumn> columns;
     private List<@Nullable Object[]> rows;

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.SqlType;
 
-/** Values for a statement's parameters, numbered from 0. Mutable and reusable; not thread-safe. */
+/** The values of a statement's parameters, indexed from 0. Reusable and not thread-safe. */
 public final class Parameters {
     private final @Nullable Object[] values;
     private final @Nullable SqlType[] types;
@@ -18,13 +18,13 @@ public final class Parameters {
         return values.length;
     }
 
-    /** @param value in internal form of the type, or null for NULL */
+    /** Sets a parameter to a value in the type's internal representation, or to null for SQL NULL. */
     public void set(int index, SqlType type, @Nullable Object value) {
         types[index] = type;
         values[index] = value;
     }
 
-    /** The type the value was given with, or null when the parameter has not been set. */
+    /** Returns the type of a parameter's value, or null if the parameter is not set. */
     public @Nullable SqlType type(int index) {
         return types[index];
     }

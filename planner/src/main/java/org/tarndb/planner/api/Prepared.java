@@ -4,17 +4,17 @@ import java.util.List;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * A statement that was parsed and checked. Belongs to its session; stays usable when the schema changes (it is planned
- * again when it is run).
+ * A parsed and validated statement. It can be executed only by the session that prepared it, and is replanned
+ * automatically after a schema change.
  */
 public interface Prepared {
     String sql();
 
     StatementKind kind();
 
-    /** The result's columns; empty unless {@link StatementKind#QUERY}. */
+    /** Returns the result columns, which are empty unless the statement is a {@link StatementKind#QUERY}. */
     List<ResultColumn> columns();
 
-    /** The type each parameter is converted to, as inferred from where it stands. */
+    /** Returns the parameter types, inferred from the expressions that use the parameters. */
     List<SqlType> parameterTypes();
 }

@@ -5,11 +5,11 @@ import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * A column of a result.
+ * A column of a query result.
  *
- * @param label the alias, or the name
- * @param name the table column's name where the result column is one, else the label
- * @param table the table it comes from, or null for an expression
+ * @param label the alias, or the column name if there is no alias
+ * @param name the name of the underlying table column, or the label for an expression
+ * @param table the underlying table, or null for an expression
  */
 public record ResultColumn(
         String label,

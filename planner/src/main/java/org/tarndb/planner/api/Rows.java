@@ -4,16 +4,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of a query, read forwards. Values are in internal form; the typed getters follow the column's
- * {@link org.tarndb.storage.type.Representation} and must not be called for NULL. Used by one thread at a time.
+ * A forward-only cursor over a query result. Columns are indexed from 0. Not thread-safe.
+ *
+ * <p>Callers must use the typed getter that matches the column's {@link org.tarndb.storage.type.Representation}, and
+ * only if the value is not NULL.
  */
 public interface Rows extends AutoCloseable {
     List<ResultColumn> columns();
 
     /**
-     * Moves to the next row.
+     * Advances to the next row and returns whether there is one.
      *
-     * @throws org.tarndb.storage.error.TarnException any error of evaluating the query, QUERY_CANCELED, QUERY_TIMEOUT
+     * @throws org.tarndb.storage.error.TarnException if the query fails, is canceled or times out
      */
     boolean next();
 
@@ -25,14 +27,14 @@ public interface Rows extends AutoCloseable {
 
     double getDouble(int column);
 
-    /** The value of a column held as an object. */
+    /** Returns the value of a column whose representation is not a primitive. */
     Object getObject(int column);
 
-    /** The value of any column, boxed; null for NULL. */
+    /** Returns the boxed value of any column, or null for SQL NULL. */
     @Nullable
     Object get(int column);
 
-    /** Releases what the query holds; a second call does nothing. */
+    /** Releases the query's resources. Idempotent. */
     @Override
     void close();
 }

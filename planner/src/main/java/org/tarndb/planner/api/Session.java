@@ -9,73 +9,77 @@ import org.tarndb.txn.IsolationLevel;
 import org.tarndb.txn.view.ReadView;
 
 /**
- * One connection's state: its transaction, its settings. Used by one thread at a time, except
- * {@link #newCancellation()} and {@link #stop()}.
+ * A client's connection to a database, with its current transaction and settings.
  *
- * <p>All methods throw {@code TarnException}; after an error of a statement its effects are undone and the transaction
- * goes on, except after SQLSTATE class 40, when the whole transaction has been rolled back.
+ * <p>Errors are reported as {@code TarnException}. A failed statement is undone and its transaction stays open, except
+ * that an error of SQLSTATE class 40 rolls back the whole transaction.
+ *
+ * <p>A session and its results must be used by one thread at a time, unless a method says otherwise.
  */
 public interface Session extends AutoCloseable {
     /**
-     * Parses and plans, or takes from the plan cache. A published table that is read is opened for that.
+     * Parses and plans a statement, or finds it in the plan cache. Planning opens the table snapshots that the
+     * statement reads, so it may perform I/O.
      *
-     * @param timeoutNanos 0 for none; counted from this call
-     * @param cancellation ends it; one of {@link #newCancellation()}
+     * @param timeoutNanos the time limit, or 0 to use the session's {@code statement_timeout}
+     * @param cancellation a token from {@link #newCancellation()}
      */
     Prepared prepare(String sql, long timeoutNanos, Cancellation cancellation);
 
-    /** Prepares what only {@link #stop()} cancels. */
+    /** Prepares a statement with the session's timeout and no separate cancellation. */
     default Prepared prepare(String sql) {
         return prepare(sql, 0, newCancellation());
     }
 
     /**
-     * Runs a statement. In auto-commit mode its transaction is confirmed on return (for a query: nothing to confirm).
+     * Executes a statement. In auto-commit mode, its changes are committed when this method returns.
      *
-     * @param timeoutNanos 0 for none; counted from this call, for queries until the last row is read
-     * @param cancellation ends the statement when it is cancelled, before this call or after; one of
-     *     {@link #newCancellation()}. It may serve several executions, and is then cancelled for all of them
+     * @param timeoutNanos the time limit, or 0 to use the session's {@code statement_timeout}. For a query, the time
+     *     runs until the last row is read.
+     * @param cancellation a token from {@link #newCancellation()}. Canceling it, even before this call, stops every
+     *     execution that uses it.
      */
     Result execute(Prepared statement, Parameters parameters, long timeoutNanos, Cancellation cancellation);
 
-    /** Runs a statement that only {@link #stop()} and its time-out cancel. */
+    /** Executes a statement without a separate cancellation. */
     default Result execute(Prepared statement, Parameters parameters, long timeoutNanos) {
         return execute(statement, parameters, timeoutNanos, newCancellation());
     }
 
-    /** Who is told, from the next execution on, of an online index build that a statement waits for. */
+    /** Sets the listener for online index builds that subsequent statements wait for. */
     void setBuildListener(BuildListener listener);
 
-    /** Who is told, from the next execution on, of what went wrong and did no harm: the statement succeeds. */
+    /** Sets the listener for warnings from subsequent statements. */
     void setWarningListener(Consumer<String> listener);
 
-    /** For executions of this session: cancelled by its owner, with a reason of its own, or by the session's end. */
+    /** Creates a token for canceling statements. It is also canceled when the session ends. Thread-safe. */
     Cancellation newCancellation();
 
     /**
-     * Ends the session from any thread, without waiting: what runs, and later calls, fail with CONNECTION_CLOSED. Online
-     * index builds go on. The session must still be closed.
+     * Fails running and future calls with {@code CONNECTION_CLOSED}. Online index builds continue. The caller must
+     * still close the session. Thread-safe and non-blocking.
      */
     void stop();
 
     boolean autoCommit();
 
-    /** Switching it on commits an open transaction (JDBC 4.3, {@code Connection.setAutoCommit}). */
+    /** Sets the auto-commit mode. Changing the mode commits the open transaction, as in JDBC. */
     void setAutoCommit(boolean autoCommit);
 
     boolean inTransaction();
 
     /**
-     * Commits the open transaction; does nothing when there is none. Durable on return, as the journal's policy asks.
+     * Commits the open transaction, if any. On return, the commit is as durable as the transaction's durability mode
+     * requires.
      *
-     * @throws org.tarndb.storage.error.TarnException SERIALIZATION_FAILURE, UNIQUE_VIOLATION, COMMIT_ROLLED_BACK,
-     *     DEPENDENCY_ROLLED_BACK: nothing of the transaction remains; OUTCOME_UNKNOWN
+     * @throws org.tarndb.storage.error.TarnException if the commit fails. The transaction has then been rolled back,
+     *     unless the code is {@code OUTCOME_UNKNOWN}.
      */
     void commit();
 
     void rollback();
 
-    /** @param name null for a nameless savepoint */
+    /** Creates a savepoint, replacing any savepoint of the same name. A null name creates an unnamed savepoint. */
     SessionSavepoint setSavepoint(@Nullable String name);
 
     void rollbackTo(SessionSavepoint savepoint);
@@ -89,12 +93,12 @@ public interface Session extends AutoCloseable {
 
     boolean readOnly();
 
-    /** For the next transaction; throws ACTIVE_TRANSACTION inside one. */
+    /** Sets the access mode of subsequent transactions. Fails with {@code ACTIVE_TRANSACTION} inside one. */
     void setReadOnly(boolean readOnly);
 
     String schema();
 
-    /** Throws UNDEFINED_SCHEMA. */
+    /** Sets the schema for unqualified names. Fails with {@code UNDEFINED_SCHEMA} if it does not exist. */
     void setSchema(String schema);
 
     /** The schema objects as the next statement sees them. */
@@ -103,7 +107,7 @@ public interface Session extends AutoCloseable {
     /** What the next query would read: for metadata and statistics. */
     ReadView view();
 
-    /** Rolls back what is open. */
+    /** Rolls back the open transaction and releases the database, which may close it. Idempotent. */
     @Override
     void close();
 }

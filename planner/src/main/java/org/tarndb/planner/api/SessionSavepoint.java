@@ -2,12 +2,12 @@ package org.tarndb.planner.api;
 
 import org.jspecify.annotations.Nullable;
 
-/** A savepoint of a session's transaction. */
+/** A savepoint, valid until it is released or its transaction ends. */
 public interface SessionSavepoint {
-    /** Unique within its session. */
+    /** Returns a number that is unique within the session. */
     int id();
 
-    /** Null for a nameless one. */
+    /** Returns the name, or null for an unnamed savepoint. */
     @Nullable
     String name();
 }

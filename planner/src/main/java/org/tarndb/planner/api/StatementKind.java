@@ -1,11 +1,11 @@
 package org.tarndb.planner.api;
 
-/** What running a statement gives. */
+/** The kind of result that a statement produces. */
 public enum StatementKind {
-    /** Rows. */
+    /** A statement that returns rows. */
     QUERY,
-    /** A number of rows changed. */
+    /** A statement that returns the number of changed rows. */
     DML,
-    /** Nothing: DDL, transaction and session statements. */
+    /** A statement without a result, such as DDL or transaction control. */
     COMMAND
 }

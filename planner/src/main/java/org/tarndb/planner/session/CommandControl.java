@@ -18,7 +18,7 @@ import org.tarndb.txn.IsolationLevel;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.view.ReadView;
 
-/** A session as one running command sees it. */
+/** The adapter through which a running DDL or utility statement accesses its session. */
 final class CommandControl implements SessionControl {
     private static final List<String> VARIABLES = List.of(
             "autocommit",
@@ -130,9 +130,9 @@ final class CommandControl implements SessionControl {
     }
 
     private void setNextDurability(TransactionModes modes) {
-        TransactionDurability asked = modes.durability();
-        if (asked != null) {
-            session.transaction().setNextDurability(Durability.valueOf(asked.name()));
+        TransactionDurability requested = modes.durability();
+        if (requested != null) {
+            session.transaction().setNextDurability(Durability.valueOf(requested.name()));
         }
     }
 
@@ -155,13 +155,13 @@ final class CommandControl implements SessionControl {
         }
     }
 
-    /** The level that gives at least what was asked for; null when nothing was. */
+    /** Returns the weakest supported level that satisfies the requested one, or null if none was requested. */
     private static @Nullable IsolationLevel isolation(TransactionModes modes) {
-        org.tarndb.parser.ast.IsolationLevel asked = modes.isolation();
-        if (asked == null) {
+        org.tarndb.parser.ast.IsolationLevel requested = modes.isolation();
+        if (requested == null) {
             return null;
         }
-        return switch (asked) {
+        return switch (requested) {
             case READ_UNCOMMITTED, READ_COMMITTED -> IsolationLevel.READ_COMMITTED;
             case REPEATABLE_READ -> IsolationLevel.REPEATABLE_READ;
             case SERIALIZABLE -> IsolationLevel.SERIALIZABLE;
@@ -199,23 +199,23 @@ final class CommandControl implements SessionControl {
     @Override
     public void setVariable(String name, @Nullable String value) {
         switch (name) {
-            case "autocommit" -> session.setAutoCommit(value == null || isOn(name, value));
+            case "autocommit" -> session.setAutoCommit(value == null || parseBoolean(name, value));
             case "schema" -> session.setSchema(value == null ? "public" : value);
             case "statement_timeout" -> session.settings().setTimeout(value);
             case "time_zone" -> session.settings().setTimeZone(value == null ? "LOCAL" : value);
             case "transaction_durability" ->
-                session.transaction().setSessionDurability(value == null ? Durability.DEFAULT : durabilityNamed(value));
-            case "transaction_read_only" -> session.setReadOnly(value != null && isOn(name, value));
+                session.transaction().setSessionDurability(value == null ? Durability.DEFAULT : parseDurability(value));
+            case "transaction_read_only" -> session.setReadOnly(value != null && parseBoolean(name, value));
             case "transaction_isolation" ->
-                session.setIsolation(value == null ? IsolationLevel.READ_COMMITTED : isolationNamed(value));
+                session.setIsolation(value == null ? IsolationLevel.READ_COMMITTED : parseIsolation(value));
             default ->
                 throw new TarnException(
-                        ErrorCode.UNDEFINED_OBJECT,
-                        "there is no session variable " + name + "; there are " + String.join(", ", VARIABLES));
+                                ErrorCode.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"")
+                        .withHint("Available parameters: " + String.join(", ", VARIABLES) + ".");
         }
     }
 
-    private static Durability durabilityNamed(String text) {
+    private static Durability parseDurability(String text) {
         return switch (text.toUpperCase(Locale.ROOT)) {
             case "DEFAULT" -> Durability.DEFAULT;
             case "SYNC" -> Durability.SYNC;
@@ -223,31 +223,32 @@ final class CommandControl implements SessionControl {
             case "OFF" -> Durability.OFF;
             default ->
                 throw new TarnException(
-                        ErrorCode.INVALID_PARAMETER_VALUE,
-                        "'" + text + "' is no durability; there are DEFAULT, SYNC, INTERVAL and OFF");
+                                ErrorCode.INVALID_PARAMETER_VALUE,
+                                "invalid value for parameter \"transaction_durability\": \"" + text + "\"")
+                        .withHint("Available values: default, sync, interval, off.");
         };
     }
 
-    private static IsolationLevel isolationNamed(String text) {
+    private static IsolationLevel parseIsolation(String text) {
         return switch (text.toUpperCase(Locale.ROOT).replace('_', ' ')) {
             case "READ UNCOMMITTED", "READ COMMITTED" -> IsolationLevel.READ_COMMITTED;
             case "REPEATABLE READ" -> IsolationLevel.REPEATABLE_READ;
             case "SERIALIZABLE" -> IsolationLevel.SERIALIZABLE;
             default ->
                 throw new TarnException(
-                        ErrorCode.INVALID_PARAMETER_VALUE,
-                        "'" + text
-                                + "' is no isolation level; there are READ UNCOMMITTED, READ COMMITTED, REPEATABLE READ"
-                                + " and SERIALIZABLE");
+                                ErrorCode.INVALID_PARAMETER_VALUE,
+                                "invalid value for parameter \"transaction_isolation\": \"" + text + "\"")
+                        .withHint("Available values: serializable, repeatable read, read committed, read uncommitted.");
         };
     }
 
-    private static boolean isOn(String name, String value) {
+    private static boolean parseBoolean(String name, String value) {
         return switch (value.toUpperCase(Locale.ROOT)) {
             case "ON", "TRUE", "1" -> true;
             case "OFF", "FALSE", "0" -> false;
             default ->
-                throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, name + " is ON or OFF, not '" + value + "'");
+                throw new TarnException(
+                        ErrorCode.INVALID_PARAMETER_VALUE, "parameter \"" + name + "\" requires a Boolean value");
         };
     }
 

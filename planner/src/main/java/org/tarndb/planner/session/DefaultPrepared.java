@@ -14,15 +14,15 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * A session's statement with the plan it used last, so that running it again costs one comparison of the catalog. Used
- * by the session's thread alone.
+ * A prepared statement that remembers its most recent plan, so that executing it again needs no cache lookup. Not
+ * thread-safe.
  */
 final class DefaultPrepared implements Prepared {
     private final DefaultSession session;
     private final ParsedStatement parsed;
     private final StatementKind kind;
     private PlannedStatement planned;
-    /** For parameters of other types than the plan expects; null until it is needed. */
+    /** The variant last used for parameter values that did not fit the inferred types, or null. */
     private @Nullable DefaultPrepared retyped;
 
     DefaultPrepared(DefaultSession session, ParsedStatement parsed, PlannedStatement planned) {
@@ -43,7 +43,7 @@ final class DefaultPrepared implements Prepared {
         return dml ? StatementKind.DML : StatementKind.COMMAND;
     }
 
-    /** This statement for parameters whose types are known: the one made last, if it fits. */
+    /** Returns a variant of this statement that is planned for explicit parameter types. */
     DefaultPrepared forTypes(List<@Nullable SqlType> types, Cancellation cancellation) {
         DefaultPrepared last = retyped;
         if (last == null || !last.parsed.parameterTypes().equals(types)) {

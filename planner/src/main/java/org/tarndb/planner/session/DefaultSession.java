@@ -27,17 +27,20 @@ import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.view.ReadView;
 
-/** The session behind one connection. */
+/**
+ * The implementation of {@link Session}. Dispatches each statement by the kind of its plan and applies auto-commit and
+ * timeouts.
+ */
 final class DefaultSession implements Session {
-    /** A statement in auto-commit mode that meets a changed schema is planned and run again this often. */
-    private static final int MAX_SCHEMA_RETRIES = 10;
+    /** The maximum number of attempts for an auto-commit statement that conflicts with concurrent schema changes. */
+    private static final int MAX_ATTEMPTS = 10;
 
     private final SqlEngine engine;
     private final SessionTransaction transaction;
     private final SessionSettings settings;
 
-    /** Cancelled when the session ends, and with it all that it runs. */
-    private final Cancellation ended = new Cancellation();
+    /** The parent of every statement's cancellation. Canceled when the session ends. */
+    private final Cancellation sessionCancellation = new Cancellation();
 
     private BuildListener buildListener = BuildListener.NONE;
     private Consumer<String> warnings = message -> {};
@@ -46,12 +49,13 @@ final class DefaultSession implements Session {
 
     DefaultSession(SqlEngine engine) {
         this.engine = engine;
-        this.transaction = new SessionTransaction(engine.database(), new SessionRules(engine.checks(), this::unrun));
+        this.transaction =
+                new SessionTransaction(engine.database(), new SessionRules(engine.checks(), this::emptyContext));
         this.settings = new SessionSettings(
                 new SessionInfo("tarn", Catalog.DEFAULT_SCHEMA, Catalog.SQL_NAME, ZoneId.systemDefault(), transaction));
     }
 
-    // --- statements
+    // Statements
 
     @Override
     public Prepared prepare(String sql, long timeoutNanos, Cancellation cancellation) {
@@ -77,8 +81,8 @@ final class DefaultSession implements Session {
         }
     }
 
-    /** For planning without running: no parameter has a value. */
-    private StatementContext unrun() {
+    /** Creates a context without parameter values, for evaluating expressions outside a statement. */
+    private StatementContext emptyContext() {
         return context(new Parameters(0), Cancellation.never());
     }
 
@@ -86,7 +90,7 @@ final class DefaultSession implements Session {
     public Result execute(Prepared statement, Parameters parameters, long timeoutNanos, Cancellation cancellation) {
         requireOpen();
         cancellation.throwIfCancelled();
-        DefaultPrepared prepared = own(statement);
+        DefaultPrepared prepared = requireOwned(statement);
         try {
             requireParameters(prepared.planned().plan(), parameters);
             long limitNanos = limitNanos(timeoutNanos);
@@ -103,24 +107,27 @@ final class DefaultSession implements Session {
         return timeoutNanos == 0 ? settings.timeoutNanos() : timeoutNanos;
     }
 
-    /** Whether there is a plan at hand that is done before a time-out could be set. */
+    /** Returns whether the cached plan is valid and so cheap that scheduling a timeout is not worthwhile. */
     private boolean isInstant(DefaultPrepared prepared) {
         PlannedStatement planned = prepared.planned();
         return planned.plan() instanceof QueryPlan plan && plan.isInstant() && planned.fits(transaction.view());
     }
 
-    /** The time-out gets a cancellation of its own: it may strike late, when the caller's serves the next execution. */
+    /**
+     * Executes a statement with a timeout. The timer gets a nested cancellation because it may fire late, when the
+     * caller is already reusing its own cancellation for the next execution.
+     */
     private Result executeTimed(
             DefaultPrepared prepared, Parameters parameters, Cancellation cancellation, long limitNanos) {
         Cancellation timed = cancellation.nested();
         Cancellation.Registration timer = engine.timer().schedule(timed, limitNanos);
-        Rows unread = null;
+        Rows rows = null;
         try {
             Result result = execute(prepared, parameters, timed);
-            unread = result.rows();
-            return unread == null ? result : Result.ofRows(new TimedRows(unread, timer));
+            rows = result.rows();
+            return rows == null ? result : Result.ofRows(new TimedRows(rows, timer));
         } finally {
-            if (unread == null) {
+            if (rows == null) {
                 timer.close();
             }
         }
@@ -140,7 +147,7 @@ final class DefaultSession implements Session {
             }
         }
         Rows rows = result.rows();
-        // What the rows will read has been opened: the plan was compared with it.
+        // Validating the plan has already opened every table snapshot that the rows will read.
         return rows != null && context.holdsSnapshots() ? Result.ofRows(new SnapshotRows(rows, context)) : result;
     }
 
@@ -157,15 +164,18 @@ final class DefaultSession implements Session {
 
     private Result query(DefaultPrepared prepared, StatementContext context) {
         ReadView view = transaction.viewForQuery(context.cancellation());
-        QueryPlan plan = (QueryPlan) current(prepared, view, context);
-        context.cancellation().throwIfCancelled(); // it may have come while the query was planned
+        QueryPlan plan = (QueryPlan) currentPlan(prepared, view, context);
+        context.cancellation().throwIfCancelled(); // The cancel may have arrived during planning.
         return Result.ofRows(plan.open(view, context));
     }
 
-    /** A query that locks what it gives runs as a statement that writes, and may show no more than a query may. */
+    /**
+     * Executes SELECT ... FOR UPDATE or FOR SHARE. It runs as a writing statement and then, like any query, waits until
+     * the data that it read is confirmed.
+     */
     private Result lock(DefaultPrepared prepared, StatementContext context) {
         Rows rows = run(prepared.sql(), context.cancellation(), scope -> {
-            LockingPlan plan = (LockingPlan) current(prepared, scope.view(), context);
+            LockingPlan plan = (LockingPlan) currentPlan(prepared, scope.view(), context);
             return plan.open(scope, context);
         });
         if (!transaction.commitsEachStatement()) {
@@ -176,18 +186,18 @@ final class DefaultSession implements Session {
 
     private Result write(DefaultPrepared prepared, StatementContext context) {
         return run(prepared.sql(), context.cancellation(), scope -> {
-            DmlPlan plan = (DmlPlan) current(prepared, scope.view(), context);
+            DmlPlan plan = (DmlPlan) currentPlan(prepared, scope.view(), context);
             return Result.ofCount(plan.run(scope, context));
         });
     }
 
     private Result command(DefaultPrepared prepared, StatementContext context) {
-        CommandPlan plan = (CommandPlan) current(prepared, transaction.view(), context);
+        CommandPlan plan = (CommandPlan) currentPlan(prepared, transaction.view(), context);
         Rows rows = plan.run(new CommandControl(this, prepared.sql(), context));
         return rows == null ? Result.ofCount(0) : Result.ofRows(rows);
     }
 
-    /** Runs a writing statement in the open transaction, or in one of its own that is confirmed on return. */
+    /** Runs a writing statement in the open transaction or, in auto-commit mode, in its own transaction. */
     <R> R run(String sql, Cancellation cancellation, StatementBody<R> body) {
         if (!transaction.commitsEachStatement()) {
             Transaction current = transaction.current();
@@ -195,28 +205,28 @@ final class DefaultSession implements Session {
             return current.execute(sql, cancellation, body);
         }
         try {
-            return runAlone(sql, cancellation, body);
+            return runAndCommit(sql, cancellation, body);
         } finally {
             transaction.endStatement();
         }
     }
 
-    private <R> R runAlone(String sql, Cancellation cancellation, StatementBody<R> body) {
-        Transaction own = transaction.beginForStatement();
+    private <R> R runAndCommit(String sql, Cancellation cancellation, StatementBody<R> body) {
+        Transaction implicit = transaction.beginForStatement();
         for (int attempt = 1; ; attempt++) {
             try {
-                requireWritable(own);
-                R result = own.execute(sql, cancellation, body);
-                own.commit();
+                requireWritable(implicit);
+                R result = implicit.execute(sql, cancellation, body);
+                implicit.commit();
                 return result;
             } catch (TarnException e) {
-                own.rollback();
-                if (e.code() != ErrorCode.SCHEMA_CHANGED || attempt == MAX_SCHEMA_RETRIES) {
+                implicit.rollback();
+                if (e.code() != ErrorCode.SCHEMA_CHANGED || attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
-                own = transaction.beginAgain(own);
+                implicit = transaction.beginAgain(implicit);
             } catch (RuntimeException | Error e) {
-                own.rollback();
+                implicit.rollback();
                 throw e;
             }
         }
@@ -225,13 +235,13 @@ final class DefaultSession implements Session {
     private static void requireWritable(Transaction current) {
         if (current.isReadOnly()) {
             throw new TarnException(
-                    ErrorCode.READ_ONLY_TRANSACTION,
-                    "the transaction is read-only and can't change or lock anything; begin one that is READ WRITE");
+                            ErrorCode.READ_ONLY_TRANSACTION, "cannot modify or lock data in a read-only transaction")
+                    .withHint("Start the transaction with READ WRITE.");
         }
     }
 
-    /** The statement's plan for this view, planned again if the one at hand does not fit. */
-    private StatementPlan current(DefaultPrepared prepared, ReadView view, StatementContext context) {
+    /** Returns a plan that is valid for the view, replanning the statement if necessary. */
+    private StatementPlan currentPlan(DefaultPrepared prepared, ReadView view, StatementContext context) {
         PlannedStatement planned = prepared.planned();
         if (!planned.fits(view, context)) {
             planned = engine.plan(prepared.parsed(), view, context);
@@ -244,7 +254,7 @@ final class DefaultSession implements Session {
         return new StatementContext(engine.database(), settings.info(), parameters, cancellation, warnings);
     }
 
-    private DefaultPrepared own(Prepared statement) {
+    private DefaultPrepared requireOwned(Prepared statement) {
         if (statement instanceof DefaultPrepared prepared && prepared.session() == this) {
             return prepared;
         }
@@ -257,13 +267,12 @@ final class DefaultSession implements Session {
         }
         int expected = plan.parameterTypes().size();
         if (parameters.count() != expected) {
-            throw new TarnException(
-                    ErrorCode.PARAMETER_COUNT,
-                    "the statement has " + expected + " parameters, " + parameters.count() + " were given");
+            throw new TarnException(ErrorCode.PARAMETER_COUNT, "wrong number of parameters for prepared statement")
+                    .withDetail("Expected " + expected + " parameters but got " + parameters.count() + ".");
         }
         for (int i = 0; i < expected; i++) {
             if (parameters.type(i) == null) {
-                throw new TarnException(ErrorCode.PARAMETER_COUNT, "parameter " + (i + 1) + " has no value");
+                throw new TarnException(ErrorCode.PARAMETER_COUNT, "no value specified for parameter " + (i + 1));
             }
         }
     }
@@ -284,10 +293,10 @@ final class DefaultSession implements Session {
 
     @Override
     public Cancellation newCancellation() {
-        return ended.nested();
+        return sessionCancellation.nested();
     }
 
-    // --- transaction
+    // Transactions
 
     @Override
     public boolean autoCommit() {
@@ -361,7 +370,7 @@ final class DefaultSession implements Session {
         return transaction;
     }
 
-    // --- settings
+    // Settings and metadata
 
     @Override
     public String schema() {
@@ -393,10 +402,10 @@ final class DefaultSession implements Session {
         return engine;
     }
 
-    // --- the end
+    // Closing
 
     private void requireOpen() {
-        ended.throwIfCancelled();
+        sessionCancellation.throwIfCancelled();
     }
 
     @Override
@@ -411,11 +420,14 @@ final class DefaultSession implements Session {
 
     @Override
     public void stop() {
-        stop(new TarnException(ErrorCode.CONNECTION_CLOSED, "the session is closed"));
+        stop(new TarnException(ErrorCode.CONNECTION_CLOSED, "connection is closed"));
     }
 
-    /** From any thread; the first reason stays. Its transaction is left to {@link #close()} or to the database's end. */
+    /**
+     * Fails running and future statements with {@code reason}, unless the session is already stopped. The open
+     * transaction is rolled back later, when the session or the database closes. Thread-safe.
+     */
     void stop(TarnException reason) {
-        ended.cancel(reason);
+        sessionCancellation.cancel(reason);
     }
 }

@@ -9,19 +9,22 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
- * Whether parameters can be had in the types that a plan expects without losing anything. A 5.5 given where an INTEGER is
- * expected must not become 6 before it is compared: the statement is then planned for the types that were given.
+ * Rules for when a statement must be replanned for the actual types of its parameters.
+ *
+ * <p>A plan converts each parameter to an inferred type, which is only correct if no information is lost. For example,
+ * 5.5 must not be rounded to 6 before it is compared with an INTEGER column.
  */
 final class ParameterFit {
-    /** Enough for what applications compare with; a wider number gets a type of its own. */
-    private static final SqlType ANY_DECIMAL = SqlType.decimal(60, 20);
+    /** A type wide enough for nearly all decimals, so that they share one plan. */
+    private static final SqlType WIDE_DECIMAL = SqlType.decimal(60, 20);
 
     private ParameterFit() {}
 
-    static boolean fits(List<SqlType> expected, Parameters given) {
-        for (int i = 0; i < Math.min(expected.size(), given.count()); i++) {
-            Object value = given.value(i);
-            SqlType type = given.type(i);
+    /** Returns whether a plan for the expected types can be used with these parameter values. */
+    static boolean fits(List<SqlType> expected, Parameters parameters) {
+        for (int i = 0; i < Math.min(expected.size(), parameters.count()); i++) {
+            Object value = parameters.value(i);
+            SqlType type = parameters.type(i);
             if (value != null && type != null && !fits(value, type, expected.get(i))) {
                 return false;
             }
@@ -49,11 +52,11 @@ final class ParameterFit {
             return false;
         }
         int integerDigits = exact.precision() - exact.scale();
-        int most = to.kind() == TypeKind.DECIMAL ? to.precision() - to.scale() : 18;
-        return exact.stripTrailingZeros().scale() <= to.scale() && integerDigits <= most;
+        int maxIntegerDigits = to.kind() == TypeKind.DECIMAL ? to.precision() - to.scale() : 18;
+        return exact.stripTrailingZeros().scale() <= to.scale() && integerDigits <= maxIntegerDigits;
     }
 
-    /** The number; null when it is none: NaN, infinite. */
+    /** Converts a number to a decimal. Returns null for NaN and infinity. */
     private static @Nullable BigDecimal decimal(Object value) {
         if (value instanceof Long number) {
             return BigDecimal.valueOf(number);
@@ -64,24 +67,24 @@ final class ParameterFit {
         return (BigDecimal) value;
     }
 
-    /** The types to plan for: those given, with room for other values of their kind. */
-    static List<@Nullable SqlType> typesOf(Parameters given) {
+    /** Returns the types of the parameters, widened so that similar values can reuse the plan. */
+    static List<@Nullable SqlType> typesOf(Parameters parameters) {
         List<@Nullable SqlType> types = new ArrayList<>();
-        for (int i = 0; i < given.count(); i++) {
-            SqlType type = given.type(i);
-            types.add(type == null || given.value(i) == null ? null : roomy(type));
+        for (int i = 0; i < parameters.count(); i++) {
+            SqlType type = parameters.type(i);
+            types.add(type == null || parameters.value(i) == null ? null : widen(type));
         }
         return types;
     }
 
-    private static SqlType roomy(SqlType type) {
+    private static SqlType widen(SqlType type) {
         return switch (type.kind()) {
             case TINYINT, SMALLINT, INTEGER -> SqlType.BIGINT;
             case REAL -> SqlType.DOUBLE;
             case CHAR, VARCHAR -> SqlType.VARCHAR;
             case BINARY, VARBINARY -> SqlType.VARBINARY;
             case DECIMAL ->
-                type.scale() <= ANY_DECIMAL.scale() && type.precision() - type.scale() <= 40 ? ANY_DECIMAL : type;
+                type.scale() <= WIDE_DECIMAL.scale() && type.precision() - type.scale() <= 40 ? WIDE_DECIMAL : type;
             default -> type;
         };
     }

@@ -9,20 +9,21 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
 /**
- * A statement's text after the parser, with its newest plan. Shared by all sessions; the plan is replaced when the
- * catalog is another object or a table has grown or shrunk a lot. Two threads that meet an outdated plan may both plan: either's plan is right. Thread-safe.
+ * A plan cache entry: a statement's syntax tree and its most recent plan.
+ *
+ * <p>Thread-safe and shared by all sessions. Two threads that find a stale plan may both replan; either result is
+ * valid.
  */
 public final class ParsedStatement {
     private final String sql;
     private final String schema;
     private final Statement statement;
     private final List<@Nullable SqlType> parameterTypes;
-    private volatile @Nullable PlannedStatement newest;
+    private volatile @Nullable PlannedStatement cachedPlan;
 
-    /** Read and written without order: a hint for eviction alone. */
     private boolean used;
 
-    /** @param schema in which unqualified names are looked up */
+    /** Creates an entry whose unqualified names resolve in {@code schema}. */
     public ParsedStatement(String sql, String schema, Statement statement) {
         this(sql, schema, statement, List.of());
     }
@@ -34,12 +35,12 @@ public final class ParsedStatement {
         this.parameterTypes = Collections.unmodifiableList(parameterTypes);
     }
 
-    /** The same statement, to be planned for parameters of these types. */
+    /** Returns a copy, without a plan, that has explicit parameter types. */
     ParsedStatement withParameterTypes(List<@Nullable SqlType> types) {
         return new ParsedStatement(sql, schema, statement, types);
     }
 
-    /** The types that are known before the statement is planned; null for one that is not, and the list may be short. */
+    /** Returns the explicit parameter types. The planner infers the elements that are null or missing. */
     List<@Nullable SqlType> parameterTypes() {
         return parameterTypes;
     }
@@ -56,15 +57,15 @@ public final class ParsedStatement {
         return statement;
     }
 
-    /** The newest plan, if it fits this view and the versions that the execution names. */
+    /** Returns the cached plan if it is valid for this execution, or else null. */
     @Nullable
     PlannedStatement planFor(ReadView view, StatementContext context) {
-        PlannedStatement planned = newest;
+        PlannedStatement planned = cachedPlan;
         return planned != null && planned.fits(view, context) ? planned : null;
     }
 
     void setPlan(PlannedStatement planned) {
-        newest = planned;
+        cachedPlan = planned;
     }
 
     void markUsed() {
@@ -73,7 +74,6 @@ public final class ParsedStatement {
         }
     }
 
-    /** Whether it was used since the last call. */
     boolean takeUsed() {
         boolean was = used;
         used = false;

@@ -19,9 +19,9 @@ import org.tarndb.txn.view.ReadView;
  * full one, and applications prepare their statements before they load their tables. Immutable, thread-safe.
  */
 final class PlannedSizes {
-    /** A plan is made again when a table has become this many times as large or as small. */
+    /** A statement is replanned when a table grows or shrinks by this factor. */
     private static final long FACTOR = 8;
-    /** Below this number of rows any plan will do. */
+    /** Up to this row count, the choice of plan does not matter. */
     private static final long SMALL_ROWS = 256;
 
     private record Size(TableDef table, long rows) {}
@@ -44,7 +44,7 @@ final class PlannedSizes {
         if (table != null) {
             sizes.add(new Size(table, rows(view, table)));
         }
-        if (!(plan instanceof AsOf)) { // what an earlier version holds does not change
+        if (!(plan instanceof AsOf)) { // The size of a historical version never changes.
             plan.inputs().forEach(input -> collect(input, view));
         }
     }

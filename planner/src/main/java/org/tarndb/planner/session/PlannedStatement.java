@@ -12,52 +12,57 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.txn.view.ReadView;
 
 /**
- * A plan, and what it was made for.
+ * A plan and the assumptions under which it remains usable. Immutable.
  *
- * @param catalog the only one that it is valid for
- * @param sizes those it was chosen by
- * @param earlier where it reads earlier versions: it is valid for their catalogs only
- * @param published where it reads published tables: it is valid for their versions only
+ * @param catalog the catalog that the plan is bound to, compared by identity
+ * @param sizes the table sizes at planning time. Applications often prepare statements before loading their tables, and
+ *     a plan chosen for empty tables can be very slow for full ones.
+ * @param asOfNodes the AS OF nodes, each bound to the catalog of a historical version
+ * @param snapshotScans the table snapshot scans, each bound to one snapshot version
  */
 record PlannedStatement(
-        Catalog catalog, StatementPlan plan, PlannedSizes sizes, List<AsOf> earlier, List<SnapshotScan> published) {
+        Catalog catalog,
+        StatementPlan plan,
+        PlannedSizes sizes,
+        List<AsOf> asOfNodes,
+        List<SnapshotScan> snapshotScans) {
     static PlannedStatement of(StatementPlan plan, ReadView view) {
-        List<AsOf> earlier = new ArrayList<>(0);
-        List<SnapshotScan> published = new ArrayList<>(0);
-        collect(plan.operators(), earlier, published);
-        return new PlannedStatement(view.catalog(), plan, PlannedSizes.of(plan.operators(), view), earlier, published);
+        List<AsOf> asOfNodes = new ArrayList<>(0);
+        List<SnapshotScan> snapshotScans = new ArrayList<>(0);
+        collect(plan.operators(), asOfNodes, snapshotScans);
+        return new PlannedStatement(
+                view.catalog(), plan, PlannedSizes.of(plan.operators(), view), asOfNodes, snapshotScans);
     }
 
-    private static void collect(@Nullable Plan plan, List<AsOf> earlier, List<SnapshotScan> published) {
+    private static void collect(@Nullable Plan plan, List<AsOf> asOfNodes, List<SnapshotScan> snapshotScans) {
         if (plan instanceof AsOf asOf) {
-            earlier.add(asOf);
+            asOfNodes.add(asOf);
         } else if (plan instanceof SnapshotScan scan) {
-            published.add(scan);
+            snapshotScans.add(scan);
         } else if (plan != null) {
-            plan.inputs().forEach(input -> collect(input, earlier, published));
+            plan.inputs().forEach(input -> collect(input, asOfNodes, snapshotScans));
         }
     }
 
-    /** Whether it is to be used for this view: it is valid, and still a good choice. */
+    /** Returns whether the catalog is unchanged and the tables are still roughly the same size. */
     boolean fits(ReadView view) {
         return catalog == view.catalog() && sizes.stillHold(view);
     }
 
     /**
-     * Whether it is to be used for an execution that reads this view.
+     * Also checks the historical versions and table snapshots that this execution reads, opening the snapshots.
      *
-     * @throws org.tarndb.storage.error.TarnException VERSION_NOT_AVAILABLE; as {@link
-     *     org.tarndb.planner.exec.Versions#published}
+     * @throws org.tarndb.storage.error.TarnException if a version is unavailable or a snapshot cannot be opened
      */
     boolean fits(ReadView view, StatementContext context) {
         if (!fits(view)) {
             return false;
         }
-        for (AsOf asOf : earlier) {
+        for (AsOf asOf : asOfNodes) {
             if (context.at(asOf.point(), view).catalog() != asOf.catalog()) {
                 return false;
             }
         }
-        return published.stream().allMatch(scan -> scan.isFor(context.published(scan.source())));
+        return snapshotScans.stream().allMatch(scan -> scan.isFor(context.published(scan.source())));
     }
 }

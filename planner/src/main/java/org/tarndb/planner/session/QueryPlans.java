@@ -34,12 +34,11 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 
 /**
- * Statements that the query planner plans: queries, and changes of the rows that a query gives. Calcite is loaded by the
- * first of them. Thread-safe.
+ * The factory for plans that need the cost-based optimizer: general queries, INSERT, UPDATE and DELETE. Thread-safe.
  */
 final class QueryPlans {
     private final Database database;
-    /** Made when it is first needed; two at once do no harm. */
+    /** Created on first use to avoid loading Calcite. A race creates two instances, which is harmless. */
     private volatile @Nullable QueryPlanner planner;
 
     QueryPlans(Database database) {
@@ -61,10 +60,10 @@ final class QueryPlans {
             PlannedQuery planned = planner().planDelete(delete, context);
             return new DeletePlan(target(delete.table(), context), planned.plan(), planned.parameterTypes());
         }
-        throw Unsupported.feature("This statement", statement);
+        throw Unsupported.feature("this statement", statement);
     }
 
-    /** @param tables those that are locked */
+    /** Plans a locking query. Each locked table adds two internal columns, which are hidden from the result. */
     StatementPlan planLocking(QueryExpression query, List<LockedTable> tables, PlanContext context) {
         PlannedQuery planned = planner().planLocking(query, tables, context);
         int visible = planned.columns().size() - 2 * tables.size();
@@ -72,12 +71,12 @@ final class QueryPlans {
     }
 
     private QueryPlanner planner() {
-        QueryPlanner made = planner;
-        if (made == null) {
-            made = new QueryPlanner(database);
-            planner = made;
+        QueryPlanner instance = planner;
+        if (instance == null) {
+            instance = new QueryPlanner(database);
+            planner = instance;
         }
-        return made;
+        return instance;
     }
 
     private static TableDef target(QualifiedName name, PlanContext context) {
@@ -86,7 +85,7 @@ final class QueryPlans {
 
     private StatementPlan insert(Insert node, PlanContext context) {
         if (node.source() == null) {
-            throw TarnException.internal("INSERT DEFAULT VALUES is a simple statement");
+            throw TarnException.internal("INSERT DEFAULT VALUES reached the optimizer");
         }
         PlannedQuery planned = planner().planInsert(node, context);
         TableDef table = target(node.table(), context);
@@ -95,16 +94,18 @@ final class QueryPlans {
                 : targets(node.columns(), table);
         if (planned.plan().outputTypes().size() != targets.length) {
             throw new TarnException(
-                    ErrorCode.SYNTAX_ERROR,
-                    targets.length + " columns are to be given values, the query has "
-                            + planned.plan().outputTypes().size() + " (at " + node.position() + ")");
+                            ErrorCode.SYNTAX_ERROR,
+                            planned.plan().outputTypes().size() > targets.length
+                                    ? "INSERT has more expressions than target columns"
+                                    : "INSERT has more target columns than expressions")
+                    .withPosition(node.position().line(), node.position().column());
         }
-        BitSet given = new BitSet();
+        BitSet assigned = new BitSet();
         for (int target : targets) {
-            given.set(target);
+            assigned.set(target);
         }
         RowAssembler assembler = new RowAssembler(table);
-        TableDefaults defaults = new TableDefaults(assembler, given, DefaultBinder::require);
+        TableDefaults defaults = new TableDefaults(assembler, assigned, DefaultBinder::require);
         return new InsertPlan(assembler, planned.plan(), targets, defaults, planned.parameterTypes());
     }
 
@@ -119,7 +120,7 @@ final class QueryPlans {
                 new RowAssembler(table), planned.plan(), targets(assigned, table), planned.parameterTypes());
     }
 
-    /** Throws UNDEFINED_COLUMN, DUPLICATE_COLUMN. */
+    /** Resolves target columns to ordinals, rejecting unknown and repeated columns. */
     private static int[] targets(List<Identifier> columns, TableDef table) {
         BitSet seen = new BitSet();
         int[] targets = new int[columns.size()];
@@ -128,8 +129,10 @@ final class QueryPlans {
             targets[i] = ObjectNames.requireColumn(table, column);
             if (seen.get(targets[i])) {
                 throw new TarnException(
-                        ErrorCode.DUPLICATE_COLUMN,
-                        "the column " + column + " is given a value twice (at " + column.position() + ")");
+                                ErrorCode.DUPLICATE_COLUMN,
+                                "column \"" + table.columns().get(targets[i]).name() + "\" specified more than once")
+                        .withPosition(
+                                column.position().line(), column.position().column());
             }
             seen.set(targets[i]);
         }

@@ -10,7 +10,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** What a session has set, apart from its transaction. For the session's thread alone. */
+/** A session's configuration parameters, as read by SHOW and changed by SET. Not thread-safe. */
 final class SessionSettings {
     private SessionInfo info;
     private long timeoutNanos;
@@ -19,22 +19,20 @@ final class SessionSettings {
         this.info = info;
     }
 
-    /** The session as statements see it. */
+    /** Returns the values behind functions such as CURRENT_SCHEMA. */
     SessionInfo info() {
         return info;
     }
 
-    /** Throws UNDEFINED_SCHEMA. */
     void setSchema(String schema, Catalog catalog) {
         if (!catalog.schemas().contains(schema) && !schema.equals(Catalog.INFORMATION_SCHEMA)) {
-            throw new TarnException(
-                    ErrorCode.UNDEFINED_SCHEMA,
-                    "there is no schema " + schema + "; the schemas are " + String.join(", ", catalog.schemas()));
+            throw new TarnException(ErrorCode.UNDEFINED_SCHEMA, "schema \"" + schema + "\" does not exist")
+                    .withHint("Available schemas: " + String.join(", ", catalog.schemas()) + ".");
         }
         info = info.withSchema(schema);
     }
 
-    /** @param text the name of a zone, or LOCAL for the machine's */
+    /** Sets the time zone from a zone ID, or to the JVM's default for {@code LOCAL}. */
     void setTimeZone(String text) {
         ZoneId zone;
         try {
@@ -42,21 +40,18 @@ final class SessionSettings {
                     ? ZoneId.systemDefault()
                     : ZoneId.of(ZoneId.getAvailableZoneIds().contains(text) ? text : text.toUpperCase(Locale.ROOT));
         } catch (DateTimeException e) {
-            throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    "'" + text + "' is no time zone; write a name such as 'Europe/Paris', an offset such as '+02:00',"
-                            + " or LOCAL",
-                    e);
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "time zone \"" + text + "\" not recognized", e)
+                    .withHint("Use a name such as 'Europe/Paris', an offset such as '+02:00', or LOCAL.");
         }
         info = info.withZone(zone);
     }
 
-    /** For statements that are given no time-out of their own; 0 for none. */
+    /** Returns the default statement timeout, or 0 for none. */
     long timeoutNanos() {
         return timeoutNanos;
     }
 
-    /** @param text milliseconds; null for none */
+    /** Sets the default statement timeout in milliseconds. Null disables it. */
     void setTimeout(@Nullable String text) {
         if (text == null) {
             timeoutNanos = 0;
@@ -76,9 +71,10 @@ final class SessionSettings {
 
     private static TarnException invalidTimeout(String text, @Nullable Throwable cause) {
         return new TarnException(
-                ErrorCode.INVALID_PARAMETER_VALUE,
-                "STATEMENT_TIMEOUT is a number of milliseconds from 0 (none) to a year, not '" + text + "'",
-                cause);
+                        ErrorCode.INVALID_PARAMETER_VALUE,
+                        "invalid value for parameter \"statement_timeout\": \"" + text + "\"",
+                        cause)
+                .withHint("Specify milliseconds, from 0 (no timeout) up to one year.");
     }
 
     long timeoutMillis() {

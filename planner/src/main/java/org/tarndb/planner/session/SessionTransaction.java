@@ -18,13 +18,13 @@ import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.ReadView;
 
 /**
- * A session's transaction from begin to end, and the modes of the next one. JDBC calls and SQL statements drive this one
- * state. For the session's thread alone.
+ * A session's transaction state: the open transaction, its savepoints, and the modes of the next transaction. API calls
+ * and SQL statements share this state. Not thread-safe.
  *
- * <p>A transaction begins at the first statement that needs one, when auto-commit is off or after BEGIN (a
- * <em>block</em>). An error of SQLSTATE class 40 ends it. With auto-commit off the next statement then begins a new one
- * (ISO/IEC 9075-2, subclause 4.41.3); a block stays and refuses statements until COMMIT or ROLLBACK, so that the rest of
- * a script does not run outside the transaction that it was written for.
+ * <p>When auto-commit is off, or inside a <em>transaction block</em> opened by BEGIN, the first statement that needs a
+ * transaction starts one. An error of SQLSTATE class 40 ends it. Outside a block, the next statement starts a new
+ * transaction (ISO/IEC 9075-2, subclause 4.41.3). A block instead rejects statements until COMMIT or ROLLBACK, so that
+ * the rest of a script does not run outside its intended transaction.
  */
 final class SessionTransaction implements TransactionQueries {
     private final Database database;
@@ -42,11 +42,11 @@ final class SessionTransaction implements TransactionQueries {
     private @Nullable Durability nextDurability;
 
     private @Nullable Transaction open;
-    /** The one of the writing statement that runs in auto-commit mode. */
-    private @Nullable Transaction ofStatement;
+    /** The transaction of the auto-commit statement that is currently running, if it writes. */
+    private @Nullable Transaction implicit;
 
     private boolean inBlock;
-    /** Why the block's transaction is over before the block is. */
+    /** The error that aborted the current transaction block, or null. */
     private @Nullable TarnException blockFailure;
 
     private int lastSavepointId;
@@ -69,11 +69,11 @@ final class SessionTransaction implements TransactionQueries {
                 commit();
             }
         } finally {
-            autoCommit = on; // also after a failed commit: the transaction is over then, and the mode is the caller's
+            autoCommit = on; // A failed commit also ends the transaction, so the mode still changes.
         }
     }
 
-    /** Whether a statement that runs now is a transaction of its own. */
+    /** Returns whether the next statement would run in its own transaction. */
     boolean commitsEachStatement() {
         return autoCommit && !inBlock;
     }
@@ -97,7 +97,7 @@ final class SessionTransaction implements TransactionQueries {
         return transaction != null ? transaction.isReadOnly() : nextReadOnly != null ? nextReadOnly : sessionReadOnly;
     }
 
-    /** What the commit of the next transaction, or the open one, waits for. */
+    /** Returns the durability mode of the open transaction, or else of the next one. */
     Durability durability() {
         Transaction transaction = open;
         return transaction != null
@@ -106,35 +106,34 @@ final class SessionTransaction implements TransactionQueries {
     }
 
     void setSessionDurability(Durability durability) {
-        requireNotBegun("its durability");
+        requireNotStarted("transaction durability");
         sessionDurability = durability;
     }
 
-    /** As {@link #setNext}. */
     void setNextDurability(Durability durability) {
-        requireNotBegun("its durability");
+        requireNotStarted("transaction durability");
         nextDurability = durability;
     }
 
     void setSessionIsolation(IsolationLevel isolation) {
-        requireNotBegun("the isolation level");
+        requireNotStarted("transaction isolation level");
         sessionIsolation = isolation;
     }
 
     void setSessionReadOnly(boolean readOnly) {
-        requireNotBegun("the access mode");
+        requireNotStarted("transaction read-write mode");
         sessionReadOnly = readOnly;
     }
 
-    /** @param synchronous null: as the options of tables and database say */
+    /** Sets whether commits wait for the quorum. Null defers to the table and database options. */
     void setSessionSynchronous(@Nullable Boolean synchronous) {
-        requireNotBegun("whether it is synchronous");
+        requireNotStarted("synchronous commit mode");
         sessionSynchronous = synchronous;
     }
 
-    /** For the next transaction, or the current one while it has run no statement. */
+    /** Sets modes for the next transaction only. A null argument leaves that mode unchanged. */
     void setNext(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly, @Nullable Boolean synchronous) {
-        requireNotBegun("its modes");
+        requireNotStarted("transaction modes");
         if (isolation != null) {
             nextIsolation = isolation;
         }
@@ -146,25 +145,23 @@ final class SessionTransaction implements TransactionQueries {
         }
     }
 
-    private void requireNotBegun(String what) {
+    private void requireNotStarted(String setting) {
         if (open != null) {
-            throw new TarnException(
-                    ErrorCode.ACTIVE_TRANSACTION,
-                    "a transaction that has begun can't change " + what + "; commit or roll back first");
+            throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, setting + " must be set before any query")
+                    .withHint("Commit or roll back the current transaction first.");
         }
     }
 
-    /** Begins a block: BEGIN. */
+    /** Opens a transaction block. */
     void begin(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly, @Nullable Boolean synchronous) {
         if (isOpen()) {
-            throw new TarnException(
-                    ErrorCode.ACTIVE_TRANSACTION, "a transaction is open already; commit or roll back first");
+            throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "there is already a transaction in progress");
         }
         setNext(isolation, readOnly, synchronous);
         inBlock = true;
     }
 
-    /** The newest confirmed version, or what the open transaction reads. */
+    /** Returns the open transaction's view, or else the newest confirmed version. Never starts a transaction. */
     ReadView view() {
         if (commitsEachStatement()) {
             return database.confirmed();
@@ -173,15 +170,15 @@ final class SessionTransaction implements TransactionQueries {
         return transaction == null ? database.confirmed() : transaction.view();
     }
 
-    /** What a query reads that runs now; begins the transaction when it belongs to one. */
+    /** Returns the view for a query, starting a transaction unless the query auto-commits. */
     ReadView viewForQuery(Cancellation cancellation) {
         return commitsEachStatement() ? database.confirmed() : current().queryView(cancellation);
     }
 
     /**
-     * The transaction a statement that runs now belongs to; begins it where there is none.
+     * Returns the open transaction, starting one if necessary.
      *
-     * @throws TarnException TRANSACTION_ABORTED
+     * @throws TarnException with {@code TRANSACTION_ABORTED} inside an aborted transaction block
      */
     Transaction current() {
         Transaction transaction = open;
@@ -193,38 +190,38 @@ final class SessionTransaction implements TransactionQueries {
         return transaction;
     }
 
-    /** A transaction for one statement in auto-commit mode, which ends it, and then calls {@link #endStatement}. */
+    /** Starts the transaction of an auto-commit statement. The caller must end it and call {@link #endStatement}. */
     Transaction beginForStatement() {
         Transaction transaction = beginNew();
-        ofStatement = transaction;
+        implicit = transaction;
         return transaction;
     }
 
     void endStatement() {
-        ofStatement = null;
+        implicit = null;
     }
 
     private Transaction beginNew() {
         TarnException failure = blockFailure;
         if (failure != null) {
-            throw aborted(failure);
+            throw abortedError(failure);
         }
         Transaction transaction = database.begin(isolation(), readOnly(), rules);
         Boolean synchronous = nextSynchronous != null ? nextSynchronous : sessionSynchronous;
         transaction.setCommitMode(new CommitMode(durability(), synchronous));
-        forgetNext();
+        clearNextModes();
         return transaction;
     }
 
-    /** As {@link #beginForStatement()}, with the modes of one that has been rolled back and is run again. */
-    Transaction beginAgain(Transaction before) {
-        Transaction transaction = database.begin(before.isolation(), before.isReadOnly(), rules);
-        transaction.setCommitMode(before.commitMode());
-        ofStatement = transaction;
+    /** Starts a transaction for retrying an auto-commit statement, with the modes of the failed attempt. */
+    Transaction beginAgain(Transaction failed) {
+        Transaction transaction = database.begin(failed.isolation(), failed.isReadOnly(), rules);
+        transaction.setCommitMode(failed.commitMode());
+        implicit = transaction;
         return transaction;
     }
 
-    private void forgetNext() {
+    private void clearNextModes() {
         nextIsolation = null;
         nextReadOnly = null;
         nextSynchronous = null;
@@ -233,7 +230,7 @@ final class SessionTransaction implements TransactionQueries {
 
     @Override
     public @Nullable String currentId() {
-        Transaction transaction = open != null ? open : ofStatement;
+        Transaction transaction = open != null ? open : implicit;
         if (transaction == null) {
             return null;
         }
@@ -246,15 +243,16 @@ final class SessionTransaction implements TransactionQueries {
         return database.status(TransactionId.parse(id.trim())).text();
     }
 
-    private static TarnException aborted(TarnException failure) {
+    private static TarnException abortedError(TarnException failure) {
         return new TarnException(
-                ErrorCode.TRANSACTION_ABORTED,
-                "the transaction was rolled back by an earlier error (" + failure.getMessage()
-                        + "); end it with ROLLBACK and run it again",
-                failure);
+                        ErrorCode.TRANSACTION_ABORTED,
+                        "current transaction is aborted, commands ignored until end of transaction block",
+                        failure)
+                .withDetail("The transaction failed with: " + failure.primaryMessage() + ".")
+                .withHint("Issue ROLLBACK and retry the transaction.");
     }
 
-    /** Call after each failed statement: notices when the error has ended the transaction. */
+    /** Updates the state if an error has ended the transaction. Must be called after every failed statement. */
     void afterError(TarnException error) {
         Transaction transaction = open;
         if (transaction == null || transaction.isActive()) {
@@ -266,14 +264,14 @@ final class SessionTransaction implements TransactionQueries {
         }
     }
 
-    /** @throws TarnException also TRANSACTION_ABORTED, when an error has rolled the block back before */
+    /** Commits and leaves the block. Fails with {@code TRANSACTION_ABORTED} if the block was already aborted. */
     void commit() {
         Transaction transaction = open;
         TarnException failure = blockFailure;
         end();
         endBlock();
         if (failure != null) {
-            throw aborted(failure);
+            throw abortedError(failure);
         }
         if (transaction != null) {
             transaction.commit();
@@ -297,15 +295,13 @@ final class SessionTransaction implements TransactionQueries {
     private void endBlock() {
         inBlock = false;
         blockFailure = null;
-        forgetNext();
+        clearNextModes();
     }
 
-    /** @param name null for a nameless one; an older one of the same name goes */
     TransactionSavepoint setSavepoint(@Nullable String name) {
         if (commitsEachStatement()) {
-            throw new TarnException(
-                    ErrorCode.NO_ACTIVE_TRANSACTION,
-                    "a savepoint needs a transaction; switch auto-commit off or use BEGIN first");
+            throw new TarnException(ErrorCode.NO_ACTIVE_TRANSACTION, "SAVEPOINT can only be used in transaction blocks")
+                    .withHint("Use BEGIN or disable auto-commit.");
         }
         TransactionSavepoint savepoint =
                 new TransactionSavepoint(++lastSavepointId, name, current().savepoint());
@@ -316,14 +312,14 @@ final class SessionTransaction implements TransactionQueries {
         return savepoint;
     }
 
-    /** The newest savepoint of that name; throws INVALID_SAVEPOINT. */
+    /** Finds a savepoint by name, or fails with {@code INVALID_SAVEPOINT}. */
     TransactionSavepoint savepoint(String name) {
         for (TransactionSavepoint savepoint : savepoints) {
             if (name.equals(savepoint.name())) {
                 return savepoint;
             }
         }
-        throw invalid("the transaction has no savepoint " + name);
+        throw undefinedSavepoint(name);
     }
 
     void rollbackTo(SessionSavepoint savepoint) {
@@ -344,11 +340,10 @@ final class SessionTransaction implements TransactionQueries {
             }
         }
         String name = savepoint.name();
-        throw invalid("the savepoint " + (name == null ? "number " + savepoint.id() : name)
-                + " is not of this transaction, or was released or rolled back over");
+        throw undefinedSavepoint(name == null ? Integer.toString(savepoint.id()) : name);
     }
 
-    private static TarnException invalid(String message) {
-        return new TarnException(ErrorCode.INVALID_SAVEPOINT, message);
+    private static TarnException undefinedSavepoint(String name) {
+        return new TarnException(ErrorCode.INVALID_SAVEPOINT, "savepoint \"" + name + "\" does not exist");
     }
 }

@@ -15,7 +15,10 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.view.ReadView;
 
-/** SQL over one database: gives sessions, and holds the plan cache that they share. Thread-safe. */
+/**
+ * The SQL layer of one open database. Creates sessions and owns the parser, planner and plan cache that they share.
+ * Thread-safe.
+ */
 public final class SqlEngine implements AutoCloseable {
     private static final int PLAN_CACHE_CAPACITY = 512;
 
@@ -30,7 +33,9 @@ public final class SqlEngine implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param shutdown run by the SQL statement SHUTDOWN, in the session's thread: closes the engine and its database
+     * Creates the SQL layer of a database.
+     *
+     * @param shutdown the action for the SHUTDOWN statement, which should close this engine and the database
      */
     public SqlEngine(Database database, Runnable shutdown) {
         this(database, shutdown, PlanningPath.SIMPLE_FIRST);
@@ -44,14 +49,14 @@ public final class SqlEngine implements AutoCloseable {
     }
 
     /**
-     * A new session in auto-commit mode, with schema PUBLIC and isolation READ COMMITTED.
+     * Opens a session with default settings.
      *
-     * @throws TarnException DATABASE_CLOSED
+     * @throws TarnException with {@code DATABASE_CLOSED} if the engine is closed
      */
     public Session openSession() {
         DefaultSession session = new DefaultSession(this);
         sessions.add(session);
-        // Looked at after the session is in the set, so that close() either sees it there or is seen here.
+        // Check after adding, so that a concurrent close() either stops this session or is detected here.
         if (closed) {
             sessions.remove(session);
             throw databaseClosed();
@@ -63,7 +68,7 @@ public final class SqlEngine implements AutoCloseable {
         return database;
     }
 
-    /** Cancels what runs and ends all sessions; the database stays open, and rolls back what they leave when it closes. */
+    /** Stops all sessions. The database stays open; closing it rolls back their transactions. */
     @Override
     public void close() {
         closed = true;
@@ -75,10 +80,10 @@ public final class SqlEngine implements AutoCloseable {
     }
 
     private TarnException databaseClosed() {
-        return new TarnException(ErrorCode.DATABASE_CLOSED, "the database " + database.name() + " is closed");
+        return new TarnException(ErrorCode.DATABASE_CLOSED, "database \"" + database.name() + "\" is closed");
     }
 
-    /** The statement of this text, from the cache if it is there. */
+    /** Returns the cache entry for a statement, parsing it on a miss. */
     ParsedStatement parse(String sql, String schema) {
         ParsedStatement cached = cache.get(schema, sql, List.of());
         if (cached != null) {
@@ -91,13 +96,13 @@ public final class SqlEngine implements AutoCloseable {
         }
     }
 
-    /** The statement for parameters of these types, from the cache if it is there. */
+    /** Returns the cache entry for a statement with explicit parameter types. */
     ParsedStatement withParameterTypes(ParsedStatement parsed, List<@Nullable SqlType> types) {
         ParsedStatement cached = cache.get(parsed.schema(), parsed.sql(), types);
         return cached == null ? cache.add(parsed.withParameterTypes(types)) : cached;
     }
 
-    /** A plan that fits this view and execution, from the statement if it has one. */
+    /** Returns the cached plan if it is valid for this execution, or else plans the statement. */
     PlannedStatement plan(ParsedStatement parsed, ReadView view, StatementContext context) {
         PlannedStatement planned = parsed.planFor(view, context);
         if (planned != null) {
@@ -105,19 +110,19 @@ public final class SqlEngine implements AutoCloseable {
         }
         planned = PlannedStatement.of(
                 planner.plan(parsed.statement(), parsed.schema(), view, parsed.parameterTypes(), context), view);
-        // A transaction's private catalog dies with it; its plans are not for others.
+        // A plan for a catalog with uncommitted changes is of no use to other sessions.
         if (view.catalog() == database.confirmed().catalog()) {
             parsed.setPlan(planned);
         }
         return planned;
     }
 
-    /** Sessions that have been opened and not closed. */
+    /** Returns the number of open sessions. */
     public int sessionCount() {
         return sessions.size();
     }
 
-    /** The compiled CHECK constraints. */
+    /** Returns the cache of compiled CHECK constraints. */
     TableChecks.Cache checks() {
         return checks;
     }
@@ -134,11 +139,11 @@ public final class SqlEngine implements AutoCloseable {
         shutdown.run();
     }
 
-    /** How statements are planned; tests compare the paths. */
+    /** The choice of planner. Differential tests compare the two paths. */
     enum PlanningPath {
-        /** Simple statements by hand, all others by the query planner. */
+        /** Bypasses the optimizer for simple statements such as key lookups. */
         SIMPLE_FIRST,
-        /** All by the query planner that can be. */
+        /** Uses the optimizer wherever possible. */
         QUERY_PLANNER_ONLY
     }
 }

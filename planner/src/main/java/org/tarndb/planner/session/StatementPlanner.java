@@ -32,7 +32,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.view.ReadView;
 
-/** Finds who plans a statement. Stateless, thread-safe. */
+/** The dispatcher that routes each statement to the planner for its kind. Thread-safe. */
 final class StatementPlanner {
     private final QueryPlans queryPlans;
     private final SqlEngine.PlanningPath path;
@@ -45,10 +45,10 @@ final class StatementPlanner {
     /**
      * Plans a statement.
      *
-     * @param schema where unqualified names are looked up
-     * @param view gives the catalog that the plan is for, and estimates of sizes
-     * @param parameterTypes those that are known; null for one that is not, and the list may be short
-     * @param versions gives those that the statement names with AS OF, and published ones
+     * @param schema the schema for unqualified names
+     * @param view the source of the catalog and of table statistics
+     * @param parameterTypes explicit parameter types; elements that are null or missing are inferred
+     * @param versions the resolver for AS OF clauses and table snapshots
      */
     StatementPlan plan(
             Statement statement,
@@ -71,12 +71,13 @@ final class StatementPlanner {
             return command;
         }
         if (statement instanceof CreateTableAs node) {
-            return createTableAs(node, schema, view, parameterTypes, versions);
+            return planCreateTableAs(node, schema, view, parameterTypes, versions);
         }
-        refuseUnsupported(statement);
+        rejectUnsupported(statement);
         if (statement instanceof QueryExpression query && !query.locks().isEmpty()) {
             List<LockedTable> tables = LockClauses.resolve(query, schema, view.catalog());
-            return locking(query, tables, new PlanContext(view, schema, parameterTypes, AccessChoice.ALL, versions));
+            return planLocking(
+                    query, tables, new PlanContext(view, schema, parameterTypes, AccessChoice.ALL, versions));
         }
         if (path == SqlEngine.PlanningPath.SIMPLE_FIRST || isDefaultValues(statement)) {
             StatementPlan simple = SimplePlanner.plan(statement, schema, view.catalog(), parameterTypes);
@@ -87,14 +88,14 @@ final class StatementPlanner {
         return queryPlans.plan(statement, new PlanContext(view, schema, parameterTypes, AccessChoice.ALL, versions));
     }
 
-    private StatementPlan locking(QueryExpression query, List<LockedTable> tables, PlanContext context) {
+    private StatementPlan planLocking(QueryExpression query, List<LockedTable> tables, PlanContext context) {
         StatementPlan simple = path == SqlEngine.PlanningPath.SIMPLE_FIRST
                 ? SimplePlanner.planLocking(query, tables, context.parameterTypes())
                 : null;
         return simple != null ? simple : queryPlans.planLocking(query, tables, context);
     }
 
-    private StatementPlan createTableAs(
+    private StatementPlan planCreateTableAs(
             CreateTableAs node,
             String schema,
             ReadView view,
@@ -108,38 +109,38 @@ final class StatementPlanner {
                 node,
                 schema,
                 plan(query, schema, view, parameterTypes, versions).parameterTypes(),
-                (at, context) -> (QueryPlan) plan(query, schema, at, parameterTypes, context));
+                (currentView, context) -> (QueryPlan) plan(query, schema, currentView, parameterTypes, context));
     }
 
-    /** INSERT ... DEFAULT VALUES has no query to plan. */
+    /** Returns whether the statement is INSERT ... DEFAULT VALUES, which has no query to optimize. */
     private static boolean isDefaultValues(Statement statement) {
         return statement instanceof Insert insert && insert.source() == null;
     }
 
-    private static void refuseUnsupported(Statement statement) {
+    private static void rejectUnsupported(Statement statement) {
         if (statement instanceof Merge) {
             throw Unsupported.feature("MERGE", statement);
         }
         if (statement instanceof Insert insert) {
-            refuse("ON CONFLICT", insert.onConflict());
+            rejectIfPresent("ON CONFLICT", insert.onConflict());
             if (insert.overriding() != Overriding.UNSPECIFIED) {
                 throw Unsupported.feature("OVERRIDING", insert);
             }
-            refuseReturning(insert.returning());
+            rejectReturning(insert.returning());
         } else if (statement instanceof Update update) {
-            refuseReturning(update.returning());
+            rejectReturning(update.returning());
         } else if (statement instanceof Delete delete) {
-            refuseReturning(delete.returning());
+            rejectReturning(delete.returning());
         }
     }
 
-    private static void refuseReturning(List<SelectItem> returning) {
-        refuse("RETURNING", returning.isEmpty() ? null : returning.get(0));
+    private static void rejectReturning(List<SelectItem> returning) {
+        rejectIfPresent("RETURNING", returning.isEmpty() ? null : returning.get(0));
     }
 
-    private static void refuse(String feature, @Nullable Node written) {
-        if (written != null) {
-            throw Unsupported.feature(feature, written);
+    private static void rejectIfPresent(String feature, @Nullable Node clause) {
+        if (clause != null) {
+            throw Unsupported.feature(feature, clause);
         }
     }
 }

@@ -10,22 +10,19 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/**
- * Cancels statements that run longer than they may: one thread per engine, started by the first statement that has a
- * time-out. Thread-safe.
- */
+/** A timer that cancels statements when their timeouts expire. Its thread starts on first use. Thread-safe. */
 final class StatementTimer implements AutoCloseable {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final Env env;
     private final String databaseName;
 
-    /** Earliest deadline first; compared by difference, as nanoTime demands. */
+    /** Ordered by deadline. Deadlines are compared by subtraction because nanoTime may overflow. */
     @GuardedBy("this")
     private final PriorityQueue<Entry> queue =
             new PriorityQueue<>((a, b) -> Long.signum(a.deadlineNanos - b.deadlineNanos));
 
-    /** Wakes the thread for a new earliest deadline or the end. */
+    /** Wakes the timer thread when the earliest deadline changes or the timer closes. */
     @GuardedBy("this")
     private Signal changed = new Signal();
 
@@ -41,14 +38,14 @@ final class StatementTimer implements AutoCloseable {
     }
 
     /**
-     * Cancels with QUERY_TIMEOUT once the time is over.
+     * Schedules a cancel with {@code QUERY_TIMEOUT}.
      *
-     * @return to be closed when the statement is over
+     * @return a registration that the caller must close when the statement ends
      */
     synchronized Cancellation.Registration schedule(Cancellation cancellation, long timeoutNanos) {
         Entry entry = new Entry(env.clock().nanoTime() + timeoutNanos, timeoutNanos, cancellation);
         if (!started) {
-            // May fail; then this statement does, and the next one tries again.
+            // If the thread cannot start, this statement fails and the next one tries again.
             env.threads().start("tarn " + databaseName + " statement timer", this::run);
             started = true;
         }
@@ -72,13 +69,13 @@ final class StatementTimer implements AutoCloseable {
             try {
                 env.waits().await(wake, nextDeadlineNanos());
             } catch (InterruptedException e) {
-                // Nobody but a debugger interrupts this thread; its work goes on.
+                // Tarn never interrupts this thread, and pending timeouts must still fire.
                 continue;
             }
         }
     }
 
-    /** Cancels what is due; null when the timer is closed, else what to wait for. */
+    /** Cancels the overdue statements. Returns the signal to wait on next, or null if the timer is closed. */
     private @Nullable Signal expire() {
         while (true) {
             Entry due;
@@ -93,9 +90,9 @@ final class StatementTimer implements AutoCloseable {
                 }
                 queue.remove(due);
             }
-            due.cancellation.cancel(new TarnException(
-                    ErrorCode.QUERY_TIMEOUT,
-                    "the statement ran longer than its time-out of " + due.timeoutNanos / NANOS_PER_MILLI + " ms"));
+            due.cancellation.cancel(
+                    new TarnException(ErrorCode.QUERY_TIMEOUT, "canceling statement due to statement timeout")
+                            .withDetail("The timeout is " + due.timeoutNanos / NANOS_PER_MILLI + " ms."));
         }
     }
 
