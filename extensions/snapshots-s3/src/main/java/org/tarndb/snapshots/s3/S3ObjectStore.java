@@ -141,11 +141,12 @@ final class S3ObjectStore implements ObjectStore {
     public byte[] get(String key) throws IOException {
         String fullKey = location.fullKey(key);
         try {
-            return client.getObjectAsBytes(get -> get.bucket(location.bucket())
-                            .key(fullKey)
-                            .overrideConfiguration(
-                                    config -> config.apiCallAttemptTimeout(options.timeoutOf(ASSUMED_OBJECT_BYTES))))
-                    .asByteArrayUnsafe();
+            ResponseBytes<GetObjectResponse> object = client.getObjectAsBytes(get -> get.bucket(location.bucket())
+                    .key(fullKey)
+                    .overrideConfiguration(
+                            config -> config.apiCallAttemptTimeout(options.timeoutOf(ASSUMED_OBJECT_BYTES))));
+            rejectDirectory(key, object.response());
+            return object.asByteArrayUnsafe();
         } catch (NoSuchKeyException e) {
             throw new ObjectNotFoundException(uriOf(key));
         } catch (SdkException e) {
@@ -163,6 +164,7 @@ final class S3ObjectStore implements ObjectStore {
         try {
             ResponseBytes<GetObjectResponse> end = client.getObject(
                     request.toBuilder().range("bytes=-" + TAIL_BYTES).build(), ResponseTransformer.toBytes());
+            rejectDirectory(key, end.response());
             return new S3ObjectReader(
                     client,
                     request,
@@ -200,6 +202,13 @@ final class S3ObjectStore implements ObjectStore {
             throw S3Failures.wrap("list", location.uri() + prefix, e);
         }
         return found;
+    }
+
+    /** SeaweedFS answers a GET for a prefix of other keys with an empty body and ETag, where S3 returns 404. */
+    private void rejectDirectory(String key, GetObjectResponse response) throws ObjectNotFoundException {
+        if ("\"\"".equals(response.eTag())) {
+            throw new ObjectNotFoundException(uriOf(key));
+        }
     }
 
     /** Excludes keys such as "a/", which S3 consoles create to represent empty directories. */

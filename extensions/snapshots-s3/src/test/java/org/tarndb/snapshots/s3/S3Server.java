@@ -53,7 +53,7 @@ final class S3Server {
     private int startSeaweedFs() throws IOException {
         Path directory = Files.createTempDirectory("tarn-seaweedfs");
         Files.writeString(directory.resolve("s3.json"), """
-        {"identities": [{"name": "tests", "actions": ["Admin"],
+        {"identities": [{"name": "tests", "actions": ["Admin:tests"],
                          "credentials": [{"accessKey": "%s", "secretKey": "%s"}]}]}
         """.formatted(ACCESS_KEY, SECRET_KEY));
         int s3Port = ExternalPrograms.freePort();
