@@ -237,7 +237,7 @@ public final class Catalog {
     private TableDef requireTable(long tableId) {
         TableDef table = tablesById.get(tableId);
         if (table == null) {
-            throw new IllegalArgumentException("no table has the id " + tableId);
+            throw new IllegalArgumentException("unknown table ID " + tableId);
         }
         return table;
     }

@@ -92,7 +92,7 @@ public final class CatalogCodec {
                             reader, columns.stream().map(ColumnDef::type).toList()))
                     .build();
         } catch (IllegalArgumentException e) {
-            throw reader.damaged("a table makes no sense: " + e.getMessage());
+            throw reader.damaged("invalid table definition: " + e.getMessage());
         }
     }
 
@@ -108,7 +108,7 @@ public final class CatalogCodec {
         IndexDef index = readIndex(reader);
         if (index.columns().stream().anyMatch(column -> column.ordinal() >= columns)
                 || index.shape().included().stream().anyMatch(ordinal -> ordinal >= columns)) {
-            throw reader.damaged("index " + index.name() + " has a column that its table lacks");
+            throw reader.damaged("index \"" + index.name() + "\" references a nonexistent column");
         }
         return index;
     }
@@ -116,7 +116,7 @@ public final class CatalogCodec {
     private static ForeignKeyDef readForeignKeyOf(ByteReader reader, int columns) {
         ForeignKeyDef key = readForeignKey(reader);
         if (key.columns().stream().anyMatch(ordinal -> ordinal >= columns)) {
-            throw reader.damaged("foreign key " + key.name() + " has a column that its table lacks");
+            throw reader.damaged("foreign key \"" + key.name() + "\" references a nonexistent column");
         }
         return key;
     }
@@ -162,7 +162,7 @@ public final class CatalogCodec {
         try {
             return ForeignKeyState.ofNumber(reader.getByte());
         } catch (IllegalArgumentException e) {
-            throw reader.damaged("a foreign key makes no sense: " + e.getMessage());
+            throw reader.damaged("invalid foreign key definition: " + e.getMessage());
         }
     }
 
@@ -170,7 +170,7 @@ public final class CatalogCodec {
         try {
             return ReferentialAction.ofNumber(reader.getByte());
         } catch (IllegalArgumentException e) {
-            throw reader.damaged("a foreign key has an unknown action: " + e.getMessage());
+            throw reader.damaged("invalid foreign key definition: " + e.getMessage());
         }
     }
 
@@ -199,7 +199,7 @@ public final class CatalogCodec {
                     reader.getUnsigned(),
                     reader.getBoolean());
         } catch (IllegalArgumentException e) {
-            throw reader.damaged("a publication makes no sense: " + e.getMessage());
+            throw reader.damaged("invalid publication definition: " + e.getMessage());
         }
     }
 
@@ -320,9 +320,9 @@ public final class CatalogCodec {
                 return layout.get(row, 0);
             }
         } catch (IllegalArgumentException | DateTimeException e) {
-            throw reader.damaged("the value of an added column is no " + type + ": " + e.getMessage());
+            throw reader.damaged("invalid stored default of type " + type + ": " + e.getMessage());
         }
-        throw reader.damaged("the value of an added column is no " + type);
+        throw reader.damaged("invalid stored default of type " + type);
     }
 
     static void writeType(ByteWriter writer, SqlType type) {
@@ -333,14 +333,14 @@ public final class CatalogCodec {
         try {
             return new SqlType(TypeKind.ofNumber(reader.getByte()), reader.getInt() - 1, reader.getInt());
         } catch (IllegalArgumentException e) {
-            throw reader.damaged("a column has an unknown type: " + e.getMessage());
+            throw reader.damaged("invalid column type: " + e.getMessage());
         }
     }
 
     private static int readOrdinal(ByteReader reader, int columns) {
         int ordinal = reader.getInt();
         if (ordinal >= columns) {
-            throw reader.damaged("a key has column " + ordinal + " of " + columns);
+            throw reader.damaged("key column " + ordinal + " is out of range for " + columns + " columns");
         }
         return ordinal;
     }

@@ -40,7 +40,7 @@ final class ComputedKey {
         String condition = index.shape().predicate();
         RowExpression predicate = condition == null ? null : RowExpressions.compile(table, condition);
         if (predicate != null && predicate.type().kind() != TypeKind.BOOLEAN) {
-            throw new IllegalArgumentException("the predicate of index " + index.name() + " is no condition");
+            throw new IllegalArgumentException("predicate of index \"" + index.name() + "\" is not boolean");
         }
         return new ComputedKey(codec(table, index, types), parts, predicate);
     }

@@ -1,9 +1,5 @@
 package org.tarndb.storage.catalog;
 
-import java.util.Arrays;
-import java.util.Locale;
-import java.util.stream.Collectors;
-import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -36,14 +32,6 @@ public enum DatabaseProperty {
 
     /** @throws TarnException UNDEFINED_OBJECT naming those that there are */
     public static DatabaseProperty named(String name) {
-        for (DatabaseProperty property : values()) {
-            if (property.name().equals(name.toUpperCase(Locale.ROOT))) {
-                return property;
-            }
-        }
-        throw new TarnException(
-                ErrorCode.UNDEFINED_OBJECT,
-                "a database has no property " + name + "; there are "
-                        + Arrays.stream(values()).map(Enum::name).collect(Collectors.joining(", ")));
+        return OptionValues.find(values(), name, "database property");
     }
 }

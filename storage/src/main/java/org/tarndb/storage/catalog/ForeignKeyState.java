@@ -26,6 +26,6 @@ public enum ForeignKeyState {
                 return state;
             }
         }
-        throw new IllegalArgumentException("no foreign key has the state " + number);
+        throw new IllegalArgumentException("unknown foreign key state " + number);
     }
 }

@@ -14,7 +14,7 @@ public record IndexColumn(int ordinal, @Nullable String expression, boolean desc
 
     public IndexColumn {
         if ((ordinal == EXPRESSION) != (expression != null)) {
-            throw new IllegalArgumentException("a part of an index key is either a column or an expression");
+            throw new IllegalArgumentException("index key part must be either a column or an expression");
         }
     }
 

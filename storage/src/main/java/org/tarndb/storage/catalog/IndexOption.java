@@ -1,9 +1,5 @@
 package org.tarndb.storage.catalog;
 
-import java.util.Arrays;
-import java.util.Locale;
-import java.util.stream.Collectors;
-import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -38,14 +34,6 @@ public enum IndexOption {
 
     /** @throws TarnException UNDEFINED_OBJECT naming those that there are */
     public static IndexOption named(String name) {
-        for (IndexOption option : values()) {
-            if (option.name().equals(name.toUpperCase(Locale.ROOT))) {
-                return option;
-            }
-        }
-        throw new TarnException(
-                ErrorCode.UNDEFINED_OBJECT,
-                "an index has no option " + name + "; there are "
-                        + Arrays.stream(values()).map(Enum::name).collect(Collectors.joining(", ")));
+        return OptionValues.find(values(), name, "index option");
     }
 }

@@ -1,8 +1,10 @@
 package org.tarndb.storage.catalog;
 
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -16,13 +18,31 @@ final class OptionValues {
 
     private OptionValues() {}
 
+    /** Finds an option by name, ignoring case, or throws UNDEFINED_OBJECT. */
+    static <E extends Enum<E>> E find(E[] options, String name, String kind) {
+        for (E option : options) {
+            if (option.name().equals(name.toUpperCase(Locale.ROOT))) {
+                return option;
+            }
+        }
+        String names = Arrays.stream(options).map(Enum::name).collect(Collectors.joining(", "));
+        throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "unrecognized " + kind + " \"" + name + "\"")
+                .withHint("Valid names: " + names.toLowerCase(Locale.ROOT) + ".");
+    }
+
+    private static TarnException invalidValue(String name, String text, @Nullable Throwable cause) {
+        return new TarnException(
+                ErrorCode.INVALID_PARAMETER_VALUE,
+                "invalid value for option \"" + name.toLowerCase(Locale.ROOT) + "\": \"" + text + "\"",
+                cause);
+    }
+
     /** A whole number within bounds. */
     static String requireNumber(String name, String text, long least, long most) {
         boolean number = NUMBER.matcher(text).matches();
         if (!number || Long.parseLong(text) < least || Long.parseLong(text) > most) {
-            throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    name + " is a whole number from " + least + " to " + most + ", not '" + text + "'");
+            throw invalidValue(name, text, null)
+                    .withDetail("Valid values are integers between " + least + " and " + most + ".");
         }
         return String.valueOf(Long.parseLong(text));
     }
@@ -32,9 +52,8 @@ final class OptionValues {
         Matcher matcher = SIZE.matcher(text.toUpperCase(Locale.ROOT));
         long bytes = matcher.matches() ? Long.parseLong(matcher.group(1)) << shift(matcher.group(2)) : -1;
         if (bytes < leastBytes) {
-            throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    name + " is a size such as '64MB', of " + (leastBytes >> 20) + "MB or more, not '" + text + "'");
+            throw invalidValue(name, text, null)
+                    .withHint("Specify a size of at least " + (leastBytes >> 20) + "MB, such as '64MB'.");
         }
         return String.valueOf(bytes);
     }
@@ -57,13 +76,10 @@ final class OptionValues {
         try {
             micros = Casts.cast(text, SqlType.VARCHAR, SqlType.INTERVAL_DAY_TIME);
         } catch (TarnException e) {
-            throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    name + " is an interval such as INTERVAL '1' HOUR, not '" + text + "'",
-                    e);
+            throw invalidValue(name, text, e).withHint("Specify an interval, such as INTERVAL '1' HOUR.");
         }
         if (micros instanceof Long length && length < 0) {
-            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, name + " can't be negative: '" + text + "'");
+            throw invalidValue(name, text, null).withDetail("The interval must not be negative.");
         }
         return String.valueOf(Casts.cast(micros, SqlType.INTERVAL_DAY_TIME, SqlType.VARCHAR));
     }
@@ -72,9 +88,7 @@ final class OptionValues {
         return switch (text.toUpperCase(Locale.ROOT)) {
             case "TRUE", "ON" -> "TRUE";
             case "FALSE", "OFF" -> "FALSE";
-            default ->
-                throw new TarnException(
-                        ErrorCode.INVALID_PARAMETER_VALUE, name + " is TRUE or FALSE, not '" + text + "'");
+            default -> throw invalidValue(name, text, null).withHint("Specify TRUE or FALSE.");
         };
     }
 }

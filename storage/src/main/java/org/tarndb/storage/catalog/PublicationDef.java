@@ -34,8 +34,8 @@ public record PublicationDef(
         tableIds = List.copyOf(tableIds);
         options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
         if (tableIds.isEmpty() || everyMillis < 1 || keepVersions < 0 || keepMillis < 0) {
-            throw new IllegalArgumentException("publication " + name + " of " + tableIds.size() + " tables every "
-                    + everyMillis + " ms, keeping " + keepVersions + " versions and " + keepMillis + " ms");
+            throw new IllegalArgumentException("invalid publication \"" + name + "\": tables=" + tableIds
+                    + ", everyMillis=" + everyMillis + ", keepVersions=" + keepVersions + ", keepMillis=" + keepMillis);
         }
     }
 

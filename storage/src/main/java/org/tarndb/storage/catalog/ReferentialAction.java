@@ -30,7 +30,7 @@ public enum ReferentialAction {
                 return action;
             }
         }
-        throw new IllegalArgumentException("no referential action has the number " + number);
+        throw new IllegalArgumentException("unknown referential action " + number);
     }
 
     /** In the words of SQL. */

@@ -21,9 +21,9 @@ final class RowExpressions {
 
         private static RowExpression missing(TableDef table, String sql) {
             throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED,
-                    "an index of table " + table.name() + " uses the expression " + sql
-                            + ", which nothing on the class path can compile; add the module tarn-planner");
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "cannot compile index expression " + sql + " of table \"" + table.name() + "\"")
+                    .withHint("Add tarn-planner to the class path.");
         }
     }
 }

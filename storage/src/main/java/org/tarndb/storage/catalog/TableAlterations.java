@@ -58,7 +58,7 @@ public final class TableAlterations {
 
     private static int without(int dropped, int ordinal) {
         if (ordinal == dropped) {
-            throw new IllegalArgumentException("a key has the dropped column");
+            throw new IllegalArgumentException("cannot drop a column that is part of a key");
         }
         return ordinal > dropped ? ordinal - 1 : ordinal;
     }
@@ -96,7 +96,7 @@ public final class TableAlterations {
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         ColumnDef before = columns.set(ordinal, changed);
         if (!RowSchemas.isReadableAs(before.type(), changed.type())) {
-            throw new IllegalArgumentException(before.type() + " can't be read as " + changed.type());
+            throw new IllegalArgumentException(before.type() + " cannot be read as " + changed.type());
         }
         RowSchemas schemas = before.type().equals(changed.type())
                 ? table.schemas()

@@ -22,12 +22,10 @@ public final class WrittenKeys {
     }
 
     private static TarnException refused(IndexEntries index, byte[] rowKey, TarnException reason) {
-        return new TarnException(
+        return reason.wrap(
                 reason.code(),
-                "the row " + index.table().describeKey(rowKey) + " of table "
-                        + index.table().name() + " is refused: an expression of index " + index
-                        + " has no value for it: "
-                        + reason.getMessage(),
-                reason);
+                "could not evaluate expression of index \"" + index + "\" for row "
+                        + index.table().describeKey(rowKey) + " of table \""
+                        + index.table().name() + "\": " + reason.primaryMessage());
     }
 }

@@ -17,6 +17,6 @@ final class Faults {
     CheckResult result(String object, long entries, String kind) {
         return first == null
                 ? new CheckResult(CheckResult.OK, object, entries, kind)
-                : new CheckResult(first, object, entries, kind + "; " + count + " faults");
+                : new CheckResult(first, object, entries, kind + "; " + count + " problems");
     }
 }

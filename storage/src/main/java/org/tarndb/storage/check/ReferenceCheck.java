@@ -47,7 +47,7 @@ final class ReferenceCheck {
         TableDef referenced = version.catalog().table(key.referencedTableId());
         TableVersion found = version.table(key.referencedTableId());
         if (referenced == null || found == null) {
-            return new CheckResult("the referenced table is not there", key.name(), 0, "foreign key");
+            return new CheckResult("referenced table does not exist", key.name(), 0, "foreign key");
         }
         if (key.referencesPrimaryKey()) {
             return new ReferenceCheck(table, key, referenced, referenced.keyCodec(), found.rows())
@@ -56,7 +56,7 @@ final class ReferenceCheck {
         IndexDef index = referenced.index(key.referencedIndexId());
         IndexVersion entries = found.index(key.referencedIndexId());
         if (index == null || entries == null || !index.unique() || !index.isPublic()) {
-            return new CheckResult("the referenced unique index is not there", key.name(), 0, "foreign key");
+            return new CheckResult("referenced unique index does not exist", key.name(), 0, "foreign key");
         }
         return new ReferenceCheck(table, key, referenced, referenced.indexCodec(index), entries.entries())
                 .run(rows, cancellation);
@@ -74,9 +74,9 @@ final class ReferenceCheck {
             if (referencedKey != null) {
                 references++;
                 if (!keys.cursor(KeyRange.prefix(referencedKey)).next()) {
-                    faults.add("the row " + table.describeKey(cursor.key()) + " has "
-                            + IndexEntries.describe(table, codec, referencedKey) + ", which table "
-                            + referenced.name() + " does not have");
+                    faults.add("key " + IndexEntries.describe(table, codec, referencedKey) + " of row "
+                            + table.describeKey(cursor.key()) + " is not present in table \"" + referenced.name()
+                            + "\"");
                 }
             }
         }

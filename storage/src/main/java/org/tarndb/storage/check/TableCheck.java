@@ -48,8 +48,7 @@ public final class TableCheck {
     public static List<CheckResult> check(DatabaseVersion version, TableDef table, Cancellation cancellation) {
         TableVersion tableVersion = version.table(table.id());
         if (tableVersion == null) {
-            return List.of(
-                    new CheckResult("the table has no rows tree", table.name().toString(), 0, ""));
+            return List.of(new CheckResult("table has no row tree", table.name().toString(), 0, ""));
         }
         return new TableCheck(table, version, tableVersion, cancellation).run();
     }
@@ -76,16 +75,16 @@ public final class TableCheck {
         while (rows.next()) {
             count = counted(count);
             if (!table.layout().isWellFormed(rows.value())) {
-                faults.add("the row " + table.describeKey(rows.key()) + " does not have the table's layout");
+                faults.add("row " + table.describeKey(rows.key()) + " does not match the table's row layout");
             } else if (table.hasPrimaryKey()
                     && !Arrays.equals(rows.key(), table.keyCodec().keyOf(table.layout(), rows.value()))) {
-                faults.add("the row under the key " + table.describeKey(rows.key()) + " has another key");
+                faults.add("row stored under key " + table.describeKey(rows.key()) + " has a different primary key");
             } else {
                 checkNulls(rows, faults);
             }
         }
         if (count != version.rows().size()) {
-            faults.add("the tree says it has " + version.rows().size() + " rows but has " + count);
+            faults.add("expected " + version.rows().size() + " rows, found " + count);
         }
         return faults.result(table.name().toString(), count, "rows");
     }
@@ -93,8 +92,8 @@ public final class TableCheck {
     private void checkNulls(Cursor<byte[]> rows, Faults faults) {
         for (int i = 0; i < table.columns().size(); i++) {
             if (!table.columns().get(i).nullable() && table.layout().isNull(rows.value(), i)) {
-                faults.add("the row " + table.describeKey(rows.key()) + " has NULL in column "
-                        + table.columns().get(i).name());
+                faults.add("row " + table.describeKey(rows.key()) + " has NULL in not-null column \""
+                        + table.columns().get(i).name() + "\"");
             }
         }
     }
@@ -104,11 +103,11 @@ public final class TableCheck {
         IndexVersion found = version.index(def.id());
         Faults faults = new Faults();
         if (found == null) {
-            faults.add("the index has no tree");
+            faults.add("index has no tree");
             return faults.result(def.name(), 0, "");
         }
         if (def.isPublic() && !found.isComplete()) {
-            faults.add("the index is public but not complete");
+            faults.add("index is active but incomplete");
         }
         structure(found.entries(), faults);
         if (areReadable(index, found.entries(), faults)) {
@@ -126,7 +125,7 @@ public final class TableCheck {
         Cursor<byte[]> cursor = entries.cursor(KeyRange.all());
         while (cursor.next()) {
             if (!isReadable(index, cursor.key())) {
-                faults.add("the entry " + HexFormat.of().formatHex(cursor.key()) + " is not of the index");
+                faults.add("entry " + HexFormat.of().formatHex(cursor.key()) + " is malformed");
                 return false;
             }
         }
@@ -162,16 +161,16 @@ public final class TableCheck {
             }
         }
         if (found.entries().size() != expected) {
-            faults.add("there are " + found.entries().size() + " entries for " + expected + " rows");
+            faults.add("index has " + found.entries().size() + " entries for " + expected + " rows");
             strays(index, found, faults);
         }
     }
 
     private void compare(IndexEntries index, Cursor<byte[]> row, byte @Nullable [] value, Faults faults) {
         if (value == null) {
-            faults.add("the row " + table.describeKey(row.key()) + " has no entry");
+            faults.add("row " + table.describeKey(row.key()) + " has no entry");
         } else if (!Arrays.equals(value, index.value(row.value()))) {
-            faults.add("the entry of row " + table.describeKey(row.key()) + " has other included values than the row");
+            faults.add("included values in the entry of row " + table.describeKey(row.key()) + " do not match the row");
         }
     }
 
@@ -184,8 +183,8 @@ public final class TableCheck {
                     || !found.cursor().covers(rowKey)
                     || !table.layout().isWellFormed(row)
                     || !Arrays.equals(index.entry(row, rowKey), entries.key())) {
-                faults.add("the entry " + index.describe(entries.key()) + " of row " + table.describeKey(rowKey)
-                        + " belongs to no row");
+                faults.add("entry " + index.describe(entries.key()) + " of row " + table.describeKey(rowKey)
+                        + " has no matching row");
             }
         }
     }
@@ -196,7 +195,7 @@ public final class TableCheck {
         while (cursor.next()) {
             byte[] key = Arrays.copyOf(cursor.key(), index.keyLength(cursor.key()));
             if (last != null && Arrays.equals(last, key) && index.isConstrained(key)) {
-                faults.add("two rows have the key " + index.describe(key));
+                faults.add("duplicate key " + index.describe(key));
             }
             last = key;
         }
@@ -205,7 +204,7 @@ public final class TableCheck {
     private static void structure(Tree<byte[]> tree, Faults faults) {
         String problem = TreeCheck.firstProblem(tree);
         if (problem != null) {
-            faults.add("the tree is broken: " + problem);
+            faults.add("invalid tree structure: " + problem);
         }
     }
 

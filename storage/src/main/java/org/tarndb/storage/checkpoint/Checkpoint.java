@@ -72,13 +72,13 @@ public final class Checkpoint {
         RunEntry run = run(tree);
         Path path = directory.resolve(run.fileName());
         if (!files.exists(path)) {
-            throw Damage.missing(path, "the newest checkpoint needs it");
+            throw Damage.missing(path, "The latest checkpoint references this file.");
         }
         RunReader reader = RunReader.open(files, path);
         RunSummary found = reader.summary();
         if (!found.equals(run.summary())) {
             reader.close();
-            throw Damage.at(path, 0, "it is another run than the manifest names: " + found + ", not " + run.summary());
+            throw Damage.at(path, 0, "run does not match the manifest: expected " + run.summary() + ", found " + found);
         }
         return reader;
     }
@@ -86,7 +86,7 @@ public final class Checkpoint {
     RunEntry run(TreeRef tree) {
         RunEntry run = runs.get(tree);
         if (run == null) {
-            throw TarnException.internal("The checkpoint of CSN " + csn() + " has no " + tree);
+            throw TarnException.internal("checkpoint at CSN " + csn() + " does not contain " + tree);
         }
         return run;
     }

@@ -67,14 +67,15 @@ public final class CheckpointStore {
     private static Checkpoint read(FileSystem files, Path path, long sequence, UUID databaseId) {
         Manifest manifest = Manifest.read(files, path);
         if (!manifest.databaseId().equals(databaseId)) {
-            throw Damage.at(path, 0, "it belongs to database " + manifest.databaseId() + ", not to " + databaseId);
+            throw Damage.at(
+                    path, 0, "manifest belongs to database " + manifest.databaseId() + ", expected " + databaseId);
         }
         if (manifest.sequence() != sequence) {
-            throw Damage.at(path, 0, "it is checkpoint " + manifest.sequence() + " by its content");
+            throw Damage.at(path, 0, "sequence number " + manifest.sequence() + " does not match the file name");
         }
         Path directory = path.toAbsolutePath().getParent();
         if (directory == null) {
-            throw TarnException.internal(path + " is in no directory");
+            throw TarnException.internal(path + " has no parent directory");
         }
         return new Checkpoint(files, directory, manifest);
     }
@@ -97,7 +98,7 @@ public final class CheckpointStore {
         try {
             if (previous != null && csn < previous.csn()) {
                 throw TarnException.internal(
-                        "A checkpoint of CSN " + csn + " would follow one of CSN " + previous.csn());
+                        "checkpoint CSN " + csn + " is lower than previous checkpoint CSN " + previous.csn());
             }
             removeUnneeded(previous);
             long sequence = previous == null ? 1 : previous.manifest().sequence() + 1;
@@ -115,7 +116,7 @@ public final class CheckpointStore {
 
     private synchronized @Nullable Checkpoint startWriting() {
         if (writing) {
-            throw TarnException.internal("A checkpoint begins while another is being written");
+            throw TarnException.internal("another checkpoint is already in progress");
         }
         writing = true;
         return newest;

@@ -58,7 +58,7 @@ public final class CheckpointWriter implements AutoCloseable {
     /** Takes over the run of a tree that has not changed since the newest checkpoint, which has it. */
     public void reuse(TreeRef tree) {
         if (previous == null) {
-            throw TarnException.internal("There is no checkpoint to take " + tree + " from");
+            throw TarnException.internal("cannot reuse " + tree + " without a previous checkpoint");
         }
         runs.add(previous.run(tree));
     }
@@ -69,7 +69,7 @@ public final class CheckpointWriter implements AutoCloseable {
      */
     public Checkpoint commit() {
         if (ended) {
-            throw TarnException.internal("The checkpoint of CSN " + draft.csn() + " has ended");
+            throw TarnException.internal("checkpoint at CSN " + draft.csn() + " is already committed or aborted");
         }
         files.syncDirectory(directory);
         Manifest manifest = new Manifest(

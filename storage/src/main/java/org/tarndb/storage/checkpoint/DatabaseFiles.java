@@ -94,8 +94,7 @@ public final class DatabaseFiles implements AutoCloseable {
         Path directory = path.toAbsolutePath().normalize();
         requireUsable(files, directory);
         if (!files.exists(directory.resolve(DatabaseIdentity.FILE_NAME))) {
-            throw new TarnException(
-                    ErrorCode.CANNOT_CONNECT, "There is no database in " + directory + "; give the path of one");
+            throw new TarnException(ErrorCode.CANNOT_CONNECT, "database \"" + directory + "\" does not exist");
         }
         FileLease lease = files.lock(directory.resolve(LOCK_NAME), ProcessIdentity.describe());
         try {
@@ -146,9 +145,9 @@ public final class DatabaseFiles implements AutoCloseable {
         }
         if (!empty) {
             throw new TarnException(
-                    ErrorCode.BACKUP_TARGET_NOT_EMPTY,
-                    "Cannot write a backup to " + directory
-                            + ": something is there; give an empty directory or a new path");
+                            ErrorCode.BACKUP_TARGET_NOT_EMPTY,
+                            "backup target \"" + directory + "\" exists and is not an empty directory")
+                    .withHint("Specify an empty directory or a new path.");
         }
     }
 
@@ -193,36 +192,36 @@ public final class DatabaseFiles implements AutoCloseable {
     private static void requireUsable(FileSystem files, Path directory) {
         if (files.exists(directory) && !files.isDirectory(directory)) {
             throw new TarnException(
-                    ErrorCode.CANNOT_CONNECT,
-                    "Cannot open database " + directory
-                            + ": it is a file. A Tarn database is a directory; give the path of one, or a new path");
+                            ErrorCode.CANNOT_CONNECT, "could not open database \"" + directory + "\": not a directory")
+                    .withHint("Specify a database directory or a new path.");
         }
         if (files.exists(directory.resolve(DatabaseIdentity.FILE_NAME))) {
             return;
         }
         if (files.exists(directory.resolve(OpenCounter.FILE_NAME))) {
             throw Damage.missing(
-                    directory.resolve(DatabaseIdentity.FILE_NAME), "there are a database's other files beside it");
+                    directory.resolve(DatabaseIdentity.FILE_NAME), "The directory contains other database files.");
         }
         if (files.exists(directory.resolve(UNFINISHED_NAME))) {
             throw new TarnException(
-                    ErrorCode.CANNOT_CONNECT,
-                    "Cannot open database " + directory
-                            + ": it is a backup that was not finished. Delete the directory and make the backup again");
+                            ErrorCode.CANNOT_CONNECT,
+                            "could not open database \"" + directory + "\": backup is incomplete")
+                    .withHint("Delete the directory and repeat the backup.");
         }
         for (Path path : files.list(directory)) {
             String name = CheckpointNames.nameOf(path);
             if (!OURS.contains(name)) {
                 throw new TarnException(
-                        ErrorCode.CANNOT_CONNECT,
-                        "There is no database in " + directory + ", and none can be: it holds other files, such as "
-                                + name + ". Give the path of a database, an empty directory, or a new path");
+                                ErrorCode.CANNOT_CONNECT,
+                                "directory \"" + directory + "\" is not empty and does not contain a database")
+                        .withDetail("The directory contains \"" + name + "\".")
+                        .withHint("Specify a database directory, an empty directory or a new path.");
             }
         }
         if (!JournalStart.isUnused(files, directory.resolve(JOURNAL_NAME))
                 || !files.list(directory.resolve(CHECKPOINT_NAME)).isEmpty()) {
             throw Damage.missing(
-                    directory.resolve(DatabaseIdentity.FILE_NAME), "there are a database's other files beside it");
+                    directory.resolve(DatabaseIdentity.FILE_NAME), "The directory contains other database files.");
         }
     }
 
@@ -238,7 +237,7 @@ public final class DatabaseFiles implements AutoCloseable {
 
     private static void requireDirectory(FileSystem files, Path directory) {
         if (!files.isDirectory(directory)) {
-            throw Damage.missing(directory, "the database's directory must have it");
+            throw Damage.missing(directory, "Every database has this subdirectory.");
         }
     }
 

@@ -84,7 +84,7 @@ record Manifest(UUID databaseId, long sequence, long csn, byte[] properties, byt
             try {
                 return decode(body);
             } catch (BufferUnderflowException e) {
-                throw Damage.at(path, length, "the checkpoint manifest is shorter than its content");
+                throw Damage.at(path, length, "checkpoint manifest is truncated");
             }
         }
     }

@@ -17,7 +17,7 @@ import org.tarndb.storage.format.Sealed;
  * and a full disk does not keep a database from being opened.
  */
 final class OpenCounter {
-    static final FileKind KIND = new FileKind("TARN-OPN", 1, "count of openings");
+    static final FileKind KIND = new FileKind("TARN-OPN", 1, "open counter");
     static final String FILE_NAME = "tarn.opens";
     static final String TEMPORARY_NAME = FILE_NAME + ".tmp";
 

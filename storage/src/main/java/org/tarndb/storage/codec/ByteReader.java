@@ -2,8 +2,8 @@ package org.tarndb.storage.codec;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.Damage;
 
 /**
  * Reads what a {@link ByteWriter} wrote. Every method throws FILE_CORRUPTED where the bytes end too soon or make no
@@ -46,7 +46,7 @@ public final class ByteReader {
     private void nextPart() {
         do {
             if (nextPart == parts.size()) {
-                throw damaged("it ends at byte " + size);
+                throw damaged("unexpected end of data at offset " + size);
             }
             partOffset += part.length;
             part = parts.get(nextPart++);
@@ -61,7 +61,7 @@ public final class ByteReader {
     public boolean getBoolean() {
         int value = getByte();
         if (value > 1) {
-            throw damaged("byte " + (offset() - 1) + " is no truth value");
+            throw damaged("invalid boolean at offset " + (offset() - 1));
         }
         return value == 1;
     }
@@ -75,14 +75,14 @@ public final class ByteReader {
                 return value;
             }
         }
-        throw damaged("the number before byte " + offset() + " does not end");
+        throw damaged("unterminated varint before offset " + offset());
     }
 
     /** A number that counts or measures what follows in the same bytes. */
     public int getCount() {
         long value = getUnsigned();
         if (value < 0 || value > Math.min(size, Integer.MAX_VALUE)) {
-            throw damaged("the count " + value + " before byte " + offset() + " is larger than all of it");
+            throw damaged("count " + value + " before offset " + offset() + " exceeds the data size");
         }
         return (int) value;
     }
@@ -90,7 +90,7 @@ public final class ByteReader {
     public int getInt() {
         long value = getUnsigned();
         if (value < 0 || value > Integer.MAX_VALUE) {
-            throw damaged("the number " + value + " before byte " + offset() + " is too large");
+            throw damaged("integer " + value + " before offset " + offset() + " is out of range");
         }
         return (int) value;
     }
@@ -98,7 +98,7 @@ public final class ByteReader {
     public byte[] getBytes() {
         int count = getCount();
         if (count > size - offset()) {
-            throw damaged("it ends at byte " + size);
+            throw damaged("unexpected end of data at offset " + size);
         }
         byte[] bytes = new byte[count];
         for (int to = 0; to < count; ) {
@@ -125,23 +125,18 @@ public final class ByteReader {
     public void requireVersion(int known) {
         int version = getByte();
         if (version != known) {
-            throw new TarnException(
-                    ErrorCode.FILE_FORMAT_UNKNOWN,
-                    source + " has format version " + version + "; this release of Tarn reads version " + known
-                            + ". Open the database with a release that knows version " + version);
+            throw Damage.unknownVersion(source, version, known);
         }
     }
 
     /** Throws FILE_CORRUPTED unless all bytes have been read. */
     public void requireEnd() {
         if (offset() != size) {
-            throw damaged("it goes on after byte " + offset());
+            throw damaged("unexpected trailing data at offset " + offset());
         }
     }
 
     public TarnException damaged(String what) {
-        return new TarnException(
-                ErrorCode.FILE_CORRUPTED,
-                source + " is damaged: " + what + ". Nothing was changed; restore the database from a backup");
+        return Damage.corrupted(source + " is corrupted: " + what);
     }
 }

@@ -104,9 +104,7 @@ public final class ByteWriter {
     public byte[] toBytes() {
         long size = (long) fullParts.size() * partBytes + length;
         if (size > MAX_ARRAY_BYTES) {
-            throw new TarnException(
-                    ErrorCode.LIMIT_EXCEEDED,
-                    "the database's schema takes " + size + " bytes; an array can't be that long");
+            throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "serialized catalog is too large (" + size + " bytes)");
         }
         byte[] bytes = new byte[(int) size];
         int to = 0;

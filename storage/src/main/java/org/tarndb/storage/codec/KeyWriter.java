@@ -161,7 +161,7 @@ public final class KeyWriter {
                 putLong(((UUID) value).getMostSignificantBits());
                 putLong(((UUID) value).getLeastSignificantBits());
             }
-            default -> throw new IllegalArgumentException(type + " is not held as an object");
+            default -> throw new IllegalArgumentException(type + " is not represented as an object");
         }
     }
 
@@ -176,7 +176,8 @@ public final class KeyWriter {
         int skip = magnitude[0] == 0 ? 1 : 0;
         int digits = magnitude.length - skip;
         if (digits >= 0x7F) {
-            throw new TarnException(ErrorCode.NUMERIC_OUT_OF_RANGE, "the number " + value + " is too long for a key");
+            throw new TarnException(
+                    ErrorCode.NUMERIC_OUT_OF_RANGE, "numeric value " + value + " has too many digits for a key");
         }
         put((byte) (negative ? 0x7F - digits : 0x80 + digits));
         ensure(digits);

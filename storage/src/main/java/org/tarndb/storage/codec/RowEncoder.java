@@ -42,7 +42,8 @@ final class RowEncoder {
         }
         if (variableBytes > SqlType.MAX_LENGTH) {
             throw new TarnException(
-                    ErrorCode.LIMIT_EXCEEDED, "the row has " + variableBytes + " bytes; a row may have 1 GiB");
+                    ErrorCode.LIMIT_EXCEEDED,
+                    "row is too big: size " + variableBytes + ", maximum size " + SqlType.MAX_LENGTH);
         }
         int width = variableBytes < 1 << 8 ? 1 : variableBytes < 1 << 16 ? 2 : 4;
         byte[] row = new byte[format.fixedEnd() + width * variable.length + (int) variableBytes];
@@ -86,7 +87,7 @@ final class RowEncoder {
             case BINARY, VARBINARY -> (byte[]) value;
             case DECIMAL ->
                 ((BigDecimal) value).setScale(type.scale()).unscaledValue().toByteArray();
-            default -> throw new IllegalArgumentException(type + " is of fixed width");
+            default -> throw new IllegalArgumentException(type + " is a fixed-width type");
         };
     }
 

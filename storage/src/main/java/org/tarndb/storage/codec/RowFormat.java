@@ -75,7 +75,7 @@ final class RowFormat implements RowReader {
             case TIMESTAMP_WITH_TIME_ZONE -> 12;
             case UUID -> 16;
             case CHAR, VARCHAR, BINARY, VARBINARY -> 0;
-            case NULL -> throw new IllegalArgumentException("no column has the type NULL");
+            case NULL -> throw new IllegalArgumentException("a column cannot have type NULL");
         };
     }
 
@@ -172,7 +172,7 @@ final class RowFormat implements RowReader {
             case UUID -> {
                 return new UUID((long) LONG.get(row, at), (long) LONG.get(row, at + 8));
             }
-            default -> throw new IllegalArgumentException(type + " is not held as an object");
+            default -> throw new IllegalArgumentException(type + " is not represented as an object");
         }
     }
 

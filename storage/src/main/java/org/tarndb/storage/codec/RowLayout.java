@@ -80,10 +80,10 @@ public final class RowLayout implements RowReader {
     private EarlierRows earlier(byte[] row) {
         EarlierRows found = find(schemaId(row));
         if (found == null) {
-            throw new TarnException(
-                    ErrorCode.SCHEMA_CHANGED,
-                    "a row of the table's schema " + schemaId(row) + " was met by a statement that began with schema "
-                            + schemaId + ": the table was altered meanwhile; run the transaction again");
+            throw new TarnException(ErrorCode.SCHEMA_CHANGED, "table was altered concurrently")
+                    .withDetail("The statement uses row schema " + schemaId + " but read a row with schema "
+                            + schemaId(row) + ".")
+                    .withHint("Retry the transaction.");
         }
         return found;
     }

@@ -76,7 +76,7 @@ public final class RowSchemas {
 
     private static void require(Set<Integer> seen, int id, int end) {
         if (id < 0 || id >= end || !seen.add(id)) {
-            throw new IllegalArgumentException("the id " + id + " is out of range or given twice");
+            throw new IllegalArgumentException("duplicate or out-of-range ID " + id);
         }
     }
 
@@ -195,9 +195,9 @@ public final class RowSchemas {
     private RowSchemas next(int lastId, List<Column> changed) {
         if (earlier.size() == MAX_EARLIER) {
             throw new TarnException(
-                    ErrorCode.LIMIT_EXCEEDED,
-                    "columns of the table were added or dropped " + MAX_EARLIER
-                            + " times since its rows were last written anew; copy it into a new table");
+                            ErrorCode.LIMIT_EXCEEDED, "too many column changes since the table was last rewritten")
+                    .withDetail("The maximum is " + MAX_EARLIER + ".")
+                    .withHint("Copy the rows into a new table.");
         }
         List<Earlier> more = new ArrayList<>(earlier);
         more.add(new Earlier(schemaId, stored()));

@@ -39,7 +39,7 @@ final class Text {
             if (codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE) {
                 throw new TarnException(
                         ErrorCode.INVALID_PARAMETER_VALUE,
-                        "the string has half a surrogate pair at position " + i + " and is not valid Unicode text");
+                        "invalid Unicode string: unpaired surrogate at position " + i);
             }
             i += Character.charCount(codePoint);
         }

@@ -13,30 +13,26 @@ final class IoFailure {
 
     /** @param action what was tried, to follow "cannot" */
     static TarnException of(String action, Path path, IOException cause) {
+        String prefix = "could not " + action + " \"" + path + "\": ";
         if (isDiskFull(cause)) {
-            return new TarnException(
-                    ErrorCode.DISK_FULL,
-                    "Cannot " + action + " " + path
-                            + ": the disk is full. Free some space, then try again; a database that has stopped is to be opened again",
-                    cause);
+            return new TarnException(ErrorCode.DISK_FULL, prefix + "no space left on device", cause)
+                    .withHint("Free some disk space and retry. If the database has stopped, reopen it.");
         }
-        return new TarnException(ErrorCode.IO_ERROR, "Cannot " + action + " " + path + ": " + reason(cause), cause);
-    }
-
-    /** Some exceptions say that a file is not found, or denied, and tell only in brackets why. */
-    private static String reason(IOException cause) {
-        String message = cause.getMessage();
+        // FileNotFoundException covers several failures and gives the real reason only in its message.
         String text = lowerCase(cause);
         if (text.contains("read-only file system")) {
-            return "the file system is read-only: mount it for writing, or use a copy. Tarn writes to a database's"
-                    + " directory even where it is only read or checked";
+            return new TarnException(ErrorCode.IO_ERROR, prefix + "read-only file system", cause)
+                    .withDetail("Tarn needs write access to the directory even to read or check a database.")
+                    .withHint("Mount the file system read-write, or use a copy of the database.");
         }
         if (cause instanceof AccessDeniedException || text.contains("permission denied")) {
-            return "the user of this process may not. Give it the right to read and write the files of the directory";
+            return new TarnException(ErrorCode.IO_ERROR, prefix + "permission denied", cause)
+                    .withHint("Grant this process read and write access to the directory and its files.");
         }
         // The file exceptions of java.nio.file carry the path alone; their class says what happened.
         String kind = cause.getClass().getSimpleName().replace("Exception", "");
-        return kind.equals("IO") ? String.valueOf(message) : kind + " (" + message + ")";
+        String reason = kind.equals("IO") ? cause.getMessage() : kind + " (" + cause.getMessage() + ")";
+        return new TarnException(ErrorCode.IO_ERROR, prefix + reason, cause);
     }
 
     /** The JDK has no exception for it: the message is the operating system's (Linux, macOS; quota; Windows). */

@@ -151,7 +151,7 @@ enum LocalFileSystem implements FileSystem {
         try {
             Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw IoFailure.of("rename to " + to.getFileName(), from, e);
+            throw IoFailure.of("rename \"" + from + "\" to", to, e);
         }
     }
 
@@ -163,9 +163,9 @@ enum LocalFileSystem implements FileSystem {
         } catch (FileAlreadyExistsException e) {
             return false;
         } catch (UnsupportedOperationException e) {
-            throw IoFailure.of("link as " + name, file, new IOException("hard links are not supported there", e));
+            throw IoFailure.of("link \"" + file + "\" to", name, new IOException("hard links are not supported", e));
         } catch (IOException e) {
-            throw IoFailure.of("link as " + name, file, e);
+            throw IoFailure.of("link \"" + file + "\" to", name, e);
         }
     }
 

@@ -62,7 +62,7 @@ final class LocalLease implements FileLease {
         Path directory = lockFile.toAbsolutePath().getParent();
         Path name = lockFile.getFileName();
         if (directory == null || name == null) {
-            throw new IOException("not a file in a directory");
+            throw new IOException("path has no parent directory");
         }
         return directory.toRealPath().resolve(name);
     }
@@ -100,9 +100,9 @@ final class LocalLease implements FileLease {
 
     static TarnException inUse(Path lockFile, String owner) {
         return new TarnException(
-                ErrorCode.DATABASE_IN_USE,
-                "Database directory " + lockFile.getParent() + " is in use by " + owner
-                        + ". A database is opened by one process at a time: close it there, then connect again");
+                        ErrorCode.DATABASE_IN_USE,
+                        "database directory \"" + lockFile.getParent() + "\" is in use by " + owner)
+                .withHint("Only one process can open a database at a time. Close the database there and reconnect.");
     }
 
     @Override

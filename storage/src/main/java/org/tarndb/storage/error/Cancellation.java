@@ -58,7 +58,7 @@ public final class Cancellation {
      */
     public void cancel(TarnException why) {
         if (this == NEVER) {
-            throw new UnsupportedOperationException("This work cannot be cancelled");
+            throw new UnsupportedOperationException("Cancellation.never() cannot be canceled");
         }
         List<Runnable> toRun;
         synchronized (this) {
@@ -92,7 +92,7 @@ public final class Cancellation {
         if (isCancelled()) {
             TarnException why = reason();
             if (why != null) {
-                throw new TarnException(why.code(), String.valueOf(why.getMessage()), why);
+                throw why.wrap(why.code(), why.primaryMessage());
             }
         }
     }

@@ -13,24 +13,24 @@ public final class Damage {
      * @param what what is wrong there, a clause
      */
     public static TarnException at(Path file, long offset, String what) {
-        return new TarnException(
-                ErrorCode.FILE_CORRUPTED,
-                "File " + file + " is damaged at offset " + offset + ": " + what
-                        + ". Nothing was changed. Keep a copy of the database directory and restore it from a backup");
+        return corrupted("file \"" + file + "\" is corrupted at offset " + offset + ": " + what);
     }
 
-    public static TarnException missing(Path file, String what) {
-        return new TarnException(
-                ErrorCode.FILE_CORRUPTED,
-                "File " + file + " is missing: " + what
-                        + ". Nothing was changed. Keep a copy of the database directory and restore it from a backup");
+    /** Creates the FILE_CORRUPTED error for a missing file. The detail is a sentence that explains why it is needed. */
+    public static TarnException missing(Path file, String detail) {
+        return corrupted("file \"" + file + "\" is missing").withDetail(detail);
     }
 
-    static TarnException unknownVersion(Path file, FileKind kind, int version) {
-        return new TarnException(
-                ErrorCode.FILE_FORMAT_UNKNOWN,
-                "File " + file + " (" + kind.description() + ") has format version " + version
-                        + "; this release of Tarn reads version " + kind.version()
-                        + ". Open the database with a release that knows version " + version);
+    /** Creates a FILE_CORRUPTED error with the standard hint. */
+    public static TarnException corrupted(String message) {
+        return new TarnException(ErrorCode.FILE_CORRUPTED, message)
+                .withHint("No data was modified. Keep a copy of the database directory and restore from a backup.");
+    }
+
+    /** Creates the FILE_FORMAT_UNKNOWN error for the file or record that {@code source} describes. */
+    public static TarnException unknownVersion(String source, int version, int supportedVersion) {
+        return new TarnException(ErrorCode.FILE_FORMAT_UNKNOWN, source + " has unsupported format version " + version)
+                .withDetail("This release of Tarn supports format version " + supportedVersion + ".")
+                .withHint("Open the database with the release of Tarn that created it.");
     }
 }

@@ -53,7 +53,7 @@ public final class Sealed {
         byte[] section = new byte[Math.max(length, 0)];
         int read = length < OVERHEAD_BYTES ? 0 : file.read(offset, section, 0, length);
         if (read < length || length < OVERHEAD_BYTES) {
-            throw Damage.at(path, offset + read, "the " + kind.description() + " ends too early");
+            throw Damage.at(path, offset + read, kind.description() + " is truncated");
         }
         check(kind, path, offset, section);
         return section;
@@ -68,23 +68,23 @@ public final class Sealed {
     private static void check(FileKind kind, Path path, long offset, byte[] section) {
         byte[] magic = kind.magicBytes();
         if (!Arrays.equals(section, 0, magic.length, magic, 0, magic.length)) {
-            throw Damage.at(path, offset, "this is no " + kind.description());
+            throw Damage.at(path, offset, "invalid magic number in " + kind.description());
         }
         ByteBuffer fields = ByteBuffer.wrap(section);
         // A newer version may be longer: then the checksum is at the place that its own length gives.
         int length = fields.getInt(LENGTH_OFFSET);
         if (length < OVERHEAD_BYTES || length > section.length) {
-            throw Damage.at(path, offset + LENGTH_OFFSET, "the length of the " + kind.description() + " is wrong");
+            throw Damage.at(path, offset + LENGTH_OFFSET, "invalid length of " + kind.description());
         }
         if (Crc32c.of(section, 0, length - CRC_BYTES) != fields.getInt(length - CRC_BYTES)) {
-            throw Damage.at(path, offset, "the checksum of the " + kind.description() + " is wrong");
+            throw Damage.at(path, offset, "checksum mismatch in " + kind.description());
         }
         int version = fields.getInt(VERSION_OFFSET);
         if (version != kind.version()) {
-            throw Damage.unknownVersion(path, kind, version);
+            throw Damage.unknownVersion(kind.description() + " in file \"" + path + "\"", version, kind.version());
         }
         if (length != section.length) {
-            throw Damage.at(path, offset + LENGTH_OFFSET, "the length of the " + kind.description() + " is wrong");
+            throw Damage.at(path, offset + LENGTH_OFFSET, "invalid length of " + kind.description());
         }
     }
 }

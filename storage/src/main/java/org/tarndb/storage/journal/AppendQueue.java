@@ -55,11 +55,10 @@ final class AppendQueue {
     /** @throws TarnException DATABASE_CLOSED; what the journal's thread ended with */
     synchronized void add(long csn, JournalRecord record, Durability durability) {
         if (ended != null) {
-            throw new TarnException(ended.code(), String.valueOf(ended.getMessage()), ended);
+            throw ended.wrap(ended.code(), ended.primaryMessage());
         }
         if (closing) {
-            throw new TarnException(
-                    ErrorCode.DATABASE_CLOSED, "The journal was closed before CSN " + csn + " was appended");
+            throw new TarnException(ErrorCode.DATABASE_CLOSED, "cannot append CSN " + csn + ": journal is closed");
         }
         entries.add(new Entry(csn, record, durability));
         bytes += record.sizeBytes();

@@ -46,7 +46,7 @@ public final class FileJournal implements Journal {
     @Override
     public synchronized void start(Listener listener) {
         if (thread != null) {
-            throw TarnException.internal("The journal was started twice");
+            throw TarnException.internal("journal is already started");
         }
         thread = env.threads().start(name, () -> worker.run(queue, listener));
     }

@@ -57,7 +57,7 @@ public final class JournalReader implements AutoCloseable {
         if (all.isEmpty() && afterCsn > 0) {
             throw Damage.missing(
                     directory.resolve("*.journal"),
-                    "there is a checkpoint, of CSN " + afterCsn + ", and none deletes the last journal segment");
+                    "A checkpoint exists at CSN " + afterCsn + ", but the journal has no segments.");
         }
         int first = firstNeeded(files, all, databaseId, afterCsn);
         JournalReader reader = new JournalReader(files, databaseId, afterCsn, all.subList(first, all.size()));
@@ -79,7 +79,7 @@ public final class JournalReader implements AutoCloseable {
                 if (i == 0 || all.get(i - 1).sequence() != all.get(i).sequence() - 1) {
                     throw Damage.missing(
                             all.get(i).neighbour(-1),
-                            "a journal segment, with records after CSN " + afterCsn + " up to " + previousCsn);
+                            "Recovery needs the journal records after CSN " + afterCsn + " up to " + previousCsn + ".");
                 }
             }
         }
@@ -153,7 +153,7 @@ public final class JournalReader implements AutoCloseable {
             if (continued.has(JournalLayout.FLAG_FIRST)
                     || continued.has(JournalLayout.FLAG_CLOSED)
                     || continued.csn() != frame.csn()) {
-                throw Damage.at(reading.name().path(), last.endOffset(), "a record is not continued as it should be");
+                throw Damage.at(reading.name().path(), last.endOffset(), "invalid continuation frame");
             }
             parts.add(continued.payload());
             last = continued;
@@ -168,11 +168,10 @@ public final class JournalReader implements AutoCloseable {
 
     private void checkOrder(SegmentReader reading, Frame frame) {
         if (!frame.has(JournalLayout.FLAG_FIRST)) {
-            throw Damage.at(reading.name().path(), offset, "a record begins in its middle");
+            throw Damage.at(reading.name().path(), offset, "unexpected continuation frame");
         }
         if (frame.csn() <= lastCsn) {
-            throw Damage.at(
-                    reading.name().path(), offset, "the record's CSN " + frame.csn() + " comes after " + lastCsn);
+            throw Damage.at(reading.name().path(), offset, "out-of-order CSN " + frame.csn() + " after CSN " + lastCsn);
         }
     }
 
@@ -192,7 +191,8 @@ public final class JournalReader implements AutoCloseable {
         }
         SegmentName name = remaining.getFirst();
         if (name.sequence() != done.header().sequence() + 1) {
-            throw Damage.missing(done.name().neighbour(1), "a journal segment, with records after CSN " + lastCsn);
+            throw Damage.missing(
+                    done.name().neighbour(1), "Recovery needs the journal records after CSN " + lastCsn + ".");
         }
         SegmentReader following = SegmentReader.open(files, name, databaseId);
         done.close();
@@ -206,17 +206,17 @@ public final class JournalReader implements AutoCloseable {
     private void checkLink(SegmentReader done, SegmentReader following) {
         SegmentHeader header = following.header();
         if (header.previousSalt() != done.header().salt()) {
-            throw Damage.at(done.name().path(), 0, "it is not the segment that the next one follows");
+            throw Damage.at(done.name().path(), 0, "salt does not match the header of the next segment");
         }
         if (header.previousEnd() != offset) {
             throw Damage.at(
                     done.name().path(),
                     offset,
-                    "no valid record begins here, but the next segment says that this one ends at offset "
-                            + header.previousEnd());
+                    "invalid record before the end of the segment at byte " + header.previousEnd());
         }
         if (header.previousCsn() < lastCsn) {
-            throw Damage.at(following.name().path(), 0, "it begins before CSN " + lastCsn + " of the segment before");
+            throw Damage.at(
+                    following.name().path(), 0, "segment overlaps the previous segment, which ends at CSN " + lastCsn);
         }
     }
 

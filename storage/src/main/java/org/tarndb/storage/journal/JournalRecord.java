@@ -20,7 +20,7 @@ public final class JournalRecord {
         long size = 0;
         for (byte[] part : parts) {
             if (part.length > MAX_PART_BYTES) {
-                throw TarnException.internal("a part of a journal record has " + part.length + " bytes");
+                throw TarnException.internal("journal record part is too large: " + part.length + " bytes");
             }
             size += part.length;
         }

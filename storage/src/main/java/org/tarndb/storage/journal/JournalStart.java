@@ -33,8 +33,7 @@ public final class JournalStart {
     /** @throws org.tarndb.storage.error.TarnException FILE_CORRUPTED where there is no segment */
     public static void requireThere(FileSystem files, Path directory) {
         if (SegmentName.list(files, directory).isEmpty()) {
-            throw Damage.missing(
-                    directory.resolve("*.journal"), "a database has a journal segment from its creation on");
+            throw Damage.missing(directory.resolve("*.journal"), "Every database has at least one journal segment.");
         }
     }
 

@@ -10,6 +10,9 @@ import org.tarndb.storage.journal.AppendQueue.Work;
 
 /** What the thread of a {@link FileJournal} does. All is that thread's but where it says otherwise. */
 final class JournalWorker {
+    private static final String OUTCOME_UNKNOWN_DETAIL =
+            "Commits that were in progress may or may not be present when the database is reopened.";
+
     private final Env env;
     private final SyncPolicy policy;
     private final SegmentSequence segments;
@@ -34,9 +37,9 @@ final class JournalWorker {
 
     /** Made before it is needed, which may be when there is no memory. */
     private final TarnException outOfMemory = new TarnException(
-            ErrorCode.OUTCOME_UNKNOWN,
-            "The journal's thread ran out of memory: commits that were under way may be found when the database is"
-                    + " opened again. Close it, give the JVM more memory and open it again");
+                    ErrorCode.OUTCOME_UNKNOWN, "journal thread ran out of memory")
+            .withDetail(OUTCOME_UNKNOWN_DETAIL)
+            .withHint("Close the database, increase the JVM heap size and reopen the database.");
 
     /** @param lastCsn of what was read, which is durable */
     JournalWorker(Env env, SyncPolicy policy, SegmentSequence segments, long lastCsn) {
@@ -66,7 +69,7 @@ final class JournalWorker {
     void throwCloseFailure() {
         TarnException thrown = closeFailure;
         if (thrown != null) {
-            throw new TarnException(thrown.code(), String.valueOf(thrown.getMessage()), thrown);
+            throw thrown.wrap(thrown.code(), thrown.primaryMessage());
         }
     }
 
@@ -123,7 +126,7 @@ final class JournalWorker {
     }
 
     private static TarnException ended(Throwable thrown) {
-        return new TarnException(ErrorCode.INTERNAL_ERROR, "The journal's thread failed: " + thrown, thrown);
+        return new TarnException(ErrorCode.INTERNAL_ERROR, "journal thread failed: " + thrown, thrown);
     }
 
     /** Nobody has a reason to interrupt the journal's thread, so an interrupt is dropped. */
@@ -278,12 +281,9 @@ final class JournalWorker {
             return cause;
         } catch (RuntimeException | Error e) {
             cause.addSuppressed(e);
-            return new TarnException(
-                    ErrorCode.OUTCOME_UNKNOWN,
-                    "The journal failed, and what had been written could not be taken back (" + e.getMessage()
-                            + "): commits that were under way may be found when the database is opened again. "
-                            + cause.getMessage(),
-                    cause);
+            String reason = e instanceof TarnException error ? error.primaryMessage() : e.toString();
+            return cause.wrap(ErrorCode.OUTCOME_UNKNOWN, "journal failed: " + cause.primaryMessage())
+                    .withDetail("The failed write could not be undone (" + reason + "). " + OUTCOME_UNKNOWN_DETAIL);
         }
     }
 }

@@ -39,11 +39,14 @@ record SegmentHeader(
                 body.getLong(),
                 body.getLong());
         if (!header.databaseId.equals(databaseId)) {
-            throw Damage.at(path, 0, "it belongs to database " + header.databaseId + ", not to " + databaseId);
+            throw Damage.at(path, 0, "segment belongs to database " + header.databaseId + ", expected " + databaseId);
         }
         if (header.sequence != name.sequence() || header.firstCsn != name.firstCsn()) {
             throw Damage.at(
-                    path, 0, "it is segment " + header.sequence + " from CSN " + header.firstCsn + " by its content");
+                    path,
+                    0,
+                    "sequence number " + header.sequence + " and first CSN " + header.firstCsn
+                            + " do not match the file name");
         }
         return header;
     }

@@ -83,7 +83,7 @@ final class SegmentSequence implements AutoCloseable {
         for (long at = from; at < to; ) {
             int length = file.read(at, part, 0, (int) Math.min(part.length, to - at));
             if (length == 0) {
-                throw TarnException.internal("a journal segment of " + to + " bytes ends at " + at);
+                throw TarnException.internal("journal segment ends at offset " + at + ", expected " + to);
             }
             file.write(at, part, 0, length);
             at += length;

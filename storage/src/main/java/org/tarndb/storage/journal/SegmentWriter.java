@@ -60,7 +60,7 @@ final class SegmentWriter implements AutoCloseable {
     /** Buffered, or written, on return: a frame for each part. */
     void append(long csn, JournalRecord record) {
         if (csn <= lastCsn) {
-            throw TarnException.internal("CSN " + csn + " is appended to the journal after " + lastCsn);
+            throw TarnException.internal("cannot append CSN " + csn + " to the journal after CSN " + lastCsn);
         }
         int last = record.parts().size() - 1;
         for (int i = 0; i <= last; i++) {

@@ -24,7 +24,7 @@ public record SyncPolicy(Durability durability, long intervalNanos) {
 
     public SyncPolicy {
         if (durability == Durability.DEFAULT) {
-            throw new IllegalArgumentException("a policy can't refer to itself");
+            throw new IllegalArgumentException("durability must not be DEFAULT");
         }
         if (intervalNanos <= 0) {
             throw new IllegalArgumentException("intervalNanos must be positive: " + intervalNanos);

@@ -31,11 +31,9 @@ final class TailCheck {
             if (frame == null) {
                 offset += JournalLayout.ALIGNMENT_BYTES;
             } else if (frame.syncedTo() > invalidOffset) {
-                throw Damage.at(
-                        segment.name().path(),
-                        invalidOffset,
-                        "this part of the journal was once forced to disk, says the record at offset " + offset
-                                + " (CSN " + frame.csn() + ")");
+                throw Damage.at(segment.name().path(), invalidOffset, "invalid frame in a synced part of the journal")
+                        .withDetail("The record with CSN " + frame.csn() + " at byte " + offset
+                                + " was written after this part had been forced to disk.");
             } else {
                 offset = frame.endOffset();
             }

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 public record TornTail(Path file, long offset, long bytes) {
     /** A line for the log. */
     public String note() {
-        return "The journal ends in an incomplete write: " + bytes + " bytes from offset " + offset + " of " + file
-                + " are cut. They were never reported durable";
+        return "The journal ends in an incomplete write: discarding " + bytes + " bytes at offset " + offset + " of \""
+                + file + "\"";
     }
 }

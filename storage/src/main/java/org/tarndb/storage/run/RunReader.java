@@ -48,7 +48,7 @@ public final class RunReader implements AutoCloseable {
         long size = file.size();
         long footerOffset = size - RunLayout.FOOTER_BYTES;
         if (footerOffset < RunLayout.HEADER_BYTES) {
-            throw Damage.at(path, size, "the run ends too early");
+            throw Damage.at(path, size, "run is truncated");
         }
         byte[] footer = Sealed.read(RunLayout.FOOTER, path, file, footerOffset, RunLayout.FOOTER_BYTES);
         ByteBuffer fields = Sealed.body(footer);
@@ -57,11 +57,11 @@ public final class RunReader implements AutoCloseable {
         long indexOffset = fields.getLong();
         int indexLength = fields.getInt();
         if (indexOffset < RunLayout.HEADER_BYTES || indexOffset + indexLength != footerOffset) {
-            throw Damage.at(path, footerOffset, "the run footer does not fit the file");
+            throw Damage.at(path, footerOffset, "run footer does not match the file size");
         }
         byte[] index = Sealed.read(RunLayout.INDEX, path, file, indexOffset, indexLength);
         if (Sealed.checksum(index) != fields.getInt()) {
-            throw Damage.at(path, indexOffset, "the run index is not the one that the footer names");
+            throw Damage.at(path, indexOffset, "run index does not match the checksum in the footer");
         }
         return withIndex(path, file, summary, blockCount, indexOffset, Sealed.body(index));
     }
@@ -76,7 +76,7 @@ public final class RunReader implements AutoCloseable {
             }
             return new RunReader(path, file, summary, blocks, lastKey);
         } catch (BufferUnderflowException | NegativeArraySizeException e) {
-            throw Damage.at(path, indexOffset, "the run index is shorter than its content");
+            throw Damage.at(path, indexOffset, "run index is truncated");
         }
     }
 
@@ -138,7 +138,7 @@ public final class RunReader implements AutoCloseable {
         byte[] bytes = new byte[handle.length()];
         int read = file.read(handle.offset(), bytes, 0, bytes.length);
         if (read < bytes.length || Crc32c.of(bytes, 0, bytes.length) != handle.checksum()) {
-            throw Damage.at(path, handle.offset(), "the checksum of block " + number + " of the run is wrong");
+            throw Damage.at(path, handle.offset(), "checksum mismatch in run block " + number);
         }
         return new BlockCursor(bytes);
     }

@@ -48,7 +48,7 @@ public final class RunWriter implements AutoCloseable {
      */
     public void add(byte[] key, byte[] value) {
         if (lastKey != null && Arrays.compareUnsigned(lastKey, key) >= 0) {
-            throw TarnException.internal("The keys of a run must ascend, but entry " + entries + " does not");
+            throw TarnException.internal("run entry " + entries + " is out of key order");
         }
         block.add(key, value);
         lastKey = key;

@@ -55,14 +55,14 @@ public final class EntrySorter implements AutoCloseable {
         if (!collecting.add(bytes, start, end, value)) {
             spill(collecting);
             if (!collecting.add(bytes, start, end, value)) {
-                throw TarnException.internal("an empty sort buffer has no room for an entry");
+                throw TarnException.internal("empty sort buffer rejected an entry");
             }
         }
     }
 
     private SortBuffer collecting() {
         if (buffer == null) {
-            throw TarnException.internal("the sort has begun to give its entries, or was closed");
+            throw TarnException.internal("sorter is already finished or closed");
         }
         return buffer;
     }

@@ -69,16 +69,15 @@ final class LeasedDirectory implements SpillDirectory {
                 return taken;
             }
         }
-        throw new TarnException(
-                ErrorCode.IO_ERROR,
-                "no directory for the temporary files of a sort can be kept in " + parent
-                        + ": something removes each at once; set java.io.tmpdir to another directory");
+        throw new TarnException(ErrorCode.IO_ERROR, "could not create a temporary sort directory in \"" + parent + "\"")
+                .withDetail("Another process removed each new directory immediately.")
+                .withHint("Set java.io.tmpdir to a different directory.");
     }
 
     private @Nullable Held takeIfStillThere(Path path) {
         Path lock = path.resolve(LOCK);
         try {
-            FileLease lease = files.lock(lock, "sorts of a database in memory");
+            FileLease lease = files.lock(lock, "in-memory database sort");
             if (files.exists(lock)) {
                 return new Held(path, lease);
             }
@@ -117,7 +116,7 @@ final class LeasedDirectory implements SpillDirectory {
     private void removeIfDead(Path path) {
         Path lock = path.resolve(LOCK);
         if (files.exists(lock)) {
-            FileLease lease = files.lock(lock, "removal of what a process has left");
+            FileLease lease = files.lock(lock, "stale directory cleanup");
             remove(path, lease);
         } else {
             files.deleteDirectory(path);

@@ -84,7 +84,7 @@ public final class SortFiles {
                 }
             }
         } catch (TarnException e) {
-            notes.add("The directory " + directory + " can't be looked through for temporary files: " + e.getMessage());
+            notes.add("Could not list temporary files in \"" + directory + "\": " + e.primaryMessage());
         }
         return notes;
     }
@@ -93,8 +93,8 @@ public final class SortFiles {
         try {
             files.delete(file);
         } catch (TarnException e) {
-            notes.add("The temporary file " + file + " of an earlier opening can't be deleted, and takes space: "
-                    + e.getMessage() + ". It is tried again at the next opening, or can be deleted by hand");
+            notes.add("Could not delete stale temporary file \"" + file + "\": " + e.primaryMessage()
+                    + ". Delete it manually, or Tarn will retry when the database is next opened");
         }
     }
 
@@ -111,8 +111,7 @@ public final class SortFiles {
     Path newName() {
         if (this == NONE) {
             throw new TarnException(
-                    ErrorCode.OUT_OF_MEMORY,
-                    "what is sorted takes more memory than a sort without temporary files can have");
+                    ErrorCode.OUT_OF_MEMORY, "sort exceeds its memory limit and temporary files are not available");
         }
         for (Path file; (file = leftovers.poll()) != null && tryDelete(file); ) {
             continue;

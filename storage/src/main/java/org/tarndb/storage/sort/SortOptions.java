@@ -13,7 +13,7 @@ import java.util.function.LongConsumer;
 public record SortOptions(long memoryBytes, SortFiles files, Runnable check, LongConsumer spilled) {
     public SortOptions {
         if (memoryBytes <= 0) {
-            throw new IllegalArgumentException("a sort with " + memoryBytes + " bytes of memory");
+            throw new IllegalArgumentException("memoryBytes must be positive: " + memoryBytes);
         }
     }
 }

@@ -58,28 +58,28 @@ final class SpillReader implements SortedEntries, AutoCloseable {
     private boolean readBlock() {
         if (position == run.bytes()) {
             if (entriesRead != run.entries()) {
-                throw damaged("it has " + entriesRead + " entries, not " + run.entries());
+                throw damaged("expected " + run.entries() + " entries, found " + entriesRead);
             }
             return false;
         }
         check.run();
         if (handle.read(position, header, 0, header.length) < header.length) {
-            throw damaged("it ends early");
+            throw damaged("unexpected end of file");
         }
         int length = ByteBuffer.wrap(header).getInt(0);
         if (length <= 0 || length > run.bytes() - position - header.length) {
-            throw damaged("a block has a length of " + length);
+            throw damaged("invalid block length " + length);
         }
         blockEnd = header.length + length;
         if (block.length < blockEnd) {
             block = new byte[blockEnd];
         }
         if (handle.read(position + header.length, block, header.length, length) < length) {
-            throw damaged("it ends early");
+            throw damaged("unexpected end of file");
         }
         if (SpillWriter.checksum(block, length, position)
                 != ByteBuffer.wrap(header).getInt(4)) {
-            throw damaged("a checksum is wrong");
+            throw damaged("checksum mismatch");
         }
         position += blockEnd;
         next = header.length;
@@ -88,9 +88,9 @@ final class SpillReader implements SortedEntries, AutoCloseable {
 
     private TarnException damaged(String what) {
         return new TarnException(
-                ErrorCode.IO_ERROR,
-                "the temporary file " + run.file() + " of a sort is damaged at offset " + position + ": " + what
-                        + "; check the disk, then run the statement again");
+                        ErrorCode.IO_ERROR,
+                        "temporary sort file \"" + run.file() + "\" is corrupted at offset " + position + ": " + what)
+                .withHint("Check the disk and retry the statement.");
     }
 
     @Override

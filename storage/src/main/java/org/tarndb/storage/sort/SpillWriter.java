@@ -62,11 +62,10 @@ final class SpillWriter implements AutoCloseable {
                 throw e;
             }
             throw new TarnException(
-                    ErrorCode.DISK_FULL,
-                    "the disk is full: the temporary file " + file
-                            + " of a sort could not be written; free some space, or give an index build more memory, and"
-                            + " run the statement again",
-                    e);
+                            ErrorCode.DISK_FULL,
+                            "could not write to temporary sort file \"" + file + "\": no space left on device",
+                            e)
+                    .withHint("Free some disk space or give the index build more memory, then retry the statement.");
         }
         written += used;
         used = SortedRun.HEADER_BYTES;

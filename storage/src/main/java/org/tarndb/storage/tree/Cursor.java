@@ -92,7 +92,7 @@ public final class Cursor<V> {
     private Leaf entryLeaf() {
         Leaf at = entryLeaf;
         if (at == null) {
-            throw TarnException.internal("The cursor is not at an entry: call next() first");
+            throw TarnException.internal("cursor is not positioned on an entry");
         }
         return at;
     }
@@ -171,7 +171,7 @@ public final class Cursor<V> {
 
     private Leaf leaf() {
         if (leaf == null) {
-            throw TarnException.internal("The cursor has not begun");
+            throw TarnException.internal("cursor is not positioned on a leaf");
         }
         return leaf;
     }

@@ -73,7 +73,7 @@ public final class DiffCursor<V> {
     /** The key at which the trees differ. */
     public byte[] key() {
         if (key == null) {
-            throw TarnException.internal("The cursor is not at a difference: call next() first");
+            throw TarnException.internal("cursor is not positioned on a difference");
         }
         return key;
     }

@@ -16,7 +16,7 @@ record Fanout(int leaf, int inner) {
 
     Fanout {
         if (leaf < 4 || inner < 4) {
-            throw new IllegalArgumentException("fan-out must be at least 4, is " + leaf + " and " + inner);
+            throw new IllegalArgumentException("fanout must be at least 4: leaf=" + leaf + ", inner=" + inner);
         }
     }
 

@@ -190,7 +190,7 @@ final class Leaf extends Node {
     void append(byte[] separator, Node right) {
         Leaf other = (Leaf) right;
         if (keyCount == 0 || other.keyCount == 0) {
-            throw TarnException.internal("a leaf without entries was joined with another one");
+            throw TarnException.internal("cannot merge an empty leaf");
         }
         if (common == null || common != other.common) {
             int total = keyCount + other.keyCount;

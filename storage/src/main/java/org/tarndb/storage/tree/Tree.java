@@ -132,7 +132,7 @@ public final class Tree<V> {
      */
     public Cursor<V> nth(long index) {
         if (index < 0) {
-            throw TarnException.internal("Entry number " + index + " was asked of a tree; the first is 0");
+            throw TarnException.internal("negative entry index " + index);
         }
         Cursor<V> cursor = cursor(KeyRange.all());
         cursor.moveTo(Math.min(index, size));

@@ -60,8 +60,8 @@ public final class TreeBuilder<V> {
     public void add(byte[] bytes, int start, int end, V value) {
         if (last != null && Arrays.compareUnsigned(last, lastStart, lastEnd, bytes, start, end) >= 0) {
             HexFormat hex = HexFormat.of();
-            throw TarnException.internal("Key " + hex.formatHex(bytes, start, end)
-                    + " was added to a sorted load after " + hex.formatHex(last, lastStart, lastEnd));
+            throw TarnException.internal("out-of-order key " + hex.formatHex(bytes, start, end) + " in bulk load after "
+                    + hex.formatHex(last, lastStart, lastEnd));
         }
         if (pending == fanout.leaf()) {
             flush();

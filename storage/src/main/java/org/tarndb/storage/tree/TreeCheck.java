@@ -16,7 +16,10 @@ public final class TreeCheck {
         TreeCheck check = new TreeCheck(tree.fanout());
         try {
             long entries = check.verify(tree.root(), null, null, true, true);
-            require(entries == tree.size(), tree.root(), "holds " + entries + " entries, the tree says " + tree.size());
+            require(
+                    entries == tree.size(),
+                    tree.root(),
+                    "holds " + entries + " entries, but the tree size is " + tree.size());
             return null;
         } catch (Unsound unsound) {
             return unsound.getMessage();
@@ -30,7 +33,7 @@ public final class TreeCheck {
         boolean isRoot = onLeftEdge && onRightEdge;
         int fewest = isRoot && node instanceof Leaf ? 0 : fanout.min(node, onLeftEdge || onRightEdge);
         require(node.size() >= fewest, node, "has " + node.size() + " elements, fewer than " + fewest);
-        require(node.size() <= fanout.max(node), node, "has " + node.size() + " elements, too many");
+        require(node.size() <= fanout.max(node), node, "has " + node.size() + " elements, more than the fanout");
         if (node instanceof Inner inner) {
             return verifyChildren(inner, low, high, onLeftEdge, onRightEdge);
         }
@@ -47,11 +50,14 @@ public final class TreeCheck {
         long sum = 0;
         for (int i = 0; i <= last; i++) {
             Node child = inner.children[i];
-            require(child.level() == inner.level() - 1, child, "is below level " + inner.level());
+            require(child.level() == inner.level() - 1, child, "has a parent at level " + inner.level());
             byte[] childLow = i == 0 ? low : inner.keys[i - 1];
             byte[] childHigh = i == last ? high : inner.keys[i];
             long entries = verify(child, childLow, childHigh, onLeftEdge && i == 0, onRightEdge && i == last);
-            require(entries == inner.counts[i], child, "holds " + entries + ", its parent says " + inner.counts[i]);
+            require(
+                    entries == inner.counts[i],
+                    child,
+                    "holds " + entries + " entries, but the count in its parent is " + inner.counts[i]);
             sum += entries;
         }
         return sum;
@@ -81,15 +87,15 @@ public final class TreeCheck {
             require(
                     node.uniformLength() < 0 || node.uniformLength() == key.length,
                     node,
-                    "has key " + i + " of another length");
+                    "has key " + i + " with an unexpected length");
             previous = key;
         }
     }
 
     private static void require(boolean condition, Node node, String problem) {
         if (!condition) {
-            String kind = node instanceof Leaf ? "Leaf" : "Inner node of level " + node.level();
-            String from = node.keyCount == 0 ? "" : " from key " + Arrays.toString(node.key(0));
+            String kind = node instanceof Leaf ? "leaf" : "inner node at level " + node.level();
+            String from = node.keyCount == 0 ? "" : " with first key " + Arrays.toString(node.key(0));
             throw new Unsound(kind + from + " " + problem);
         }
     }

@@ -61,7 +61,7 @@ public final class Casts {
         try {
             return convert(value, from, to, Lengths.Excess.BLANKS_ONLY, zone);
         } catch (TarnException e) {
-            throw new TarnException(e.code(), "column " + column + ", " + to + ": " + e.getMessage(), e);
+            throw e.wrap(e.code(), e.primaryMessage() + " in column \"" + column + "\"");
         }
     }
 
@@ -190,14 +190,15 @@ public final class Casts {
     }
 
     static TarnException badText(Object value, SqlType to) {
-        return new TarnException(
-                ErrorCode.INVALID_CAST, "'" + abbreviate(value.toString()) + "' is not a value of " + to);
+        return new TarnException(ErrorCode.INVALID_CAST, invalidSyntax(value.toString(), to));
+    }
+
+    static String invalidSyntax(String text, SqlType type) {
+        return "invalid input syntax for type " + type + ": \"" + abbreviate(text) + "\"";
     }
 
     static TarnException mismatch(SqlType from, SqlType to) {
-        return new TarnException(
-                ErrorCode.DATATYPE_MISMATCH,
-                "a value of " + from + " cannot be converted to " + to + "; convert it to another type first");
+        return new TarnException(ErrorCode.DATATYPE_MISMATCH, "cannot cast type " + from + " to " + to);
     }
 
     static String abbreviate(String text) {

@@ -33,16 +33,15 @@ record DateTimeText(
     static DateTimeText parse(String text, SqlType type) {
         Matcher matcher = ALL.matcher(text.strip());
         if (!matcher.matches() || !hasParts(matcher, type)) {
-            throw new TarnException(
-                    ErrorCode.INVALID_DATETIME,
-                    "'" + Casts.abbreviate(text) + "' is not a " + type + "; write it as " + example(type));
+            throw new TarnException(ErrorCode.INVALID_DATETIME, Casts.invalidSyntax(text, type))
+                    .withHint("Use the format " + example(type) + ".");
         }
         try {
             return new DateTimeText(date(matcher), time(matcher), zone(matcher.group(ZONE_GROUP)));
         } catch (DateTimeException | NumberFormatException e) {
             throw new TarnException(
                     ErrorCode.DATETIME_OVERFLOW,
-                    "'" + Casts.abbreviate(text) + "' is not a " + type + ": a field is out of range",
+                    "date/time field value out of range: \"" + Casts.abbreviate(text) + "\"",
                     e);
         }
     }
@@ -102,7 +101,7 @@ record DateTimeText(
 
     private LocalDate requireDate() {
         if (date == null) {
-            throw TarnException.internal("a text without a date was accepted as one");
+            throw TarnException.internal("parsed value has no date part");
         }
         return date;
     }

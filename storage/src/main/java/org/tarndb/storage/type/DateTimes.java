@@ -24,7 +24,7 @@ public final class DateTimes {
     /** Throws DATETIME_OVERFLOW for a day outside the years 1 to 9999. */
     public static long checkDay(long epochDay) {
         if (epochDay < MIN_DAY || epochDay > MAX_DAY) {
-            throw outOfRange("DATE");
+            throw outOfRange("date");
         }
         return epochDay;
     }
@@ -32,7 +32,7 @@ public final class DateTimes {
     /** Throws DATETIME_OVERFLOW for a time outside the years 1 to 9999. */
     public static long checkMicros(long epochMicros) {
         if (epochMicros < MIN_MICROS || epochMicros > MAX_MICROS) {
-            throw outOfRange("TIMESTAMP");
+            throw outOfRange("timestamp");
         }
         return epochMicros;
     }
@@ -118,6 +118,7 @@ public final class DateTimes {
     }
 
     private static TarnException outOfRange(String type) {
-        return new TarnException(ErrorCode.DATETIME_OVERFLOW, "the " + type + " is outside the years 1 to 9999");
+        return new TarnException(ErrorCode.DATETIME_OVERFLOW, type + " out of range")
+                .withDetail("The year must be between 1 and 9999.");
     }
 }

@@ -43,7 +43,7 @@ final class Intervals {
         if (!matcher.matches()) {
             return sumOfUnits(text, type);
         }
-        long months = Long.parseLong(matcher.group(2)) * 12 + field(matcher.group(3), 11, text, type);
+        long months = Long.parseLong(matcher.group(2)) * 12 + field(matcher.group(3), 11, text);
         return matcher.group(1).equals("-") ? -months : months;
     }
 
@@ -54,9 +54,9 @@ final class Intervals {
         }
         boolean hasDays = matcher.group(2) != null;
         long days = hasDays ? Long.parseLong(matcher.group(2)) : 0;
-        long hours = field(matcher.group(3), hasDays ? 23 : Integer.MAX_VALUE, text, type);
-        long minutes = field(matcher.group(4), 59, text, type);
-        long seconds = matcher.group(5) == null ? 0 : field(matcher.group(5), 59, text, type);
+        long hours = field(matcher.group(3), hasDays ? 23 : Integer.MAX_VALUE, text);
+        long minutes = field(matcher.group(4), 59, text);
+        long seconds = matcher.group(5) == null ? 0 : field(matcher.group(5), 59, text);
         String fraction = matcher.group(6) == null ? "" : matcher.group(6);
         long micros = Long.parseLong(fraction + "0".repeat(6 - fraction.length()));
         long time = ((hours * 60 + minutes) * 60 + seconds) * MICROS_PER_SECOND + micros;
@@ -64,15 +64,14 @@ final class Intervals {
             long total = Math.addExact(Math.multiplyExact(days, MICROS_PER_DAY), time);
             return matcher.group(1).equals("-") ? -total : total;
         } catch (ArithmeticException e) {
-            throw tooLong(text, type, e);
+            throw outOfRange(text, e);
         }
     }
 
-    private static long field(String digits, long max, String text, SqlType type) {
+    private static long field(String digits, long max, String text) {
         long value = Long.parseLong(digits);
         if (value > max) {
-            throw new TarnException(
-                    ErrorCode.DATETIME_OVERFLOW, "'" + text + "' is not an " + type + ": a field is out of range");
+            throw new TarnException(ErrorCode.DATETIME_OVERFLOW, "interval field value out of range: \"" + text + "\"");
         }
         return value;
     }
@@ -92,12 +91,12 @@ final class Intervals {
         try {
             return sum.setScale(0, RoundingMode.DOWN).longValueExact();
         } catch (ArithmeticException e) {
-            throw tooLong(text, type, e);
+            throw outOfRange(text, e);
         }
     }
 
-    private static TarnException tooLong(String text, SqlType type, ArithmeticException cause) {
-        return new TarnException(ErrorCode.DATETIME_OVERFLOW, "'" + text + "' is too long for an " + type, cause);
+    private static TarnException outOfRange(String text, ArithmeticException cause) {
+        return new TarnException(ErrorCode.DATETIME_OVERFLOW, "interval out of range: \"" + text + "\"", cause);
     }
 
     private static BigDecimal unit(String name, String text, SqlType type) {
@@ -122,9 +121,8 @@ final class Intervals {
     }
 
     private static TarnException invalid(String text, SqlType type) {
-        return new TarnException(
-                ErrorCode.INVALID_DATETIME,
-                "'" + Casts.abbreviate(text) + "' is not an " + type + "; write it as "
-                        + (type.kind() == TypeKind.INTERVAL_YEAR_MONTH ? "'1-06'" : "'3 04:05:06'"));
+        return new TarnException(ErrorCode.INVALID_DATETIME, Casts.invalidSyntax(text, type))
+                .withHint("Use the format "
+                        + (type.kind() == TypeKind.INTERVAL_YEAR_MONTH ? "'1-06'." : "'3 04:05:06'."));
     }
 }

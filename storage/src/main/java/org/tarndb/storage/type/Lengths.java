@@ -30,9 +30,8 @@ final class Lengths {
         }
         int end = text.offsetByCodePoints(0, limit);
         if (excess == Excess.BLANKS_ONLY && !isBlank(text, end)) {
-            throw new TarnException(
-                    ErrorCode.STRING_TOO_LONG,
-                    "'" + Casts.abbreviate(text) + "' has " + length + " characters, more than " + limit);
+            throw new TarnException(ErrorCode.STRING_TOO_LONG, "value too long for type " + type)
+                    .withDetail("The value \"" + Casts.abbreviate(text) + "\" has " + length + " characters.");
         }
         return text.substring(0, end);
     }
@@ -44,9 +43,8 @@ final class Lengths {
         }
         for (int i = limit; i < bytes.length; i++) {
             if (bytes[i] != 0 && excess == Excess.BLANKS_ONLY) {
-                throw new TarnException(
-                        ErrorCode.STRING_TOO_LONG,
-                        "the binary value has " + bytes.length + " bytes, more than " + limit);
+                throw new TarnException(ErrorCode.STRING_TOO_LONG, "value too long for type " + type)
+                        .withDetail("The value has " + bytes.length + " bytes.");
             }
         }
         return bytes.length == limit ? bytes : Arrays.copyOf(bytes, limit);

@@ -150,6 +150,6 @@ public final class Numbers {
     public static TarnException outOfRange(Object value, SqlType type) {
         return new TarnException(
                 ErrorCode.NUMERIC_OUT_OF_RANGE,
-                "the value " + Casts.abbreviate(value.toString()) + " is out of the range of " + type);
+                "value \"" + Casts.abbreviate(value.toString()) + "\" is out of range for type " + type);
     }
 }

@@ -38,11 +38,11 @@ public record SqlType(TypeKind kind, int precision, int scale) {
 
     public SqlType {
         if (precision < UNSPECIFIED || precision > MAX_LENGTH) {
-            throw new IllegalArgumentException("precision " + precision + " of " + kind);
+            throw new IllegalArgumentException("invalid precision " + precision + " for type " + kind);
         }
         if (kind == TypeKind.DECIMAL
                 && (precision < 1 || precision > MAX_DECIMAL_PRECISION || scale < 0 || scale > precision)) {
-            throw new IllegalArgumentException("DECIMAL(" + precision + ", " + scale + ")");
+            throw new IllegalArgumentException("invalid type DECIMAL(" + precision + ", " + scale + ")");
         }
     }
 

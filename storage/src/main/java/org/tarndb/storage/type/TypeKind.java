@@ -84,6 +84,6 @@ public enum TypeKind {
                 return kind;
             }
         }
-        throw new IllegalArgumentException("no SQL type has the number " + number);
+        throw new IllegalArgumentException("unknown SQL type number " + number);
     }
 }
