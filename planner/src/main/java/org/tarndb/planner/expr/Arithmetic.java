@@ -1,9 +1,6 @@
 package org.tarndb.planner.expr;
 
 import java.math.BigDecimal;
-import java.math.RoundingMode;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -53,38 +50,15 @@ final class Arithmetic {
 
     private static ScalarFunction decimal(Function function, SqlType type) {
         return ScalarFunction.of((a, b) -> {
-            BigDecimal x = toDecimal(a);
-            BigDecimal y = toDecimal(b);
+            BigDecimal x = NumberFunctions.toDecimal(a);
+            BigDecimal y = NumberFunctions.toDecimal(b);
             return switch (function) {
                 case ADD -> Numbers.round(x.add(y), type);
                 case SUBTRACT -> Numbers.round(x.subtract(y), type);
                 case MULTIPLY -> Numbers.round(x.multiply(y), type);
-                case DIVIDE -> Numbers.round(divide(x, y, type.scale()), type);
-                default -> Numbers.round(remainder(x, y), type);
+                case DIVIDE -> Numbers.round(NumberFunctions.divide(x, y, type.scale()), type);
+                default -> Numbers.round(NumberFunctions.remainder(x, y), type);
             };
         });
-    }
-
-    static BigDecimal toDecimal(Object value) {
-        return value instanceof Long number ? BigDecimal.valueOf(number) : (BigDecimal) value;
-    }
-
-    static BigDecimal divide(BigDecimal a, BigDecimal b, int scale) {
-        if (b.signum() == 0) {
-            throw divisionByZero();
-        }
-        return a.divide(b, scale, RoundingMode.HALF_UP);
-    }
-
-    private static BigDecimal remainder(BigDecimal a, BigDecimal b) {
-        if (b.signum() == 0) {
-            throw divisionByZero();
-        }
-        return a.remainder(b);
-    }
-
-    static TarnException divisionByZero() {
-        return new TarnException(
-                ErrorCode.DIVISION_BY_ZERO, "division by zero; guard the divisor, as in x / NULLIF(y, 0)");
     }
 }

@@ -119,7 +119,8 @@ final class DateTimeFunctions {
 
     private static LocalTime time(@Nullable Object[] arguments, int first) {
         Object last = argument(arguments, first + 2);
-        BigDecimal seconds = last instanceof Double number ? BigDecimal.valueOf(number) : Arithmetic.toDecimal(last);
+        BigDecimal seconds =
+                last instanceof Double number ? BigDecimal.valueOf(number) : NumberFunctions.toDecimal(last);
         BigDecimal whole = seconds.setScale(0, RoundingMode.FLOOR);
         return LocalTime.of(
                 Math.toIntExact(integer(arguments, first)),

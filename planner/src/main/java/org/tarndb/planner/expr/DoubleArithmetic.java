@@ -48,7 +48,7 @@ final class DoubleArithmetic extends CompiledExpr {
             case MULTIPLY -> x * y;
             default -> {
                 if (y == 0 && checked) {
-                    throw Arithmetic.divisionByZero();
+                    throw NumberFunctions.divisionByZero();
                 }
                 yield function == Function.DIVIDE ? x / y : x % y;
             }

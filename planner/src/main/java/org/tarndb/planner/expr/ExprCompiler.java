@@ -93,7 +93,13 @@ public final class ExprCompiler {
             case IS_DISTINCT_FROM, IS_NOT_DISTINCT_FROM -> DistinctExpr.of(call);
             case LIKE, ILIKE, SIMILAR_TO, REGEXP_LIKE, REGEXP_REPLACE, REGEXP_SUBSTR -> new PatternExpr(call);
             case ADD, SUBTRACT, MULTIPLY, DIVIDE, MODULO -> Arithmetic.compile(call);
-            default -> new ScalarCall(call, ScalarFunctions.find(call));
+            default ->
+                new ScalarCall(
+                        call,
+                        ScalarFunctions.resolve(
+                                call.function(),
+                                call.arguments().stream().map(Expr::type).toList(),
+                                call.type()));
         };
     }
 

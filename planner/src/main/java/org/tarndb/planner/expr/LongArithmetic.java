@@ -57,14 +57,14 @@ final class LongArithmetic extends CompiledExpr {
 
     private static long divide(long a, long b) {
         if (b == 0) {
-            throw Arithmetic.divisionByZero();
+            throw NumberFunctions.divisionByZero();
         }
         return b == -1 ? Math.negateExact(a) : a / b;
     }
 
     private static long remainder(long a, long b) {
         if (b == 0) {
-            throw Arithmetic.divisionByZero();
+            throw NumberFunctions.divisionByZero();
         }
         return b == -1 ? 0 : a % b;
     }

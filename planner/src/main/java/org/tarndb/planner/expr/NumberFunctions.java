@@ -7,6 +7,8 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -56,7 +58,7 @@ final class NumberFunctions {
         if (value instanceof Double number) {
             return type.kind().isApproximate() ? (Object) Math.signum(number) : (Object) (long) Math.signum(number);
         }
-        return (long) Arithmetic.toDecimal(value).signum();
+        return (long) toDecimal(value).signum();
     }
 
     private static int digits(@Nullable Object[] arguments) {
@@ -105,5 +107,28 @@ final class NumberFunctions {
         }
         long shifted = value << count;
         return width == 32 ? (int) shifted : shifted;
+    }
+
+    static BigDecimal toDecimal(Object value) {
+        return value instanceof Long number ? BigDecimal.valueOf(number) : (BigDecimal) value;
+    }
+
+    static BigDecimal divide(BigDecimal a, BigDecimal b, int scale) {
+        if (b.signum() == 0) {
+            throw divisionByZero();
+        }
+        return a.divide(b, scale, RoundingMode.HALF_UP);
+    }
+
+    static BigDecimal remainder(BigDecimal a, BigDecimal b) {
+        if (b.signum() == 0) {
+            throw divisionByZero();
+        }
+        return a.remainder(b);
+    }
+
+    static TarnException divisionByZero() {
+        return new TarnException(
+                ErrorCode.DIVISION_BY_ZERO, "division by zero; guard the divisor, as in x / NULLIF(y, 0)");
     }
 }

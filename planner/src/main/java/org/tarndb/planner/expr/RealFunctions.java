@@ -92,7 +92,7 @@ final class RealFunctions {
         logarithm(Function.LOG, base, base);
         logarithm(Function.LOG, x, x);
         if (base == 1) {
-            throw Arithmetic.divisionByZero();
+            throw NumberFunctions.divisionByZero();
         }
         return base == 10 ? Math.log10(x) : base == 2 ? log2(x) : Math.log(x) / Math.log(base);
     }
@@ -104,7 +104,7 @@ final class RealFunctions {
 
     private static double cot(double x) {
         if (x == 0) {
-            throw Arithmetic.divisionByZero();
+            throw NumberFunctions.divisionByZero();
         }
         return 1 / Math.tan(x);
     }

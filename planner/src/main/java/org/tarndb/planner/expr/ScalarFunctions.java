@@ -11,18 +11,17 @@ import org.tarndb.storage.type.SqlType;
 final class ScalarFunctions {
     private ScalarFunctions() {}
 
-    static ScalarFunction find(Call call) {
-        List<SqlType> types = call.arguments().stream().map(Expr::type).toList();
-        ScalarFunction function = find(call.function(), types, call.type());
+    static ScalarFunction resolve(Function definition, List<SqlType> types, SqlType resultType) {
+        ScalarFunction function = find(definition, types, resultType);
         if (function == null) {
-            throw TarnException.internal("the function " + call.function() + " has no implementation");
+            throw TarnException.internal("function " + definition + " has no implementation");
         }
-        return switch (call.type().representation()) {
-            case LONG -> checkingInteger(function, call.type());
-            case DOUBLE -> checkingDouble(function, call.type());
+        return switch (resultType.representation()) {
+            case LONG -> checkingInteger(function, resultType);
+            case DOUBLE -> checkingDouble(function, resultType);
             case OBJECT ->
-                call.type().kind() == org.tarndb.storage.type.TypeKind.DECIMAL
-                        ? rounding(function, call.type())
+                resultType.kind() == org.tarndb.storage.type.TypeKind.DECIMAL
+                        ? rounding(function, resultType)
                         : function;
             case BOOLEAN -> function;
         };
@@ -65,7 +64,7 @@ final class ScalarFunctions {
             if (value instanceof Double number) {
                 return Numbers.round(Numbers.exact(number, SqlType.DOUBLE), type);
             }
-            return value == null ? null : Numbers.round(Arithmetic.toDecimal(value), type);
+            return value == null ? null : Numbers.round(NumberFunctions.toDecimal(value), type);
         };
     }
 }

@@ -39,7 +39,7 @@ final class TemporalArithmetic {
                         : ScalarFunction.of((a, b) -> difference(a, left, b, right, type));
             }
             case MULTIPLY -> ScalarFunction.of((a, b) -> scale(decimal(a).multiply(decimal(b))));
-            case DIVIDE -> ScalarFunction.of((a, b) -> scale(Arithmetic.divide(decimal(a), decimal(b), 1)));
+            case DIVIDE -> ScalarFunction.of((a, b) -> scale(NumberFunctions.divide(decimal(a), decimal(b), 1)));
             default ->
                 throw new TarnException(
                         ErrorCode.DATATYPE_MISMATCH, "there is no " + left + " " + function.symbol() + " " + right);
@@ -111,7 +111,7 @@ final class TemporalArithmetic {
     }
 
     private static BigDecimal decimal(Object value) {
-        return value instanceof Double number ? BigDecimal.valueOf(number) : Arithmetic.toDecimal(value);
+        return value instanceof Double number ? BigDecimal.valueOf(number) : NumberFunctions.toDecimal(value);
     }
 
     private static Object scale(BigDecimal interval) {
