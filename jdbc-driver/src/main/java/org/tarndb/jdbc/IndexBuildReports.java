@@ -3,7 +3,7 @@ package org.tarndb.jdbc;
 import java.util.EnumSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.statement.BuildListener;
+import org.tarndb.planner.exec.statement.BuildListener;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.indexbuild.BuildPhase;

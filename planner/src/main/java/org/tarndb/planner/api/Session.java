@@ -2,7 +2,7 @@ package org.tarndb.planner.api;
 
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.statement.BuildListener;
+import org.tarndb.planner.exec.statement.BuildListener;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.IsolationLevel;

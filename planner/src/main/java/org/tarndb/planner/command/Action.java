@@ -3,8 +3,8 @@ package org.tarndb.planner.command;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.statement.CommandPlan;
-import org.tarndb.planner.statement.SessionControl;
+import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.SessionControl;
 
 /** A command that gives no rows and is one call. */
 record Action(String command, Consumer<SessionControl> call) implements CommandPlan {

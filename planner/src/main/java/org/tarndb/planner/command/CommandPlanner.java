@@ -17,8 +17,8 @@ import org.tarndb.parser.ast.ShowVariable;
 import org.tarndb.parser.ast.Shutdown;
 import org.tarndb.parser.ast.StartTransaction;
 import org.tarndb.parser.ast.Statement;
-import org.tarndb.planner.statement.CommandPlan;
-import org.tarndb.planner.statement.SessionControl;
+import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.SessionControl;
 
 /** Turns the statements of this package into plans. Stateless, thread-safe. */
 public final class CommandPlanner {

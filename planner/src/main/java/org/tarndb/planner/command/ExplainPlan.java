@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Explain;
+import org.tarndb.planner.analyzer.Unsupported;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.statement.CommandPlan;
-import org.tarndb.planner.statement.SessionControl;
-import org.tarndb.planner.statement.StatementPlan;
-import org.tarndb.planner.statement.Unsupported;
+import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.storage.type.SqlType;
 
 /**

@@ -2,10 +2,10 @@ package org.tarndb.planner.command;
 
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.SetVariable;
+import org.tarndb.planner.analyzer.SettingText;
 import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.statement.CommandPlan;
-import org.tarndb.planner.statement.SessionControl;
-import org.tarndb.planner.statement.SettingText;
+import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.SessionControl;
 
 /** SET of a session variable. */
 record SetVariablePlan(SetVariable node) implements CommandPlan {

@@ -7,13 +7,13 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 
 /** Collects single rows into a batch. */
-final class BatchBuilder {
+public final class BatchBuilder {
     private final List<SqlType> types;
     private final int capacity;
     private ColumnVector[] columns;
     private int size;
 
-    BatchBuilder(List<SqlType> types, int capacity) {
+    public BatchBuilder(List<SqlType> types, int capacity) {
         this.types = types;
         this.capacity = capacity;
         this.columns = newColumns();
@@ -25,16 +25,16 @@ final class BatchBuilder {
                 .toArray(ColumnVector[]::new);
     }
 
-    boolean isFull() {
+    public boolean isFull() {
         return size == capacity;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return size == 0;
     }
 
     /** Adds a row of boxed values. */
-    void add(@Nullable Object[] row) {
+    public void add(@Nullable Object[] row) {
         for (int i = 0; i < columns.length; i++) {
             columns[i].set(size, row[i]);
         }
@@ -42,23 +42,23 @@ final class BatchBuilder {
     }
 
     /** Adds a row of a batch, its columns put from some column on; the others are set by {@link #set}. */
-    void addPart(int firstColumn, Batch batch, int position) {
+    public void addPart(int firstColumn, Batch batch, int position) {
         for (int i = 0; i < batch.columnCount(); i++) {
             columns[firstColumn + i].copy(size, batch.column(i), position);
         }
     }
 
     /** Sets a value of the row that {@link #endRow} will add. */
-    void set(int column, @Nullable Object value) {
+    public void set(int column, @Nullable Object value) {
         columns[column].set(size, value);
     }
 
-    void endRow() {
+    public void endRow() {
         size++;
     }
 
     /** What was collected; the builder starts anew. */
-    Batch take() {
+    public Batch take() {
         Batch batch = Batch.of(columns, size);
         columns = newColumns();
         size = 0;

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
-import org.tarndb.planner.expr.EvaluationContext;
-import org.tarndb.planner.expr.SessionInfo;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.Cancellation;
@@ -69,12 +69,12 @@ public final class ExecutionContext implements EvaluationContext {
     }
 
     /** This execution, reading another version. */
-    ExecutionContext at(PointInTime point) {
+    public ExecutionContext at(PointInTime point) {
         return new ExecutionContext(this, versions.at(point, view));
     }
 
     /** As {@link Versions#published}. */
-    SnapshotTable published(SnapshotSource source) {
+    public SnapshotTable published(SnapshotSource source) {
         return versions.published(source);
     }
 
@@ -111,11 +111,11 @@ public final class ExecutionContext implements EvaluationContext {
     }
 
     /** How many rows are wanted of the operator that is being opened, as far as is known: a hint for how far to read ahead. */
-    long rowGoal() {
+    public long rowGoal() {
         return bindings.rowGoal;
     }
 
-    void setRowGoal(long rows) {
+    public void setRowGoal(long rows) {
         bindings.rowGoal = rows;
     }
 
@@ -150,14 +150,14 @@ public final class ExecutionContext implements EvaluationContext {
         bindings.correlations.put(correlationId, row);
     }
 
-    void setWorkTable(int id, RowBuffer rows) {
+    public void setWorkTable(int id, RowBuffer rows) {
         if (bindings.workTables == null) {
             bindings.workTables = new HashMap<>();
         }
         bindings.workTables.put(id, rows);
     }
 
-    RowBuffer workTable(int id) {
+    public RowBuffer workTable(int id) {
         RowBuffer rows = bindings.workTables == null ? null : bindings.workTables.get(id);
         if (rows == null) {
             throw TarnException.internal("work table " + id + " is read outside its recursion");

@@ -5,7 +5,7 @@ import java.time.OffsetDateTime;
 import org.jspecify.annotations.Nullable;
 
 /** About how many bytes of heap a value takes. */
-final class Footprint {
+public final class Footprint {
     static final int REFERENCE = 8;
     private static final int OBJECT = 24;
 
@@ -14,7 +14,7 @@ final class Footprint {
 
     private Footprint() {}
 
-    static long of(@Nullable Object value) {
+    public static long of(@Nullable Object value) {
         if (value == null) {
             return 0;
         }

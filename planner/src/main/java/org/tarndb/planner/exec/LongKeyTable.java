@@ -21,7 +21,7 @@ final class LongKeyTable extends KeyTable {
     }
 
     @Override
-    int add(ColumnVector[] vectors, int position) {
+    public int add(ColumnVector[] vectors, int position) {
         if (vectors[0].isNull(position)) {
             if (numberOfNull == NONE) {
                 numberOfNull = append(0);
@@ -42,12 +42,12 @@ final class LongKeyTable extends KeyTable {
     }
 
     @Override
-    int find(ColumnVector[] vectors, int position) {
+    public int find(ColumnVector[] vectors, int position) {
         return vectors[0].isNull(position) ? numberOfNull : slots[slotOf(((LongVector) vectors[0]).values()[position])];
     }
 
     @Override
-    int size() {
+    public int size() {
         return size;
     }
 

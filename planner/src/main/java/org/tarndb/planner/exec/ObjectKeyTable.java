@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.expr.CommonForm;
+import org.tarndb.planner.function.CommonForm;
 import org.tarndb.planner.vector.ColumnVector;
 
 /** Keys of any columns, by a hash map of their hashable forms. */
@@ -34,7 +34,7 @@ final class ObjectKeyTable extends KeyTable {
     }
 
     @Override
-    int add(ColumnVector[] keys, int position) {
+    public int add(ColumnVector[] keys, int position) {
         Object key = key(keys, position);
         Integer known = numbers.get(key);
         if (known != null) {
@@ -47,13 +47,13 @@ final class ObjectKeyTable extends KeyTable {
     }
 
     @Override
-    int find(ColumnVector[] keys, int position) {
+    public int find(ColumnVector[] keys, int position) {
         Integer known = numbers.get(key(keys, position));
         return known == null ? -1 : known;
     }
 
     @Override
-    int size() {
+    public int size() {
         return numbers.size();
     }
 

@@ -11,7 +11,7 @@ import org.tarndb.storage.type.SqlType;
  * Rows that an operator holds, numbered from 0, as chunks of column vectors. Their memory is taken from the execution's
  * budget until it is closed.
  */
-final class RowBuffer implements AutoCloseable {
+public final class RowBuffer implements AutoCloseable {
     private static final int CHUNK_BITS = 10;
     private static final int CHUNK_ROWS = 1 << CHUNK_BITS;
     private static final int CHUNK_MASK = CHUNK_ROWS - 1;
@@ -24,13 +24,13 @@ final class RowBuffer implements AutoCloseable {
     private long reservedBytes;
 
     /** @param holder the operator's name, for the message when memory runs out */
-    RowBuffer(List<SqlType> types, MemoryBudget memory, String holder) {
+    public RowBuffer(List<SqlType> types, MemoryBudget memory, String holder) {
         this.representations = types.stream().map(SqlType::representation).toArray(Representation[]::new);
         this.memory = memory;
         this.holder = holder;
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
@@ -39,14 +39,14 @@ final class RowBuffer implements AutoCloseable {
     }
 
     /** Copies the selected rows to the end. */
-    void append(Batch batch) {
+    public void append(Batch batch) {
         for (int row = 0; row < batch.size(); row++) {
             append(batch, batch.position(row));
         }
     }
 
     /** Copies one row to the end. */
-    void append(Batch batch, int position) {
+    public void append(Batch batch, int position) {
         if (size == Integer.MAX_VALUE) {
             memory.reserve(Long.MAX_VALUE / 2, holder);
         }
@@ -79,22 +79,22 @@ final class RowBuffer implements AutoCloseable {
     }
 
     /** Takes memory for what belongs to the rows; it is given back with them, or by {@link #release}. */
-    void reserve(long bytes) {
+    public void reserve(long bytes) {
         memory.reserve(bytes, holder);
         reservedBytes += bytes;
     }
 
-    void release(long bytes) {
+    public void release(long bytes) {
         memory.release(bytes);
         reservedBytes -= bytes;
     }
 
     /** The vector that holds a row's value of a column, at {@link #position}. */
-    ColumnVector vector(int row, int column) {
+    public ColumnVector vector(int row, int column) {
         return chunks.get(row >> CHUNK_BITS)[column];
     }
 
-    static int position(int row) {
+    public static int position(int row) {
         return row & CHUNK_MASK;
     }
 
@@ -107,7 +107,7 @@ final class RowBuffer implements AutoCloseable {
     }
 
     /** Some rows as a batch. */
-    Batch batch(int[] rows, int from, int count) {
+    public Batch batch(int[] rows, int from, int count) {
         ColumnVector[] columns = new ColumnVector[representations.length];
         for (int i = 0; i < columns.length; i++) {
             columns[i] = ColumnVector.of(representations[i], count);
@@ -116,12 +116,12 @@ final class RowBuffer implements AutoCloseable {
         return Batch.of(columns, count);
     }
 
-    int chunkCount() {
+    public int chunkCount() {
         return chunks.size();
     }
 
     /** A run of consecutive rows, without copying. */
-    Batch chunk(int index) {
+    public Batch chunk(int index) {
         int rows = Math.min(CHUNK_ROWS, size - (index << CHUNK_BITS));
         return Batch.of(chunks.get(index), rows);
     }

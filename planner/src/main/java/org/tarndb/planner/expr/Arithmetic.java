@@ -1,6 +1,10 @@
 package org.tarndb.planner.expr;
 
 import java.math.BigDecimal;
+import org.tarndb.planner.function.Function;
+import org.tarndb.planner.function.NumberFunctions;
+import org.tarndb.planner.function.ScalarFunction;
+import org.tarndb.planner.function.TemporalArithmetic;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;

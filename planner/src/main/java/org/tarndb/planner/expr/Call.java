@@ -2,6 +2,7 @@ package org.tarndb.planner.expr;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.tarndb.planner.function.Function;
 import org.tarndb.storage.type.SqlType;
 
 /** A function or operator applied to arguments. */

@@ -1,6 +1,7 @@
 package org.tarndb.planner.expr;
 
 import java.util.List;
+import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 

@@ -2,6 +2,7 @@ package org.tarndb.planner.expr;
 
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;

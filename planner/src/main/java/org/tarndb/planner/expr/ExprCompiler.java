@@ -1,6 +1,10 @@
 package org.tarndb.planner.expr;
 
 import java.util.List;
+import org.tarndb.planner.function.CommonForm;
+import org.tarndb.planner.function.Function;
+import org.tarndb.planner.function.NoContext;
+import org.tarndb.planner.function.ScalarFunctions;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.TarnException;

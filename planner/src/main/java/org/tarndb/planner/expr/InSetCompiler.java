@@ -1,6 +1,8 @@
 package org.tarndb.planner.expr;
 
 import java.util.List;
+import org.tarndb.planner.function.CommonForm;
+import org.tarndb.planner.function.Function;
 import org.tarndb.storage.type.SqlType;
 
 /** Chooses between a set that is looked up in and a chain of comparisons. */

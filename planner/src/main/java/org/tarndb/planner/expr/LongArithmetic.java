@@ -1,5 +1,8 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.Function;
+import org.tarndb.planner.function.NumberFunctions;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;

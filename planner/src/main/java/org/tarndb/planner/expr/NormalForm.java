@@ -6,6 +6,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.function.Function;
+import org.tarndb.planner.function.NoContext;
 import org.tarndb.storage.error.TarnException;
 
 /**

@@ -1,6 +1,7 @@
 package org.tarndb.planner.expr;
 
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.ErrorCode;

@@ -2,6 +2,9 @@ package org.tarndb.planner.expr;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.Function;
+import org.tarndb.planner.function.TextPattern;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 

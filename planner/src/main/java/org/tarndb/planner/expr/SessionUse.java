@@ -1,6 +1,7 @@
 package org.tarndb.planner.expr;
 
 import java.util.List;
+import org.tarndb.planner.function.Function;
 import org.tarndb.storage.type.TypeKind;
 
 /** Whether the value of an expression depends on more than its row: on the session, its time zone included, or on time. */

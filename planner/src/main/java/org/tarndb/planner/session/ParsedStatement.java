@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Statement;
-import org.tarndb.planner.statement.StatementContext;
+import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 

@@ -3,11 +3,11 @@ package org.tarndb.planner.session;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.exec.AsOf;
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.exec.SnapshotScan;
-import org.tarndb.planner.statement.StatementContext;
-import org.tarndb.planner.statement.StatementPlan;
+import org.tarndb.planner.exec.scan.AsOf;
+import org.tarndb.planner.exec.scan.SnapshotScan;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.txn.view.ReadView;
 

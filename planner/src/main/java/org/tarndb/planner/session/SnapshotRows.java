@@ -1,7 +1,7 @@
 package org.tarndb.planner.session;
 
 import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.statement.StatementContext;
+import org.tarndb.planner.exec.statement.StatementContext;
 
 /** The rows of a query that reads published tables: these are closed after the last row, an error, or a close. */
 final class SnapshotRows extends ForwardingRows {

@@ -8,7 +8,7 @@ import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.constraint.TableChecks;
-import org.tarndb.planner.statement.StatementContext;
+import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
-import org.tarndb.planner.expr.SessionInfo;
-import org.tarndb.planner.expr.TransactionQueries;
+import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.function.TransactionQueries;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
@@ -19,7 +19,7 @@ import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.TableView;
 
 /** Running plans in tests. */
-final class Execution {
+public final class Execution {
     private static final ReadView NO_TABLES = new ReadView() {
         @Override
         public long csn() {
@@ -47,7 +47,8 @@ final class Execution {
         return context(NO_TABLES, new Parameters(0), memoryBytes, Cancellation.never());
     }
 
-    static ExecutionContext context(ReadView view, Parameters parameters, long memoryBytes, Cancellation cancellation) {
+    public static ExecutionContext context(
+            ReadView view, Parameters parameters, long memoryBytes, Cancellation cancellation) {
         return new ExecutionContext(
                 view,
                 parameters,
@@ -60,11 +61,11 @@ final class Execution {
     }
 
     /** All rows; checks that no batch is empty and that closing gives all memory back. */
-    static List<List<@Nullable Object>> run(Plan plan) {
+    public static List<List<@Nullable Object>> run(Plan plan) {
         return run(plan, context());
     }
 
-    static List<List<@Nullable Object>> run(Plan plan, ExecutionContext context) {
+    public static List<List<@Nullable Object>> run(Plan plan, ExecutionContext context) {
         List<List<@Nullable Object>> rows = new ArrayList<>();
         Operator operator = plan.open(context);
         try {
@@ -87,12 +88,12 @@ final class Execution {
         return rows;
     }
 
-    static List<@Nullable Object> list(@Nullable Object... values) {
+    public static List<@Nullable Object> list(@Nullable Object... values) {
         return Collections.unmodifiableList(new ArrayList<>(Arrays.asList(values)));
     }
 
     /** For comparing as multisets. */
-    static List<String> sorted(List<List<@Nullable Object>> rows) {
+    public static List<String> sorted(List<List<@Nullable Object>> rows) {
         return rows.stream().map(Execution::text).sorted().toList();
     }
 

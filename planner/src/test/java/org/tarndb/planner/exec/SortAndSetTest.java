@@ -17,6 +17,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.exec.aggregate.Aggregate;
+import org.tarndb.planner.exec.join.HashJoin;
+import org.tarndb.planner.exec.join.JoinKind;
+import org.tarndb.planner.exec.join.NestedLoopJoin;
+import org.tarndb.planner.exec.scan.ValuesRows;
+import org.tarndb.planner.exec.setop.RecursiveUnion;
+import org.tarndb.planner.exec.setop.SetKind;
+import org.tarndb.planner.exec.setop.SetOperation;
+import org.tarndb.planner.exec.setop.WorkTableScan;
+import org.tarndb.planner.exec.sort.Limit;
+import org.tarndb.planner.exec.sort.Sort;
+import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.exec.sort.TopN;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.storage.error.Cancellation;
@@ -250,11 +263,11 @@ class SortAndSetTest {
         Plan next = Project.of(
                 new WorkTableScan(1, types, 1),
                 List.of(org.tarndb.planner.expr.Call.of(
-                        org.tarndb.planner.expr.Function.ADD, SqlType.BIGINT, column, number(1))));
+                        org.tarndb.planner.function.Function.ADD, SqlType.BIGINT, column, number(1))));
         Plan step = Filter.of(
                 next,
                 org.tarndb.planner.expr.Call.of(
-                        org.tarndb.planner.expr.Function.LESS_OR_EQUAL, SqlType.BOOLEAN, column, number(5)),
+                        org.tarndb.planner.function.Function.LESS_OR_EQUAL, SqlType.BOOLEAN, column, number(5)),
                 1);
         Plan seed = ValuesRows.of(List.of(List.of(number(1)), List.of(number(2))), types);
         assertEquals(

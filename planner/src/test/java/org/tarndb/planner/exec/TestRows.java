@@ -10,8 +10,9 @@ import org.tarndb.storage.type.SqlType;
  * Given rows in batches of a given size. With gaps, every row is followed by a position that is not selected and holds
  * what no operator may read.
  */
-record TestRows(List<SqlType> outputTypes, List<@Nullable Object[]> rows, int batchSize, boolean gaps) implements Plan {
-    static TestRows of(List<SqlType> types, List<@Nullable Object[]> rows) {
+public record TestRows(List<SqlType> outputTypes, List<@Nullable Object[]> rows, int batchSize, boolean gaps)
+        implements Plan {
+    public static TestRows of(List<SqlType> types, List<@Nullable Object[]> rows) {
         return new TestRows(types, rows, Batch.CAPACITY, false);
     }
 

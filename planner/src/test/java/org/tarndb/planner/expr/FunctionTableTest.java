@@ -17,6 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.tarndb.planner.function.Function;
 
 /**
  * Runs {@code functions.txt}: a line is {@code FUNCTION | result type | arguments | outcome}, where arguments are {@code

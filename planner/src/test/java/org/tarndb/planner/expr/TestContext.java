@@ -5,6 +5,9 @@ import java.time.ZoneId;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.function.TransactionQueries;
 import org.tarndb.storage.env.Entropy;
 
 /** An execution at a fixed time. */

@@ -1,0 +1,25 @@
+package org.tarndb.planner.command.ddl;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.SetDatabase;
+import org.tarndb.planner.analyzer.SettingText;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.storage.catalog.DatabaseProperty;
+
+/** SET DATABASE: a property that the database keeps. */
+record SetDatabasePlan(SetDatabase node) implements CommandPlan {
+    @Override
+    public String command() {
+        return "SET DATABASE";
+    }
+
+    @Override
+    public @Nullable Rows run(SessionControl session) {
+        DatabaseProperty property = DatabaseProperty.named(node.name().text());
+        String value = SettingText.of(property.name(), node.value());
+        session.write(scope -> scope.setProperty(property, value));
+        return null;
+    }
+}

@@ -1,8 +1,0 @@
-package org.tarndb.planner.exec;
-
-/** Set operations. */
-public enum SetKind {
-    UNION,
-    INTERSECT,
-    EXCEPT
-}

@@ -1,0 +1,5 @@
+/** Plan nodes that read tables, indexes, table snapshots, system views and VALUES lists. */
+@NullMarked
+package org.tarndb.planner.exec.scan;
+
+import org.jspecify.annotations.NullMarked;

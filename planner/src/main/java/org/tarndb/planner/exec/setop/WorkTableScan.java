@@ -1,0 +1,31 @@
+package org.tarndb.planner.exec.setop;
+
+import java.util.List;
+import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.exec.Operator;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.storage.type.SqlType;
+
+/** The rows of the last round of an enclosing {@link RecursiveUnion}. */
+public record WorkTableScan(int workTableId, List<SqlType> outputTypes, double estimatedRows) implements Plan {
+
+    @Override
+    public List<Plan> inputs() {
+        return List.of();
+    }
+
+    @Override
+    public List<SqlType> outputTypes() {
+        return outputTypes;
+    }
+
+    @Override
+    public String describe() {
+        return "WorkTableScan " + workTableId;
+    }
+
+    @Override
+    public Operator open(ExecutionContext context) {
+        return new BufferOperator(context.workTable(workTableId));
+    }
+}

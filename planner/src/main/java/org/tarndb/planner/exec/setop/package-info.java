@@ -1,0 +1,5 @@
+/** UNION, INTERSECT, EXCEPT and recursive queries. */
+@NullMarked
+package org.tarndb.planner.exec.setop;
+
+import org.jspecify.annotations.NullMarked;

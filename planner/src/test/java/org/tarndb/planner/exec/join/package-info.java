@@ -1,0 +1,5 @@
+/** Tests of the join operators. */
+@NullMarked
+package org.tarndb.planner.exec.join;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Tests of the scan operators. */
+@NullMarked
+package org.tarndb.planner.exec.scan;
+
+import org.jspecify.annotations.NullMarked;
