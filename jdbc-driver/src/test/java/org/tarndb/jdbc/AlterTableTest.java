@@ -35,19 +35,19 @@ class AlterTableTest {
         db.close();
     }
 
-    /** The rows of a query as text, columns joined by commas. */
+    /** Returns each row of a query as a comma-separated string. */
     private static List<String> rows(Connection connection, String sql) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(sql)) {
-            List<String> all = new ArrayList<>();
+            List<String> lines = new ArrayList<>();
             while (rows.next()) {
                 List<String> row = new ArrayList<>();
                 for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
                     row.add(rows.getString(i));
                 }
-                all.add(String.join(",", row));
+                lines.add(String.join(",", row));
             }
-            return all;
+            return lines;
         }
     }
 
@@ -55,21 +55,21 @@ class AlterTableTest {
         return rows(db, sql);
     }
 
-    private void all(String... statements) throws SQLException {
+    private void execute(String... statements) throws SQLException {
         for (String sql : statements) {
             run(db, sql);
         }
     }
 
-    private void isSound() throws SQLException {
+    private void assertConsistent() throws SQLException {
         for (Object status : Sql.column(db, "CHECK TABLE t")) {
             assertEquals("OK", status);
         }
     }
 
     @Test
-    void anAddedColumnHasItsDefaultInOldRows() throws SQLException {
-        all(
+    void addColumnAppliesDefaultToExistingRows() throws SQLException {
+        execute(
                 "CREATE TABLE t (a INT PRIMARY KEY, b VARCHAR(5))",
                 "INSERT INTO t VALUES (1, 'x'), (2, NULL)",
                 "ALTER TABLE t ADD COLUMN c INT DEFAULT 7 NOT NULL",
@@ -83,23 +83,23 @@ class AlterTableTest {
         assertState("42701", () -> run(db, "ALTER TABLE t ADD d INT"));
         assertState("23502", () -> run(db, "ALTER TABLE t ADD e INT NOT NULL"));
         assertState("42P01", () -> run(db, "ALTER TABLE u ADD e INT"));
-        all("ALTER TABLE IF EXISTS u ADD e INT");
-        isSound();
+        execute("ALTER TABLE IF EXISTS u ADD e INT");
+        assertConsistent();
     }
 
     @Test
-    void aColumnMayBeAddedWithConstraints() throws SQLException {
-        all("CREATE TABLE t (a INT)", "INSERT INTO t VALUES (1)", "ALTER TABLE t ADD u INT UNIQUE");
-        all("INSERT INTO t VALUES (2, 20)");
+    void addsColumnWithConstraint() throws SQLException {
+        execute("CREATE TABLE t (a INT)", "INSERT INTO t VALUES (1)", "ALTER TABLE t ADD u INT UNIQUE");
+        execute("INSERT INTO t VALUES (2, 20)");
         assertState("23505", () -> run(db, "INSERT INTO t VALUES (3, 20)"));
         assertState("23505", () -> run(db, "ALTER TABLE t ADD v INT DEFAULT 1 UNIQUE"));
         assertEquals(List.of("1,null", "2,20"), rows("SELECT * FROM t ORDER BY a"));
-        isSound();
+        assertConsistent();
     }
 
     @Test
-    void aDroppedColumnIsGoneAndItsNameFree() throws SQLException {
-        all(
+    void dropsColumnAndAllowsReusingName() throws SQLException {
+        execute(
                 "CREATE TABLE t (a INT PRIMARY KEY, b INT, c INT)",
                 "CREATE INDEX i ON t (c)",
                 "INSERT INTO t VALUES (1, 10, 100), (2, 20, 200)",
@@ -112,27 +112,27 @@ class AlterTableTest {
         assertState("42703", () -> run(db, "ALTER TABLE t DROP nothing"));
         assertState("2BP01", () -> run(db, "ALTER TABLE t DROP c"));
         assertState("2BP01", () -> run(db, "ALTER TABLE t DROP a RESTRICT"));
-        all("ALTER TABLE t DROP c CASCADE", "ALTER TABLE t DROP a CASCADE", "INSERT INTO t VALUES ('z'), ('z')");
+        execute("ALTER TABLE t DROP c CASCADE", "ALTER TABLE t DROP a CASCADE", "INSERT INTO t VALUES ('z'), ('z')");
         assertState("42704", () -> run(db, "DROP INDEX i"));
         assertState("42611", () -> run(db, "ALTER TABLE t DROP b"));
         assertEquals(List.of("new", "new", "new", "z", "z"), rows("SELECT * FROM t ORDER BY b"));
-        isSound();
+        assertConsistent();
     }
 
     @Test
-    void notNullIsCheckedAndKept() throws SQLException {
-        all("CREATE TABLE t (a INT PRIMARY KEY, b INT)", "INSERT INTO t VALUES (1, NULL)");
+    void setsAndDropsNotNull() throws SQLException {
+        execute("CREATE TABLE t (a INT PRIMARY KEY, b INT)", "INSERT INTO t VALUES (1, NULL)");
         SQLException e = assertState("23502", () -> run(db, "ALTER TABLE t ALTER b SET NOT NULL"));
         assertTrue(String.valueOf(e.getMessage()).contains("(A) = (1)"), e.getMessage());
-        all("UPDATE t SET b = 1", "ALTER TABLE t ALTER b SET NOT NULL");
+        execute("UPDATE t SET b = 1", "ALTER TABLE t ALTER b SET NOT NULL");
         assertState("23502", () -> run(db, "UPDATE t SET b = NULL"));
-        all("ALTER TABLE t ALTER b DROP NOT NULL", "UPDATE t SET b = NULL");
+        execute("ALTER TABLE t ALTER b DROP NOT NULL", "UPDATE t SET b = NULL");
         assertState("42611", () -> run(db, "ALTER TABLE t ALTER a DROP NOT NULL"));
     }
 
     @Test
-    void anotherTypeRewritesRowsAndKeys() throws SQLException {
-        all(
+    void alterTypeRewritesRowsAndKeys() throws SQLException {
+        execute(
                 "CREATE TABLE t (a INT PRIMARY KEY, b DECIMAL(5, 2), c VARCHAR(3))",
                 "CREATE UNIQUE INDEX i ON t (b)",
                 "INSERT INTO t VALUES (-1, 1.50, 'x'), (2, 2.25, 'yyy')",
@@ -150,14 +150,14 @@ class AlterTableTest {
         assertTrue(String.valueOf(e.getMessage()).contains("(A) = (5000000000)"), e.getMessage());
         assertState("22001", () -> run(db, "ALTER TABLE t ALTER c TYPE VARCHAR(3)"));
         assertState("42804", () -> run(db, "ALTER TABLE t ALTER c TYPE INT"));
-        all("INSERT INTO t VALUES (9, 2.0001, 'q', 1)");
+        execute("INSERT INTO t VALUES (9, 2.0001, 'q', 1)");
         assertState("23505", () -> run(db, "ALTER TABLE t ALTER b TYPE INT"));
-        isSound();
+        assertConsistent();
     }
 
     @Test
-    void tablesAndColumnsGetOtherNames() throws SQLException {
-        all(
+    void renamesTablesAndColumns() throws SQLException {
+        execute(
                 "CREATE TABLE t (a INT PRIMARY KEY, b INT)",
                 "CREATE TABLE u (a INT)",
                 "INSERT INTO t VALUES (1, 2)",
@@ -167,12 +167,12 @@ class AlterTableTest {
         assertState("42P01", () -> run(db, "INSERT INTO t VALUES (1)"));
         assertState("42P07", () -> run(db, "ALTER TABLE v RENAME TO u"));
         assertState("42701", () -> run(db, "ALTER TABLE v RENAME c TO a"));
-        all("CREATE TABLE t (x INT)");
+        execute("CREATE TABLE t (x INT)");
     }
 
     @Test
-    void checksFollowTheirColumns() throws SQLException {
-        all(
+    void checkConstraintsTrackColumnChanges() throws SQLException {
+        execute(
                 "CREATE TABLE t (a INT PRIMARY KEY, b INT CHECK (t.b > 0), c INT, CONSTRAINT bc CHECK (b < c))",
                 "INSERT INTO t VALUES (1, 10, 20)",
                 "ALTER TABLE t RENAME COLUMN b TO \"order\"",
@@ -184,13 +184,13 @@ class AlterTableTest {
         assertState("23514", () -> run(db, "ALTER TABLE v ADD e INT DEFAULT 1 CHECK (e > 1)"));
         assertState("2BP01", () -> run(db, "ALTER TABLE v DROP \"order\""));
         assertState("2BP01", () -> run(db, "ALTER TABLE v ALTER c TYPE BIGINT"));
-        all("ALTER TABLE v DROP \"order\" CASCADE", "INSERT INTO v VALUES (2, -1, 1)");
+        execute("ALTER TABLE v DROP \"order\" CASCADE", "INSERT INTO v VALUES (2, -1, 1)");
         assertEquals(List.of("1,20,1", "2,-1,1"), rows("SELECT * FROM v ORDER BY a"));
     }
 
     @Test
-    void foreignKeysFollowTheirColumns() throws SQLException {
-        all(
+    void foreignKeysTrackColumnChanges() throws SQLException {
+        execute(
                 "CREATE TABLE p (x INT, id INT PRIMARY KEY)",
                 "INSERT INTO p VALUES (0, 1), (0, 2)",
                 "CREATE TABLE t (a INT, b INT REFERENCES p, c INT)",
@@ -205,32 +205,34 @@ class AlterTableTest {
         assertState("2BP01", () -> run(db, "ALTER TABLE t ALTER b TYPE BIGINT"));
         assertState("2BP01", () -> run(db, "ALTER TABLE t DROP b"));
         assertState("2BP01", () -> run(db, "ALTER TABLE p DROP CONSTRAINT p_pkey"));
-        all("ALTER TABLE t DROP b CASCADE", "DELETE FROM p WHERE id = 1");
-        all("ALTER TABLE p DROP CONSTRAINT p_pkey CASCADE", "DELETE FROM p");
+        execute("ALTER TABLE t DROP b CASCADE", "DELETE FROM p WHERE id = 1");
+        execute("ALTER TABLE p DROP CONSTRAINT p_pkey CASCADE", "DELETE FROM p");
         assertEquals(List.of("3,2"), rows("SELECT * FROM t"));
-        isSound();
+        assertConsistent();
     }
 
     @Test
-    void primaryKeysComeAndGo() throws SQLException {
-        all(
+    void addsAndDropsPrimaryKey() throws SQLException {
+        execute(
                 "CREATE TABLE t (a INT, b INT UNIQUE)",
                 "INSERT INTO t VALUES (2, 20), (1, 10), (1, 11)",
                 "ALTER TABLE t ADD c INT DEFAULT 3");
         assertState("23505", () -> run(db, "ALTER TABLE t ADD PRIMARY KEY (a)"));
-        all("INSERT INTO t VALUES (NULL, 12, 4)");
+        execute("INSERT INTO t VALUES (NULL, 12, 4)");
         assertState("23502", () -> run(db, "ALTER TABLE t ADD PRIMARY KEY (a, b)"));
-        all("DELETE FROM t WHERE a IS NULL", "ALTER TABLE t ADD CONSTRAINT k PRIMARY KEY (a, b)");
+        execute("DELETE FROM t WHERE a IS NULL", "ALTER TABLE t ADD CONSTRAINT k PRIMARY KEY (a, b)");
         assertState("23505", () -> run(db, "INSERT INTO t VALUES (1, 10, 5)"));
         assertState("42611", () -> run(db, "ALTER TABLE t ADD PRIMARY KEY (b)"));
-        isSound();
-        all("ALTER TABLE t DROP CONSTRAINT k", "INSERT INTO t VALUES (1, 30, 5)", "INSERT INTO t VALUES (1, 31, 5)");
+        assertConsistent();
+        execute(
+                "ALTER TABLE t DROP CONSTRAINT k",
+                "INSERT INTO t VALUES (1, 30, 5)",
+                "INSERT INTO t VALUES (1, 31, 5)");
         assertEquals(List.of("1,10,3", "1,11,3", "1,30,5", "1,31,5", "2,20,3"), rows("SELECT * FROM t ORDER BY a, b"));
         assertEquals(List.of("2"), rows("SELECT a FROM t WHERE b = 20"));
-        isSound();
+        assertConsistent();
     }
 
-    /** What each of these does to T is undone as a whole. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -245,53 +247,53 @@ class AlterTableTest {
                 "ALTER TABLE t RENAME COLUMN c TO e",
                 "ALTER TABLE t RENAME TO u"
             })
-    void everyActionRollsBackWithTheRows(String action) throws SQLException {
-        all(
+    void rollsBackTogetherWithRowChanges(String action) throws SQLException {
+        execute(
                 "CREATE TABLE t (a INT PRIMARY KEY, b INT, c INT)",
                 "CREATE UNIQUE INDEX i ON t (b)",
                 "INSERT INTO t VALUES (1, 10, 100), (2, 20, 200)");
         db.setAutoCommit(false);
-        all("UPDATE t SET b = b + 1");
+        execute("UPDATE t SET b = b + 1");
         Savepoint savepoint = db.setSavepoint();
-        all(action, action.endsWith("u") ? "DELETE FROM u" : "DELETE FROM t");
+        execute(action, action.endsWith("u") ? "DELETE FROM u" : "DELETE FROM t");
         db.rollback(savepoint);
         assertEquals(List.of("1,11,100", "2,21,200"), rows("SELECT * FROM t ORDER BY a"));
         assertEquals(List.of("2"), rows("SELECT a FROM t WHERE b = 21"));
-        all("INSERT INTO t VALUES (3, 31, NULL)");
-        all("DELETE FROM t WHERE a = 3", action, action.endsWith("u") ? "DELETE FROM u" : "DELETE FROM t");
+        execute("INSERT INTO t VALUES (3, 31, NULL)");
+        execute("DELETE FROM t WHERE a = 3", action, action.endsWith("u") ? "DELETE FROM u" : "DELETE FROM t");
         db.rollback();
         db.setAutoCommit(true);
         assertEquals(List.of("1,10,100", "2,20,200"), rows("SELECT * FROM t ORDER BY a"));
         assertState("23505", () -> run(db, "INSERT INTO t VALUES (3, 20, NULL)"));
-        all(action);
+        execute(action);
     }
 
     @Test
-    void aTransactionReadsAndWritesWhatItAlters() throws SQLException {
-        all("CREATE TABLE t (a INT PRIMARY KEY, b INT)", "CREATE UNIQUE INDEX i ON t (b)");
-        all("INSERT INTO t VALUES (1, 10), (2, 20)");
+    void mixesDdlAndDmlInOneTransaction() throws SQLException {
+        execute("CREATE TABLE t (a INT PRIMARY KEY, b INT)", "CREATE UNIQUE INDEX i ON t (b)");
+        execute("INSERT INTO t VALUES (1, 10), (2, 20)");
         db.setAutoCommit(false);
-        all("INSERT INTO t VALUES (3, 30)", "ALTER TABLE t ADD c INT DEFAULT 1", "UPDATE t SET c = 2 WHERE a = 2");
-        all("ALTER TABLE t ALTER b TYPE BIGINT", "INSERT INTO t VALUES (4, 40, 4)", "DELETE FROM t WHERE b = 10");
+        execute("INSERT INTO t VALUES (3, 30)", "ALTER TABLE t ADD c INT DEFAULT 1", "UPDATE t SET c = 2 WHERE a = 2");
+        execute("ALTER TABLE t ALTER b TYPE BIGINT", "INSERT INTO t VALUES (4, 40, 4)", "DELETE FROM t WHERE b = 10");
         assertState("23505", () -> run(db, "INSERT INTO t VALUES (5, 40, 4)"));
-        all("ALTER TABLE t ALTER a TYPE BIGINT", "UPDATE t SET a = 7 WHERE a = 2", "ALTER TABLE t DROP c");
-        all("CREATE INDEX j ON t (b, a)");
+        execute("ALTER TABLE t ALTER a TYPE BIGINT", "UPDATE t SET a = 7 WHERE a = 2", "ALTER TABLE t DROP c");
+        execute("CREATE INDEX j ON t (b, a)");
         assertEquals(List.of("3,30", "4,40", "7,20"), rows("SELECT * FROM t ORDER BY a"));
         db.commit();
         db.setAutoCommit(true);
         assertEquals(List.of("3,30", "4,40", "7,20"), rows("SELECT * FROM t ORDER BY a"));
         assertEquals(List.of("7"), rows("SELECT a FROM t WHERE b = 20"));
-        isSound();
+        assertConsistent();
     }
 
     @Test
-    void preparedStatementsFollow() throws SQLException {
-        all("CREATE TABLE t (a INT PRIMARY KEY, b INT)", "INSERT INTO t VALUES (1, 10)");
+    void replansPreparedStatements() throws SQLException {
+        execute("CREATE TABLE t (a INT PRIMARY KEY, b INT)", "INSERT INTO t VALUES (1, 10)");
         try (PreparedStatement query = db.prepareStatement("SELECT * FROM t WHERE a = ?");
                 PreparedStatement update = db.prepareStatement("UPDATE t SET b = b + 1")) {
             query.setInt(1, 1);
             query.executeQuery().close();
-            all("ALTER TABLE t ADD c INT DEFAULT 5");
+            execute("ALTER TABLE t ADD c INT DEFAULT 5");
             assertEquals(1, update.executeUpdate());
             try (ResultSet rows = query.executeQuery()) {
                 assertEquals(3, rows.getMetaData().getColumnCount());
@@ -299,15 +301,14 @@ class AlterTableTest {
                 assertEquals(11, rows.getInt("b"));
                 assertEquals(5, rows.getInt("c"));
             }
-            all("ALTER TABLE t DROP b");
+            execute("ALTER TABLE t DROP b");
             assertState("42703", update::executeUpdate);
         }
     }
 
-    /** A result that is being read stays what it was. */
     @Test
-    void aRunningQueryIsNotBroken() throws SQLException {
-        all("CREATE TABLE t (a INT PRIMARY KEY, b INT)");
+    void doesNotAffectOpenResultSet() throws SQLException {
+        execute("CREATE TABLE t (a INT PRIMARY KEY, b INT)");
         for (int i = 0; i < 5_000; i++) {
             run(db, "INSERT INTO t VALUES (" + i + ", " + i + ")");
         }
@@ -316,17 +317,16 @@ class AlterTableTest {
             for (int i = 0; i < 100; i++) {
                 assertTrue(rows.next());
             }
-            all("ALTER TABLE t ADD c INT DEFAULT 1", "ALTER TABLE t DROP b", "UPDATE t SET c = 2");
-            all("ALTER TABLE t ALTER a TYPE BIGINT");
+            execute("ALTER TABLE t ADD c INT DEFAULT 1", "ALTER TABLE t DROP b", "UPDATE t SET c = 2");
+            execute("ALTER TABLE t ALTER a TYPE BIGINT");
             for (int i = 100; i < 5_000; i++) {
                 assertTrue(rows.next());
                 assertEquals(i, rows.getInt(2));
             }
         }
-        isSound();
+        assertConsistent();
     }
 
-    /** Old rows are read right after the journal is replayed, and from a checkpoint. */
     @Test
     void alteredTablesSurviveReopening(@TempDir Path directory) throws SQLException {
         String url = "jdbc:tarn:" + directory.resolve("db");
@@ -363,7 +363,7 @@ class AlterTableTest {
         }
     }
 
-    /** Scripts that another engine runs too; afterwards both hold the same. */
+    /** Runs each script on Tarn and H2 and compares the resulting rows. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -378,7 +378,7 @@ class AlterTableTest {
                 "UPDATE t SET c = 0 WHERE c IS NULL; ALTER TABLE t ALTER COLUMN c SET NOT NULL",
                 "ALTER TABLE t ALTER COLUMN b RENAME TO z"
             })
-    void theSameAsAnotherEngine(String script) throws SQLException {
+    void matchesH2(String script) throws SQLException {
         try (Connection h2 = DriverManager.getConnection("jdbc:h2:mem:")) {
             for (String sql : ("CREATE TABLE t (a INT PRIMARY KEY, b VARCHAR(5), c INT);"
                             + "INSERT INTO t VALUES (1, 'one', 10), (2, 'two', NULL), (3, NULL, -30);" + script)
@@ -387,7 +387,7 @@ class AlterTableTest {
                 run(db, sql.replace("ALTER COLUMN b RENAME TO", "RENAME COLUMN b TO"));
             }
             assertEquals(rows(h2, "SELECT * FROM t ORDER BY a"), rows("SELECT * FROM t ORDER BY a"));
-            isSound();
+            assertConsistent();
         }
     }
 }

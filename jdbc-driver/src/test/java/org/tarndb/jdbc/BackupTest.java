@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.storage.env.Env;
 import org.tarndb.txn.check.DirectoryCheck;
 
-/** BACKUP TO, from outside, on real files. */
+/** Tests BACKUP TO through JDBC on the real file system. */
 @Timeout(60)
 class BackupTest {
     private static final int ACCOUNTS = 50;
@@ -43,10 +43,10 @@ class BackupTest {
         }
     }
 
-    /** Moves money about; every commit leaves the sum as it is and adds 2 to the number of transfers. */
+    /** A background writer. Each commit preserves the total amount and adds 2 to the total transfer count. */
     private final class Transfers implements Runnable {
         final AtomicBoolean stopped = new AtomicBoolean();
-        final CountDownLatch begun = new CountDownLatch(20);
+        final CountDownLatch warmedUp = new CountDownLatch(20);
         final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
 
         @Override
@@ -62,12 +62,12 @@ class BackupTest {
                             1,
                             (i * 7 + 1) % ACCOUNTS == i % ACCOUNTS ? (i + 1) % ACCOUNTS : (i * 7 + 1) % ACCOUNTS);
                     connection.commit();
-                    begun.countDown();
+                    warmedUp.countDown();
                 }
             } catch (SQLException e) {
                 failure.set(e);
-                while (begun.getCount() > 0) {
-                    begun.countDown();
+                while (warmedUp.getCount() > 0) {
+                    warmedUp.countDown();
                 }
             }
         }
@@ -80,13 +80,13 @@ class BackupTest {
     }
 
     @Test
-    void aBackupUnderWritesIsTheVersionOfItsCsn() throws Exception {
+    void backupIsConsistentUnderConcurrentWrites() throws Exception {
         try (Connection connection = connect("db")) {
             load(connection);
             Transfers transfers = new Transfers();
             Thread thread = new Thread(transfers, "transfers");
             thread.start();
-            transfers.begun.await();
+            transfers.warmedUp.await();
             long lastTransfers = -1;
             for (int i = 0; i < 3; i++) {
                 String target = temporary.resolve("backup" + i).toString();
@@ -108,12 +108,15 @@ class BackupTest {
                             csn,
                             Sql.column(backup, "SELECT confirmed_csn FROM information_schema.tarn_database")
                                     .get(0));
-                    long done = (Long) Sql.column(backup, "SELECT sum(transfers) FROM account")
+                    long transferCount = (Long) Sql.column(backup, "SELECT sum(transfers) FROM account")
                             .get(0);
-                    assertEquals(0, done % 2, "no half of a transaction");
-                    assertTrue(done > lastTransfers, "the newest confirmed version");
-                    lastTransfers = done;
-                    Sql.run(backup, "UPDATE account SET amount = 0"); // it is a database of its own
+                    assertEquals(0, transferCount % 2, "backup contains a partial transaction");
+                    assertTrue(transferCount > lastTransfers, "backup is stale");
+                    lastTransfers = transferCount;
+                    Sql.await(() -> (Long) Sql.column(connection, "SELECT sum(transfers) FROM account")
+                                    .get(0)
+                            > transferCount);
+                    Sql.run(backup, "UPDATE account SET amount = 0"); // Must not affect the source database.
                 }
             }
             transfers.stopped.set(true);
@@ -126,7 +129,7 @@ class BackupTest {
     }
 
     @Test
-    void aDatabaseInMemoryIsKeptByABackup() throws SQLException {
+    void backsUpInMemoryDatabase() throws SQLException {
         try (Connection memory = Sql.connect()) {
             load(memory);
             Sql.run(memory, "DELETE FROM account WHERE id >= 10");
@@ -135,15 +138,14 @@ class BackupTest {
                 Sql.assertState("42710", () -> statement.execute("BACKUP TO '" + temporary.resolve("kept") + "'"));
             }
         }
-        try (Connection kept = connect("kept")) {
-            assertEquals(10L, Sql.column(kept, "SELECT count(*) FROM account").get(0));
+        try (Connection backup = connect("kept")) {
+            assertEquals(10L, Sql.column(backup, "SELECT count(*) FROM account").get(0));
         }
     }
 
-    /** Paths mean what they mean in a URL. */
     @Test
-    void theTargetIsReadAsInAUrl() throws SQLException {
-        Path here = Path.of("").toAbsolutePath();
+    void resolvesRelativeAndHomePaths() throws SQLException {
+        Path workingDirectory = Path.of("").toAbsolutePath();
         String home = System.getProperty("user.home");
         System.setProperty("user.home", temporary.toString());
         try (Connection memory = Sql.connect()) {
@@ -151,7 +153,7 @@ class BackupTest {
             assertEquals(
                     temporary.resolve("in/home").toString(),
                     Sql.column(memory, "BACKUP TO '~/in/home'").get(0));
-            Path relative = here.relativize(temporary.resolve("relative"));
+            Path relative = workingDirectory.relativize(temporary.resolve("relative"));
             assertEquals(
                     temporary.resolve("relative").toString(),
                     Sql.column(memory, "BACKUP TO '" + relative + "'").get(0));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a statement about an online build says is what it has done. */
+/** Tests that the reported outcome of an online build statement matches its effect on the schema. */
 class BuildStatementOutcomesTest {
     private static final int ROUNDS = 40;
 
@@ -45,7 +45,7 @@ class BuildStatementOutcomesTest {
         connection.close();
     }
 
-    private boolean isThere(String index) throws SQLException {
+    private boolean indexExists(String index) throws SQLException {
         try (ResultSet found =
                 sql.executeQuery("SELECT 1 FROM information_schema.indexes WHERE index_name = '" + index + "'")) {
             return found.next();
@@ -53,24 +53,30 @@ class BuildStatementOutcomesTest {
     }
 
     /**
-     * Cancels come at any moment of the build, its end too. An error means that nothing is left, not even the name; success,
-     * that the index is there.
+     * Races a cancel against the build, with increasing delays. Either side may win: a failed statement must leave no
+     * trace, and a successful one must leave the index. The first round always cancels, from the progress listener of a
+     * throttled build.
      */
     @ParameterizedTest
     @ValueSource(
             strings = {"CREATE UNIQUE INDEX x ON t (b) ONLINE", "ALTER TABLE t ADD CONSTRAINT x UNIQUE (b) ONLINE"})
-    void aCanceledStatementHasDoneNothing(String create) throws Exception {
+    void canceledStatementLeavesNoIndex(String create) throws Exception {
         int canceled = 0;
         for (int round = 0; round < ROUNDS; round++) {
-            CountDownLatch begun = new CountDownLatch(1);
+            CountDownLatch started = new CountDownLatch(1);
             long delayNanos = TimeUnit.MICROSECONDS.toNanos(round * 250L);
             try (Statement statement = connection.createStatement()) {
-                Thread canceler = new Thread(() -> cancel(statement, begun, delayNanos));
+                if (round == 0) {
+                    statement
+                            .unwrap(IndexBuildWatcher.class)
+                            .setIndexBuildListener(progress -> cancel(statement, started, 0));
+                }
+                Thread canceler = new Thread(() -> cancel(statement, started, delayNanos));
                 canceler.start();
                 boolean succeeded = true;
-                begun.countDown();
+                started.countDown();
                 try {
-                    statement.execute(create);
+                    statement.execute(round == 0 ? create + " WITH (max_rows_per_second = 1)" : create);
                 } catch (SQLException e) {
                     assertEquals("57014", e.getSQLState(), e::getMessage);
                     succeeded = false;
@@ -78,9 +84,9 @@ class BuildStatementOutcomesTest {
                 } finally {
                     canceler.join();
                 }
-                assertEquals(succeeded, isThere("X"), "round " + round);
+                assertEquals(succeeded, indexExists("X"), "round " + round);
             }
-            if (isThere("X")) {
+            if (indexExists("X")) {
                 sql.execute(create.startsWith("CREATE") ? "DROP INDEX x" : "ALTER TABLE t DROP CONSTRAINT x");
             } else {
                 sql.execute("CREATE TABLE x_is_free (a INT PRIMARY KEY)");
@@ -88,14 +94,14 @@ class BuildStatementOutcomesTest {
                 sql.execute("DROP TABLE x_is_free");
             }
         }
-        assertTrue(canceled > 0, "no cancel came in time");
+        assertTrue(canceled > 0, "the first round must be canceled");
     }
 
-    private static void cancel(Statement statement, CountDownLatch begun, long delayNanos) {
+    private static void cancel(Statement statement, CountDownLatch started, long delayNanos) {
         try {
-            begun.await();
-            long at = System.nanoTime() + delayNanos;
-            while (System.nanoTime() - at < 0) {
+            started.await();
+            long deadline = System.nanoTime() + delayNanos;
+            while (System.nanoTime() - deadline < 0) {
                 Thread.onSpinWait();
             }
             statement.cancel();
@@ -114,7 +120,7 @@ class BuildStatementOutcomesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aDropOfWhatIsBuiltIsUndoneWithItsTransaction(boolean isConstraint) throws SQLException {
+    void dropDuringBuildRollsBackWithTransaction(boolean isConstraint) throws SQLException {
         sql.execute(
                 isConstraint
                         ? "ALTER TABLE t ADD CONSTRAINT x UNIQUE (b) ONLINE NOWAIT WITH (max_rows_per_second = 10)"
@@ -123,17 +129,17 @@ class BuildStatementOutcomesTest {
         try (Connection other = DriverManager.getConnection(url);
                 Statement first = other.createStatement()) {
             other.setAutoCommit(false);
-            first.execute(drop); // the first statement of its transaction
+            first.execute(drop); // The DROP is the first statement of its transaction.
             other.rollback();
             assertFalse(phase("X").equals("CANCELED"), "the drop was rolled back");
             first.execute(drop);
             other.commit();
         }
-        assertFalse(isThere("X"));
+        assertFalse(indexExists("X"));
     }
 
     @Test
-    void aReadOnlySessionBuildsNothing() throws SQLException {
+    void readOnlySessionCannotControlBuilds() throws SQLException {
         sql.execute("CREATE INDEX y ON t (b)");
         try (Connection other = DriverManager.getConnection(url);
                 Statement reader = other.createStatement()) {
@@ -152,6 +158,6 @@ class BuildStatementOutcomesTest {
                         text);
             }
         }
-        assertFalse(isThere("X"));
+        assertFalse(indexExists("X"));
     }
 }

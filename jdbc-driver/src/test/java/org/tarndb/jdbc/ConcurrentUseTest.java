@@ -22,14 +22,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 
-/** Statements that wait for a lock are canceled, timed out and closed by other threads. */
+/** Tests canceling, timing out and closing statements from other threads while they wait for a row lock. */
 @Timeout(60)
 class ConcurrentUseTest {
     private static final String UPDATE = "UPDATE t SET v = v + 1 WHERE id = 1";
@@ -63,7 +62,7 @@ class ConcurrentUseTest {
         return executor.submit(() -> statement.executeUpdate(UPDATE));
     }
 
-    /** Repeats an action until the work has ended: there is no telling when it began to wait. */
+    /** Repeats an action until the task fails, because an early attempt may precede the start of the statement. */
     private static SQLException failsAfter(Future<?> work, AutoCloseable action) throws Exception {
         while (!work.isDone()) {
             action.close();
@@ -75,7 +74,7 @@ class ConcurrentUseTest {
     }
 
     @Test
-    void cancelFromAnotherThread() throws Exception {
+    void cancelsFromAnotherThread() throws Exception {
         try (Statement statement = waiter.createStatement()) {
             SQLException e = failsAfter(waitingUpdate(statement), statement::cancel);
             assertEquals("57014", e.getSQLState());
@@ -85,7 +84,7 @@ class ConcurrentUseTest {
     }
 
     @Test
-    void cancelOfAStatementThatDoesNotRunHitsNoOther() throws Exception {
+    void cancelOfIdleStatementDoesNotAffectOthers() throws Exception {
         try (Statement idle = waiter.createStatement();
                 Statement busy = waiter.createStatement()) {
             Future<Integer> work = waitingUpdate(busy);
@@ -99,7 +98,7 @@ class ConcurrentUseTest {
     }
 
     @Test
-    void cancelOfAnOpenResultSet() throws Exception {
+    void cancelsOpenResultSet() throws Exception {
         try (Statement statement = waiter.createStatement();
                 ResultSet rows = statement.executeQuery("SELECT id FROM t")) {
             assertTrue(rows.next());
@@ -112,7 +111,7 @@ class ConcurrentUseTest {
     }
 
     @Test
-    void aQueryTimeoutEndsTheWait() throws Exception {
+    void queryTimeoutEndsWait() throws Exception {
         waiter.setAutoCommit(false);
         try (Statement statement = waiter.createStatement()) {
             statement.executeUpdate("UPDATE t SET v = 7 WHERE id = 2");
@@ -154,7 +153,7 @@ class ConcurrentUseTest {
     }
 
     @Test
-    void anInterruptEndsTheWaitOfThatThreadAlone() throws Exception {
+    void interruptEndsWaitAndKeepsFlag() throws Exception {
         Thread[] thread = new Thread[1];
         boolean[] flagKept = new boolean[1];
         Future<?> work = executor.submit(() -> {
@@ -168,19 +167,19 @@ class ConcurrentUseTest {
         });
         SQLException e = failsAfter(work, () -> {});
         assertEquals("57014", e.getSQLState());
-        assertTrue(flagKept[0], "the interrupt is the caller's to see");
+        assertTrue(flagKept[0], "the interrupt flag must be preserved");
         holder.rollback();
         assertEquals(1, run(waiter, UPDATE));
     }
 
     @Test
-    void threadsThatShareAConnectionTakeTurns() throws Exception {
+    void serializesThreadsSharingConnection() throws Exception {
         holder.rollback();
         int threads = 4;
         int rounds = 200;
-        List<Future<?>> all = new ArrayList<>();
+        List<Future<?>> futures = new ArrayList<>();
         for (int i = 0; i < threads; i++) {
-            all.add(executor.submit(() -> {
+            futures.add(executor.submit(() -> {
                 try (PreparedStatement update = waiter.prepareStatement(UPDATE);
                         PreparedStatement select = waiter.prepareStatement("SELECT v FROM t WHERE id = ?")) {
                     for (int round = 0; round < rounds; round++) {
@@ -195,7 +194,7 @@ class ConcurrentUseTest {
                 return null;
             }));
         }
-        for (Future<?> future : all) {
+        for (Future<?> future : futures) {
             future.get();
         }
         assertEquals(List.of(threads * rounds, 0), column(holder, "SELECT v FROM t"));
@@ -203,19 +202,19 @@ class ConcurrentUseTest {
     }
 
     @Test
-    void cancelReachesEachOfTwoOpenResultSets() throws Exception {
-        try (Statement one = waiter.createStatement();
-                Statement two = waiter.createStatement();
-                ResultSet older = one.executeQuery("SELECT x.v FROM t x JOIN t y ON x.id <> y.id");
-                ResultSet newer = two.executeQuery("SELECT x.v FROM t x JOIN t y ON x.id <> y.id")) {
-            one.cancel();
+    void cancelsResultSetsIndependently() throws Exception {
+        try (Statement first = waiter.createStatement();
+                Statement second = waiter.createStatement();
+                ResultSet older = first.executeQuery("SELECT x.v FROM t x JOIN t y ON x.id <> y.id");
+                ResultSet newer = second.executeQuery("SELECT x.v FROM t x JOIN t y ON x.id <> y.id")) {
+            first.cancel();
             assertEquals("57014", assertThrows(SQLException.class, older::next).getSQLState());
             assertTrue(newer.next());
         }
     }
 
     @Test
-    void closingTheConnectionLeavesAnOnlineBuildAlone() throws Exception {
+    void onlineBuildSurvivesConnectionClose() throws Exception {
         Statement statement = waiter.createStatement();
         Future<Integer> work = executor.submit(() -> statement.executeUpdate("CREATE INDEX i ON t (v) ONLINE"));
         while (!work.isDone() && column(holder, BUILDS).isEmpty()) {
@@ -237,12 +236,11 @@ class ConcurrentUseTest {
     }
 
     /**
-     * A batch in auto-commit mode that waits for a lock after its first row, while an index is registered that its first
-     * row violates; so its commit fails.
+     * Runs an auto-commit batch whose commit fails. While the batch waits for a lock on its second row, another
+     * connection creates a unique index and commits a key that conflicts with the first row.
      */
     private BatchUpdateException batchThatCannotCommit(Integer... ids) throws Exception {
         run(holder, "INSERT INTO t VALUES (11, 110)");
-        Thread[] thread = new Thread[1];
         Future<int[]> work = executor.submit(() -> {
             try (PreparedStatement insert = waiter.prepareStatement("INSERT INTO t VALUES (?, 10 * CAST(? AS INT))")) {
                 for (int id : ids) {
@@ -250,11 +248,11 @@ class ConcurrentUseTest {
                     insert.setInt(2, id);
                     insert.addBatch();
                 }
-                thread[0] = Thread.currentThread();
                 return insert.executeBatch();
             }
         });
-        while (!isWaiting(thread[0])) {
+        while (column(holder, "SELECT 1 FROM information_schema.tarn_locks WHERE is_granted = 'NO'")
+                .isEmpty()) {
             assertFalse(work.isDone());
             Thread.onSpinWait();
         }
@@ -269,13 +267,8 @@ class ConcurrentUseTest {
                 assertThrows(ExecutionException.class, work::get).getCause());
     }
 
-    private static boolean isWaiting(@Nullable Thread thread) {
-        return thread != null
-                && (thread.getState() == Thread.State.WAITING || thread.getState() == Thread.State.TIMED_WAITING);
-    }
-
     @Test
-    void aBatchWhoseCommitFailsCountsNothingAndLeavesAutoCommitOn() throws Exception {
+    void failedBatchCommitReportsNoCountsAndRestoresAutoCommit() throws Exception {
         BatchUpdateException e = batchThatCannotCommit(10, 11);
         assertEquals("23505", e.getSQLState());
         assertEquals(0, e.getUpdateCounts().length);
@@ -285,7 +278,7 @@ class ConcurrentUseTest {
     }
 
     @Test
-    void aBatchWhoseRowAndCommitFailReportsTheCommit() throws Exception {
+    void commitErrorTakesPrecedenceOverBatchError() throws Exception {
         BatchUpdateException e = batchThatCannotCommit(10, 11, Integer.MAX_VALUE);
         assertEquals("23505", e.getSQLState());
         assertEquals(0, e.getUpdateCounts().length);

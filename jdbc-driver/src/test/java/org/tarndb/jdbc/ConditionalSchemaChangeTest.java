@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** IF EXISTS and IF NOT EXISTS, where another transaction is just doing the same. */
+/** Tests IF EXISTS and IF NOT EXISTS while another transaction performs the same schema change. */
 @Timeout(60)
 class ConditionalSchemaChangeTest {
     private static final AtomicInteger DATABASES = new AtomicInteger();
@@ -58,7 +58,7 @@ class ConditionalSchemaChangeTest {
         observer.close();
     }
 
-    /** The statement, and what it fails with, without its condition, when another was first. */
+    /** Each case lists a statement and the SQLSTATE that its unconditional form reports when it loses the race. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -76,7 +76,7 @@ class ConditionalSchemaChangeTest {
                 "ALTER TABLE t DROP CONSTRAINT IF EXISTS once | 42704",
                 "ALTER TABLE child DROP CONSTRAINT IF EXISTS parent | 42704"
             })
-    void waitsAndLooksAgain(String conditional, String state) throws Exception {
+    void waitsAndRechecksCondition(String conditional, String state) throws Exception {
         String plain = conditional.replace("IF NOT EXISTS ", "").replace("IF EXISTS ", "");
 
         first.setAutoCommit(false);
@@ -84,9 +84,9 @@ class ConditionalSchemaChangeTest {
         Future<Integer> other = inBackground(conditional);
         first.commit();
         other.get();
-        List<Object> done = column(observer, NAMES);
+        List<Object> after = column(observer, NAMES);
         run(second, conditional);
-        assertEquals(done, column(observer, NAMES));
+        assertEquals(after, column(observer, NAMES));
         assertState(state, () -> run(second, plain));
     }
 
@@ -100,17 +100,16 @@ class ConditionalSchemaChangeTest {
                 "DROP INDEX by_v | 42704",
                 "ALTER TABLE t DROP CONSTRAINT once | 42704"
             })
-    void withoutConditionTheSecondFailsWhenTheFirstCommitsAndSucceedsWhenItRollsBack(String plain, String state)
-            throws Exception {
+    void unconditionalDdlSucceedsAfterOtherRollsBack(String plain, String state) throws Exception {
         List<Object> before = column(observer, NAMES);
         first.setAutoCommit(false);
         run(first, plain);
-        Future<String> refused = threads.submit(() -> stateOf(plain));
+        Future<String> outcome = threads.submit(() -> stateOf(plain));
         awaitWaiter();
         first.rollback();
-        assertEquals("", refused.get());
-        List<Object> done = column(observer, NAMES);
-        assertEquals(false, done.equals(before));
+        assertEquals("", outcome.get());
+        List<Object> after = column(observer, NAMES);
+        assertEquals(false, after.equals(before));
 
         assertState(state, () -> run(first, plain));
         first.rollback();

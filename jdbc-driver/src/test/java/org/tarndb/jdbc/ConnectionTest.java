@@ -51,7 +51,7 @@ class ConnectionTest {
     }
 
     @Test
-    void autoCommitKeepsEachStatement() throws Exception {
+    void autoCommitRejectsTransactionControl() throws Exception {
         assertTrue(connection.getAutoCommit());
         run(connection, "INSERT INTO t VALUES (1, 'a')");
         assertState("25P01", connection::commit);
@@ -61,7 +61,7 @@ class ConnectionTest {
     }
 
     @Test
-    void commitAndRollback() throws Exception {
+    void commitsAndRollsBack() throws Exception {
         connection.setAutoCommit(false);
         run(connection, "INSERT INTO t VALUES (1, 'a')");
         connection.commit();
@@ -82,22 +82,22 @@ class ConnectionTest {
     }
 
     @Test
-    void savepoints() throws Exception {
+    void supportsSavepoints() throws Exception {
         connection.setAutoCommit(false);
         run(connection, "INSERT INTO t VALUES (1, 'a')");
         Savepoint named = connection.setSavepoint("before 2");
         run(connection, "INSERT INTO t VALUES (2, 'b')");
-        Savepoint nameless = connection.setSavepoint();
+        Savepoint unnamed = connection.setSavepoint();
         run(connection, "INSERT INTO t VALUES (3, 'c')");
         assertEquals("before 2", named.getSavepointName());
         assertState("3B001", named::getSavepointId);
-        assertState("3B001", nameless::getSavepointName);
-        nameless.getSavepointId();
+        assertState("3B001", unnamed::getSavepointName);
+        unnamed.getSavepointId();
 
-        connection.rollback(nameless);
+        connection.rollback(unnamed);
         assertEquals(List.of(1, 2), column(connection, "SELECT id FROM t ORDER BY id"));
         connection.rollback(named);
-        assertState("3B001", () -> connection.rollback(nameless));
+        assertState("3B001", () -> connection.rollback(unnamed));
         connection.releaseSavepoint(named);
         assertState("3B001", () -> connection.rollback(named));
         connection.commit();
@@ -110,7 +110,7 @@ class ConnectionTest {
     }
 
     @Test
-    void isolationLevels() throws Exception {
+    void setsIsolationLevel() throws Exception {
         assertEquals(Connection.TRANSACTION_READ_COMMITTED, connection.getTransactionIsolation());
         connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
         assertEquals(Connection.TRANSACTION_REPEATABLE_READ, connection.getTransactionIsolation());
@@ -127,7 +127,7 @@ class ConnectionTest {
     }
 
     @Test
-    void readOnly() throws Exception {
+    void readOnlyRejectsWrites() throws Exception {
         connection.setReadOnly(true);
         assertTrue(connection.isReadOnly());
         assertState("25006", () -> run(connection, "INSERT INTO t VALUES (1, 'a')"));
@@ -136,7 +136,7 @@ class ConnectionTest {
     }
 
     @Test
-    void schemaAndCatalog() throws Exception {
+    void setsSchemaAndCatalog() throws Exception {
         assertEquals("PUBLIC", connection.getSchema());
         run(connection, "CREATE SCHEMA sales");
         connection.setSchema("SALES");
@@ -148,7 +148,7 @@ class ConnectionTest {
     }
 
     @Test
-    void propertiesOfTheUrlSetUpTheConnection() throws Exception {
+    void appliesUrlProperties() throws Exception {
         try (Connection other =
                 DriverManager.getConnection("jdbc:tarn:mem:;isolation=repeatable_read;read_only=true")) {
             assertEquals(Connection.TRANSACTION_REPEATABLE_READ, other.getTransactionIsolation());
@@ -158,7 +158,7 @@ class ConnectionTest {
     }
 
     @Test
-    void clientInfoIsKept() throws Exception {
+    void storesClientInfo() throws Exception {
         connection.setClientInfo("ApplicationName", "test");
         assertEquals("test", connection.getClientInfo("ApplicationName"));
         Properties all = connection.getClientInfo();
@@ -171,7 +171,7 @@ class ConnectionTest {
     }
 
     @Test
-    void whatIsReplacedGivesAWarning() throws Exception {
+    void warnsAboutDowngradedOptions() throws Exception {
         assertNull(connection.getWarnings());
         try (Statement statement =
                 connection.createStatement(ResultSet.TYPE_SCROLL_SENSITIVE, ResultSet.CONCUR_UPDATABLE)) {
@@ -186,7 +186,7 @@ class ConnectionTest {
     }
 
     @Test
-    void holdabilityIsOverCommit() throws Exception {
+    void resultSetSurvivesCommit() throws Exception {
         connection.setAutoCommit(false);
         run(connection, "INSERT INTO t VALUES (1, 'a'), (2, 'b')");
         try (Statement statement = connection.createStatement();
@@ -225,7 +225,7 @@ class ConnectionTest {
     }
 
     @Test
-    void aClosedConnectionSaysSo() throws Exception {
+    void closedConnectionRejectsCalls() throws Exception {
         Statement statement = connection.createStatement();
         PreparedStatement prepared = connection.prepareStatement("SELECT id FROM t");
         ResultSet rows = prepared.executeQuery();
@@ -263,7 +263,7 @@ class ConnectionTest {
     }
 
     @Test
-    void abortClosesAtOnceAndReleasesByTheExecutor() throws Exception {
+    void abortClosesImmediatelyAndCleansUpOnExecutor() throws Exception {
         assertState("22023", () -> connection.abort(null));
         Runnable[] later = new Runnable[1];
         connection.abort(work -> later[0] = work);
@@ -276,15 +276,15 @@ class ConnectionTest {
     }
 
     @Test
-    void networkTimeoutIsKept() throws Exception {
-        Executor none = Runnable::run;
-        connection.setNetworkTimeout(none, 5000);
+    void storesNetworkTimeout() throws Exception {
+        Executor direct = Runnable::run;
+        connection.setNetworkTimeout(direct, 5000);
         assertEquals(5000, connection.getNetworkTimeout());
-        assertState("22023", () -> connection.setNetworkTimeout(none, -1));
+        assertState("22023", () -> connection.setNetworkTimeout(direct, -1));
     }
 
     @Test
-    void whatThereIsNotSaysSo() {
+    void rejectsUnsupportedFeatures() {
         assertThrows(SQLFeatureNotSupportedException.class, () -> connection.prepareCall("{call p()}"));
         assertThrows(SQLFeatureNotSupportedException.class, () -> connection.createArrayOf("INT", new Object[0]));
         assertThrows(SQLFeatureNotSupportedException.class, connection::createSQLXML);
@@ -295,7 +295,7 @@ class ConnectionTest {
     }
 
     @Test
-    void aBlockInSqlIsATransactionOfTheConnection() throws Exception {
+    void controlsTransactionStartedByBegin() throws Exception {
         run(connection, "BEGIN");
         run(connection, "INSERT INTO t VALUES (1, 'a')");
         Savepoint savepoint = connection.setSavepoint();
@@ -313,24 +313,24 @@ class ConnectionTest {
     }
 
     @Test
-    void anAbortWhoseExecutorRefusesReleasesAllTheSame(@TempDir Path directory) throws Exception {
+    void abortCleansUpWhenExecutorRejects(@TempDir Path directory) throws Exception {
         String url = "jdbc:tarn:" + directory.resolve("db");
         Connection first = DriverManager.getConnection(url);
-        RejectedExecutionException refusal = new RejectedExecutionException("full");
+        RejectedExecutionException rejection = new RejectedExecutionException("full");
         assertSame(
-                refusal,
+                rejection,
                 assertThrows(
                         RejectedExecutionException.class,
                         () -> first.abort(work -> {
-                            throw refusal;
+                            throw rejection;
                         })));
         assertTrue(first.isClosed());
-        // Only a database that was closed in between takes another value of a property that it is opened with.
+        // A different lock_timeout is accepted only if the database was closed in between.
         DriverManager.getConnection(url + ";lock_timeout=77s").close();
     }
 
     @Test
-    void whatWasCutFromTheJournalIsAWarningOfWhoOpened(@TempDir Path directory) throws Exception {
+    void warnsFirstConnectionAboutTruncatedJournal(@TempDir Path directory) throws Exception {
         Path files = directory.resolve("db");
         String url = "jdbc:tarn:" + files;
         try (Connection first = DriverManager.getConnection(url)) {

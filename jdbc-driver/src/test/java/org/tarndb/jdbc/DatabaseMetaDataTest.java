@@ -39,7 +39,7 @@ class DatabaseMetaDataTest {
     }
 
     @Test
-    void tablesAndColumns() throws Exception {
+    void listsTablesAndColumns() throws Exception {
         assertEquals(List.of("PARTS"), column(metadata.getTables(null, "S", "P%", new String[] {"TABLE"}), 3));
         assertEquals(List.of("A", "B", "C"), column(metadata.getColumns(null, "S", "PARTS", "%"), 4));
         try (ResultSet rows = metadata.getColumns(null, "S", "PARTS", "B")) {
@@ -52,7 +52,7 @@ class DatabaseMetaDataTest {
     }
 
     @Test
-    void keysAndIndexes() throws Exception {
+    void listsKeysAndIndexes() throws Exception {
         try (ResultSet rows = metadata.getPrimaryKeys(null, "S", "PARTS")) {
             assertTrue(rows.next());
             assertEquals("A", rows.getString("COLUMN_NAME"));
@@ -76,9 +76,9 @@ class DatabaseMetaDataTest {
         }
     }
 
-    /** Included columns are no part of the key, and are not listed. */
+    /** INCLUDE columns are not part of the key and are not listed. */
     @Test
-    void anIndexOnAnExpressionOfAPartOfTheRows() throws Exception {
+    void describesPartialExpressionIndex() throws Exception {
         run(connection, "CREATE INDEX s.by_b ON s.parts (LOWER(b) DESC, c) INCLUDE (a) WHERE c IS NOT NULL");
         try (ResultSet rows = metadata.getIndexInfo(null, "S", "PARTS", false, true)) {
             List<String> parts = new ArrayList<>();
@@ -93,7 +93,7 @@ class DatabaseMetaDataTest {
     }
 
     @Test
-    void theTransactionsOwnTablesAreThere() throws Exception {
+    void includesUncommittedTables() throws Exception {
         connection.setAutoCommit(false);
         run(connection, "CREATE TABLE s.mine (id INT PRIMARY KEY)");
         assertEquals(List.of("MINE", "PARTS"), column(metadata.getTables(null, "S", null, null), 3));
@@ -102,14 +102,14 @@ class DatabaseMetaDataTest {
     }
 
     @Test
-    void schemasAndCatalogs() throws Exception {
+    void listsSchemasAndCatalogs() throws Exception {
         assertEquals(List.of("INFORMATION_SCHEMA", "PUBLIC", "S"), column(metadata.getSchemas(), 1));
         assertEquals(List.of(connection.getCatalog()), column(metadata.getCatalogs(), 1));
         assertEquals(List.of("TABLE", "VIEW"), column(metadata.getTableTypes(), 1));
     }
 
     @Test
-    void theViewsOfTheSystem() throws Exception {
+    void listsSystemViews() throws Exception {
         List<@Nullable Object> views =
                 column(metadata.getTables(null, "INFORMATION_SCHEMA", null, new String[] {"VIEW"}), 3);
         assertTrue(views.containsAll(List.of("COLUMNS", "TABLES", "TARN_INDEX_BUILDS")), views.toString());
@@ -121,16 +121,15 @@ class DatabaseMetaDataTest {
     }
 
     @Test
-    void sqlSaysTheSame() throws Exception {
+    void catalogNameMatchesSql() throws Exception {
         assertEquals(
                 List.of(connection.getCatalog()),
                 column(connection, "SELECT DISTINCT catalog_name FROM information_schema.schemata"));
         assertEquals(List.of(connection.getCatalog()), column(connection, "VALUES (CURRENT_CATALOG)"));
     }
 
-    /** Calls every method, so that none throws what it need not and every result has the columns that JDBC names. */
     @Test
-    void everyMethodAnswers() throws Exception {
+    void implementsEveryMethod() throws Exception {
         for (Method method : DatabaseMetaData.class.getMethods()) {
             if (method.getDeclaringClass() != DatabaseMetaData.class
                     || java.lang.reflect.Modifier.isStatic(method.getModifiers())) {
@@ -150,7 +149,7 @@ class DatabaseMetaDataTest {
     }
 
     @Test
-    void whatItSaysOfItself() throws Exception {
+    void reportsProductAndCapabilities() throws Exception {
         assertSame(connection, metadata.getConnection());
         assertEquals("jdbc:tarn:mem:", metadata.getURL());
         assertEquals("Tarn", metadata.getDatabaseProductName());

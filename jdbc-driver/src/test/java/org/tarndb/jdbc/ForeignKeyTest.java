@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Foreign keys and CHECK constraints as a user of JDBC sees them. */
+/** Tests foreign keys and CHECK constraints through JDBC. */
 class ForeignKeyTest {
     private Connection connection;
 
@@ -40,8 +40,8 @@ class ForeignKeyTest {
         }
     }
 
-    private static List<String> rows(Connection from, String sql) throws SQLException {
-        try (Statement statement = from.createStatement();
+    private static List<String> rows(Connection source, String sql) throws SQLException {
+        try (Statement statement = source.createStatement();
                 ResultSet rows = statement.executeQuery(sql)) {
             return rows(rows);
         }
@@ -80,9 +80,9 @@ class ForeignKeyTest {
         assertEquals(List.of("1 10", "2 null"), rows(connection, "SELECT * FROM city ORDER BY id"));
     }
 
-    /** A key moves to its neighbour's old place, and each row follows its own. */
+    /** Each key takes the old value of the next key. References must follow their own row, not the reused value. */
     @Test
-    void rowsFollowTheirKeyAndNotItsOldPlace() throws SQLException {
+    void cascadesShiftedKeys() throws SQLException {
         execute(
                 "CREATE TABLE t (id INT PRIMARY KEY, up INT REFERENCES t ON UPDATE CASCADE)",
                 "CREATE TABLE leaf (id INT PRIMARY KEY, t INT REFERENCES t ON UPDATE CASCADE)",
@@ -93,9 +93,9 @@ class ForeignKeyTest {
         assertEquals(List.of("10 2", "20 3", "30 4"), rows(connection, "SELECT * FROM leaf ORDER BY id"));
     }
 
-    /** Two columns of one key change through two paths. */
+    /** Two cascade paths each change one column of the same composite key. */
     @Test
-    void aKeyThatChangesTwiceInOneStatementIsFollowed() throws SQLException {
+    void cascadesThroughTwoPaths() throws SQLException {
         execute(
                 "CREATE TABLE a (id INT PRIMARY KEY)",
                 "CREATE TABLE b (id INT PRIMARY KEY REFERENCES a ON UPDATE CASCADE)",
@@ -115,7 +115,7 @@ class ForeignKeyTest {
     }
 
     @Test
-    void aChainOfAnyLengthIsDeleted() throws SQLException {
+    void cascadesDeleteThroughLongCycle() throws SQLException {
         execute(
                 "CREATE TABLE chain (id INT PRIMARY KEY, previous INT REFERENCES chain ON DELETE CASCADE)",
                 "INSERT INTO chain VALUES (0, NULL)");
@@ -127,7 +127,7 @@ class ForeignKeyTest {
             }
             insert.executeBatch();
         }
-        execute("UPDATE chain SET previous = 5000 WHERE id = 0"); // and now a circle
+        execute("UPDATE chain SET previous = 5000 WHERE id = 0"); // Closes the chain into a cycle.
         execute("DELETE FROM chain WHERE id = 17");
         assertEquals(List.of(0L), column(connection, "SELECT COUNT(*) FROM chain"));
     }
@@ -149,7 +149,7 @@ class ForeignKeyTest {
     }
 
     @Test
-    void whatAForeignKeyNeedsStays() throws SQLException {
+    void protectsForeignKeyDependencies() throws SQLException {
         execute(
                 "CREATE TABLE p (id INT PRIMARY KEY, u INT CONSTRAINT p_u UNIQUE)",
                 "CREATE TABLE c (id INT PRIMARY KEY, p INT, u INT)",
@@ -167,9 +167,8 @@ class ForeignKeyTest {
         execute("INSERT INTO c VALUES (2, 77, 77)", "DROP INDEX by_p");
     }
 
-    /** ALTER TABLE is part of its transaction, and looks at the rows that are there. */
     @Test
-    void constraintsAreAddedAndTakenBack() throws SQLException {
+    void addConstraintValidatesRowsAndRollsBack() throws SQLException {
         execute(
                 "CREATE TABLE p (id INT PRIMARY KEY)",
                 "CREATE TABLE c (id INT PRIMARY KEY, p INT)",
@@ -228,19 +227,19 @@ class ForeignKeyTest {
                                 + " FROM information_schema.key_column_usage WHERE constraint_name = 'FK' ORDER BY 2"));
     }
 
-    private static String row(String referenced, String referencing, int place) {
-        return "TARN S P " + referenced + " TARN PUBLIC C " + referencing + " " + place + " "
+    private static String row(String referenced, String referencing, int keySequence) {
+        return "TARN S P " + referenced + " TARN PUBLIC C " + referencing + " " + keySequence + " "
                 + DatabaseMetaData.importedKeyCascade + " " + DatabaseMetaData.importedKeySetNull + " FK PK "
                 + DatabaseMetaData.importedKeyInitiallyDeferred;
     }
 
     /**
-     * Three tables, a chain and a reference to itself, with random actions, against H2: a statement succeeds or is refused
-     * in both, and leaves the same rows. RESTRICT is left out where a table refers to itself: H2 looks at the rows one by
-     * one, the standard at those that were there. The default that SET DEFAULT sets is always there: H2 does not look.
+     * Compares random statements and referential actions with H2. Two known differences are avoided. RESTRICT is not
+     * used on the self-reference, because H2 checks it row by row. The row that SET DEFAULT refers to always exists,
+     * because H2 does not check it.
      */
     @Test
-    void randomStatementsDoAsInH2() throws SQLException {
+    void randomStatementsMatchH2() throws SQLException {
         for (long seed = 1; seed <= 12; seed++) {
             Random random = new Random(seed);
             String[] actions = {"NO ACTION", "RESTRICT", "CASCADE", "SET NULL", "SET DEFAULT"};
@@ -265,19 +264,19 @@ class ForeignKeyTest {
         }
     }
 
-    private static void compare(Connection tarn, Connection h2, Random random, String what) throws SQLException {
+    private static void compare(Connection tarn, Connection h2, Random random, String description) throws SQLException {
         for (int i = 0; i < 150; i++) {
             String sql = statement(random);
-            String at = what + ": " + i + " " + sql;
-            assertEquals(outcome(h2, sql), outcome(tarn, sql), at);
+            String context = description + ": " + i + " " + sql;
+            assertEquals(outcome(h2, sql), outcome(tarn, sql), context);
             for (String table : List.of("a", "b", "c")) {
                 String all = "SELECT * FROM " + table + " ORDER BY id";
-                assertEquals(rows(h2, all), rows(tarn, all), at);
+                assertEquals(rows(h2, all), rows(tarn, all), context);
             }
         }
     }
 
-    /** Whether it was refused; which of several constraints refuses it is the engine's choice. */
+    /** Returns whether a constraint rejected the statement. The engines may differ in which constraint they report. */
     private static String outcome(Connection connection, String sql) throws SQLException {
         try {
             run(connection, sql);
@@ -286,7 +285,7 @@ class ForeignKeyTest {
             if (!String.valueOf(e.getSQLState()).startsWith("23")) {
                 throw e;
             }
-            return "refused";
+            return "rejected";
         }
     }
 

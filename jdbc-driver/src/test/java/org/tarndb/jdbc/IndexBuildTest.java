@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An online index build seen, steered and left alone by JDBC programs. A limit of a row a second keeps it from ending. */
+/** Tests monitoring and controlling online builds through JDBC. A limit of one row per second keeps them running. */
 @Timeout(60)
 class IndexBuildTest {
     private static final int ROWS = 3000;
@@ -55,13 +55,13 @@ class IndexBuildTest {
         fill(connection);
     }
 
-    private static void fill(Connection into) throws SQLException {
-        run(into, "CREATE TABLE t (id INT PRIMARY KEY, v INT)");
+    private static void fill(Connection target) throws SQLException {
+        run(target, "CREATE TABLE t (id INT PRIMARY KEY, v INT)");
         StringBuilder insert = new StringBuilder("INSERT INTO t VALUES (0, 0)");
         for (int i = 1; i < ROWS; i++) {
             insert.append(", (").append(i).append(", ").append(i * 7 % ROWS).append(')');
         }
-        run(into, insert.toString());
+        run(target, insert.toString());
     }
 
     @AfterEach
@@ -73,13 +73,13 @@ class IndexBuildTest {
         }
     }
 
-    private void await(String phase) throws SQLException {
+    private void awaitPhase(String phase) throws SQLException {
         while (!column(connection, PHASE).contains(phase)) {
             Thread.onSpinWait();
         }
     }
 
-    private void assertExact() throws SQLException {
+    private void assertConsistent() throws SQLException {
         assertTrue(column(connection, "CHECK TABLE t").stream().allMatch("OK"::equals));
         assertEquals(
                 List.of("PUBLIC"),
@@ -93,41 +93,43 @@ class IndexBuildTest {
     }
 
     @Test
-    void listenerAndWarningsThroughAPool() throws SQLException {
+    void reportsProgressThroughPool() throws SQLException {
         try (HikariDataSource pool = new HikariDataSource()) {
             pool.setJdbcUrl("jdbc:tarn:mem:pooled");
             pool.setMaximumPoolSize(1);
             try (Connection pooled = pool.getConnection();
                     Statement statement = pooled.createStatement()) {
                 fill(pooled);
-                List<IndexBuildProgress> told = new ArrayList<>();
+                List<IndexBuildProgress> reports = new ArrayList<>();
                 Thread caller = Thread.currentThread();
                 statement.unwrap(IndexBuildWatcher.class).setIndexBuildListener(progress -> {
                     assertSame(caller, Thread.currentThread());
-                    told.add(progress);
+                    reports.add(progress);
                 });
                 assertNull(statement.getWarnings());
                 statement.execute("CREATE UNIQUE INDEX i ON t (v) ONLINE");
-                IndexBuildProgress last = told.get(told.size() - 1);
+                IndexBuildProgress last = reports.get(reports.size() - 1);
                 assertEquals("DONE", last.phase());
                 assertEquals(ROWS, last.rowsDone());
                 assertEquals(ROWS, last.rowsTotal());
                 assertEquals(100, last.percent());
                 assertEquals("PUBLIC.T.I", last.schema() + "." + last.table() + "." + last.index());
                 List<String> warnings = new ArrayList<>();
-                for (SQLWarning each = statement.getWarnings(); each != null; each = each.getNextWarning()) {
-                    assertEquals("01000", each.getSQLState());
-                    warnings.add(each.getMessage());
+                for (SQLWarning warning = statement.getWarnings();
+                        warning != null;
+                        warning = warning.getNextWarning()) {
+                    assertEquals("01000", warning.getSQLState());
+                    warnings.add(warning.getMessage());
                 }
                 assertTrue(
                         warnings.get(warnings.size() - 1).contains("PUBLIC.I: DONE, 3000 of 3000 rows (100 %)"),
                         warnings::toString);
                 statement.execute("SELECT 1");
-                assertNull(statement.getWarnings(), "they are of the last execution");
+                assertNull(statement.getWarnings(), "each execution must clear the warnings");
                 statement.unwrap(IndexBuildWatcher.class).setIndexBuildListener(null);
-                int before = told.size();
+                int before = reports.size();
                 statement.execute("CREATE INDEX j ON t (v) ONLINE");
-                assertEquals(before, told.size());
+                assertEquals(before, reports.size());
                 statement.clearWarnings();
                 assertNull(statement.getWarnings());
             }
@@ -147,14 +149,14 @@ class IndexBuildTest {
             assertTrue(String.valueOf(first.getMessage()).contains("index PUBLIC.I: "), first::toString);
             statement.cancel();
             assertEquals("57014", failure(create).getSQLState());
-            await("CANCELED");
+            awaitPhase("CANCELED");
             run(other, CREATE);
-            assertExact();
+            assertConsistent();
         }
     }
 
     @Test
-    void aListenerMayCancel() throws SQLException {
+    void listenerCanCancel() throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.unwrap(IndexBuildWatcher.class).setIndexBuildListener(progress -> {
                 try {
@@ -165,27 +167,27 @@ class IndexBuildTest {
             });
             SQLException e = assertThrows(SQLException.class, () -> statement.execute(CREATE_SLOWLY));
             assertEquals("57014", e.getSQLState());
-            await("CANCELED");
+            awaitPhase("CANCELED");
         }
     }
 
     @Test
-    void aListenerThatFailsLeavesTheBuildAlone() throws SQLException {
+    void buildSurvivesListenerFailure() throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.unwrap(IndexBuildWatcher.class).setIndexBuildListener(progress -> {
-                throw new IllegalStateException("the bar is full");
+                throw new IllegalStateException("listener failure");
             });
             SQLException e = assertThrows(SQLException.class, () -> statement.execute(CREATE_SLOWLY));
             assertEquals("38000", e.getSQLState());
-            assertTrue(String.valueOf(e.getMessage()).contains("the bar is full"), e.getMessage());
+            assertTrue(String.valueOf(e.getMessage()).contains("listener failure"), e.getMessage());
         }
         run(connection, "ALTER INDEX i SET (max_rows_per_second = DEFAULT)");
-        await("DONE");
-        assertExact();
+        awaitPhase("DONE");
+        assertConsistent();
     }
 
     @Test
-    void anInterruptEndsTheStatementAlone() throws Exception {
+    void buildSurvivesInterrupt() throws Exception {
         try (Connection other = DriverManager.getConnection(url);
                 Statement statement = other.createStatement()) {
             Thread[] runner = new Thread[1];
@@ -198,18 +200,18 @@ class IndexBuildTest {
             }
             runner[0].interrupt();
             assertEquals("57014", failure(create).getSQLState());
-            assertTrue(column(connection, PHASE).contains("SCANNING"));
+            awaitPhase("SCANNING");
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ALTER INDEX i CANCEL BUILD", "DROP INDEX i", "DROP TABLE t"})
-    void statementsThatEndABuild(String end) throws SQLException {
+    void cancelAndDropEndBuild(String end) throws SQLException {
         for (String pause : List.of("ALTER INDEX i RESUME BUILD", "ALTER INDEX i PAUSE BUILD")) {
             run(connection, CREATE_SLOWLY.replace("ONLINE", "ONLINE NOWAIT"));
             run(connection, pause);
             run(connection, end);
-            await("CANCELED");
+            awaitPhase("CANCELED");
             assertFalse(column(connection, PHASE).contains("SCANNING"));
             if (end.startsWith("DROP TABLE")) {
                 fill(connection);
@@ -222,7 +224,7 @@ class IndexBuildTest {
     }
 
     @Test
-    void aBuildOutlivesItsConnectionAndItsPool() throws SQLException {
+    void buildOutlivesConnectionAndPool() throws SQLException {
         try (HikariDataSource pool = new HikariDataSource()) {
             pool.setJdbcUrl(url);
             pool.setMaximumPoolSize(1);
@@ -230,15 +232,15 @@ class IndexBuildTest {
                 run(pooled, CREATE_SLOWLY.replace("ONLINE", "ONLINE NOWAIT"));
             }
         }
-        await("SCANNING");
+        awaitPhase("SCANNING");
         run(connection, "ALTER INDEX i SET (max_rows_per_second = DEFAULT)");
-        await("DONE");
-        assertExact();
+        awaitPhase("DONE");
+        assertConsistent();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aBuildGoesOnWhenTheDatabaseIsOpenedAgain(boolean paused) throws SQLException {
+    void buildResumesAfterReopen(boolean paused) throws SQLException {
         run(connection, CREATE_SLOWLY.replace("ONLINE", "ONLINE NOWAIT"));
         if (paused) {
             run(connection, "ALTER INDEX i PAUSE BUILD");
@@ -246,7 +248,7 @@ class IndexBuildTest {
         run(connection, "SHUTDOWN");
         connection.close();
         connection = DriverManager.getConnection(url);
-        await(paused ? "PAUSED" : "SCANNING");
+        awaitPhase(paused ? "PAUSED" : "SCANNING");
         assertEquals(
                 List.of(1L),
                 column(connection, "SELECT max_rows_per_second FROM information_schema.tarn_index_builds"));
@@ -255,7 +257,7 @@ class IndexBuildTest {
         if (paused) {
             run(connection, "ALTER INDEX i RESUME BUILD");
         }
-        await("DONE");
-        assertExact();
+        awaitPhase("DONE");
+        assertConsistent();
     }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A process dies in the middle of an online build; the next one that opens the database has the build go on. */
+/** Tests that an online build resumes after its process is killed. */
 @Timeout(120)
 class KilledBuildTest {
     private static final int ROWS = 3000;
@@ -28,7 +28,7 @@ class KilledBuildTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aBuildGoesOnInAnotherProcess(boolean paused) throws Exception {
+    void buildResumesAfterKill(boolean paused) throws Exception {
         String url = "jdbc:tarn:" + directory.resolve("db");
         startAndKill(url, paused);
         try (Connection connection = DriverManager.getConnection(url)) {
@@ -59,21 +59,21 @@ class KilledBuildTest {
                         Boolean.toString(paused))
                 .redirectErrorStream(true)
                 .start();
-        StringBuilder said = new StringBuilder();
+        StringBuilder log = new StringBuilder();
         try (BufferedReader output = child.inputReader(StandardCharsets.UTF_8)) {
             String line;
-            while ((line = output.readLine()) != null && !line.equals(Child.BUILDS)) {
-                said.append(line).append('\n');
+            while ((line = output.readLine()) != null && !line.equals(Child.BUILD_STARTED)) {
+                log.append(line).append('\n');
             }
-            assertEquals(Child.BUILDS, line, said::toString);
+            assertEquals(Child.BUILD_STARTED, line, log::toString);
         } finally {
             child.destroyForcibly().waitFor();
         }
     }
 
-    /** The process that is killed: it begins a build that would take an hour, says so, and waits. */
+    /** The process to kill. Starts a slow build, prints a marker line and waits forever. */
     static final class Child {
-        static final String BUILDS = "the build runs";
+        static final String BUILD_STARTED = "the build runs";
 
         private Child() {}
 
@@ -89,7 +89,7 @@ class KilledBuildTest {
                 if (Boolean.parseBoolean(arguments[1])) {
                     run(connection, "ALTER INDEX i PAUSE BUILD");
                 }
-                System.out.println(BUILDS);
+                System.out.println(BUILD_STARTED);
                 Thread.currentThread().join();
             }
         }

@@ -18,16 +18,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Neither files nor values depend on the JVM's default locale: some have digits of their own, or another case of "i". */
+/** Tests that file names and values ignore the default locale, including non-ASCII digits and the Turkish "i". */
 class LocaleTest {
-    private final Locale before = Locale.getDefault();
+    private final Locale originalLocale = Locale.getDefault();
 
     @TempDir
     Path directory;
 
     @AfterEach
     void restore() {
-        Locale.setDefault(before);
+        Locale.setDefault(originalLocale);
     }
 
     private Connection connect(String locale) throws SQLException {
@@ -37,14 +37,14 @@ class LocaleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ar-EG", "fa-IR", "mr-IN", "th-TH-u-nu-thai", "tr-TR", "en-US"})
-    void aDatabaseIsTheSameUnderEachLocale(String locale) throws Exception {
+    void behavesIdenticallyInEveryLocale(String locale) throws Exception {
         try (Connection connection = connect(locale)) {
             run(connection, "CREATE TABLE titles (id INT PRIMARY KEY, at TIME(9))");
             run(connection, "INSERT INTO TITLES VALUES (1, TIME '01:02:03.000000004')");
             run(connection, "CHECKPOINT");
             run(connection, "INSERT INTO titles VALUES (2, TIME '00:00:00')");
         }
-        assertNamesAreOfAscii();
+        assertAsciiFileNames();
         try (Connection connection = connect(locale)) {
             assertRows(connection);
         }
@@ -53,7 +53,7 @@ class LocaleTest {
         }
     }
 
-    private void assertNamesAreOfAscii() throws Exception {
+    private void assertAsciiFileNames() throws Exception {
         try (Stream<Path> files = Files.walk(directory.resolve("db"))) {
             files.map(file -> file.getFileName().toString())
                     .forEach(name -> assertTrue(name.matches("\\p{ASCII}+"), name));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Isolation, locking reads and their errors as an application sees them. */
+/** Tests isolation, locking reads and their errors through JDBC. */
 class LockingTest {
     private static final String URL = "jdbc:tarn:mem:locking";
     private static final String NEXT =
@@ -67,7 +67,7 @@ class LockingTest {
     }
 
     @Test
-    void aPreparedLockingReadGivesItsRows() throws SQLException {
+    void preparedLockingReadLocksRows() throws SQLException {
         try (PreparedStatement select = a.prepareStatement("SELECT * FROM job WHERE id = ? FOR UPDATE WAIT ?")) {
             assertEquals(2, select.getMetaData().getColumnCount());
             for (int id = 1; id <= 2; id++) {
@@ -91,14 +91,15 @@ class LockingTest {
     }
 
     @Test
-    void oneOfTwoThatWaitForEachOtherIsTheVictim() throws Exception {
+    void deadlockHasExactlyOneVictim() throws Exception {
         column(a, "SELECT * FROM job WHERE id = 1 FOR UPDATE");
         column(b, "SELECT * FROM job WHERE id = 2 FOR UPDATE");
         List<SQLException> victims = new ArrayList<>();
         ExecutorService thread = Executors.newSingleThreadExecutor();
         try {
-            Future<SQLException> first = thread.submit(() -> lock(a, "UPDATE job SET state = 'a' WHERE id = 2"));
-            SQLException second = lock(b, "UPDATE job SET state = 'b' WHERE id = 1");
+            Future<SQLException> first =
+                    thread.submit(() -> runAndCommit(a, "UPDATE job SET state = 'a' WHERE id = 2"));
+            SQLException second = runAndCommit(b, "UPDATE job SET state = 'b' WHERE id = 1");
             for (SQLException e : new SQLException[] {first.get(), second}) {
                 if (e != null) {
                     victims.add(e);
@@ -115,8 +116,8 @@ class LockingTest {
         assertTrue(String.valueOf(victim.getMessage()).contains("UPDATE job SET state = 'b'"), victim::toString);
     }
 
-    /** Null when it was locked; ends the transaction either way, so that the other one goes on. */
-    private static @org.jspecify.annotations.Nullable SQLException lock(Connection connection, String sql)
+    /** Runs a statement and ends the transaction, unblocking the other connection. Returns the error, or null. */
+    private static @org.jspecify.annotations.Nullable SQLException runAndCommit(Connection connection, String sql)
             throws SQLException {
         try {
             run(connection, sql);
@@ -134,12 +135,12 @@ class LockingTest {
         ExecutorService threads = Executors.newFixedThreadPool(workers);
         List<Object> done = new ArrayList<>();
         try {
-            List<Future<List<Object>>> all = new ArrayList<>();
+            List<Future<List<Object>>> futures = new ArrayList<>();
             for (int i = 0; i < workers; i++) {
-                all.add(threads.submit(LockingTest::work));
+                futures.add(threads.submit(LockingTest::work));
             }
-            for (Future<List<Object>> each : all) {
-                done.addAll(each.get());
+            for (Future<List<Object>> future : futures) {
+                done.addAll(future.get());
             }
         } finally {
             threads.shutdown();
@@ -149,7 +150,7 @@ class LockingTest {
         assertEquals(List.of(0L), column(a, "SELECT COUNT(*) FROM job WHERE state = 'new'"));
     }
 
-    /** Takes jobs until there are none that are neither done nor taken. */
+    /** Claims and completes jobs until none remain, and returns their IDs. */
     private static List<Object> work() throws SQLException {
         List<Object> jobs = new ArrayList<>();
         try (Connection connection = DriverManager.getConnection(URL)) {

@@ -37,12 +37,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Constraints added and indexes rebuilt {@code ONLINE}, as JDBC programs see them. A limit of a row a second keeps a build
- * from ending.
+ * Tests ADD CONSTRAINT ... ONLINE and REINDEX ... ONLINE through JDBC. A limit of one row per second keeps a build
+ * running.
  */
 @Timeout(60)
 class OnlineConstraintsTest {
-    private static final String SLOWLY = " WITH (max_rows_per_second = 1)";
+    private static final String THROTTLED = " WITH (max_rows_per_second = 1)";
     private static final String PHASE = "SELECT phase FROM information_schema.tarn_index_builds WHERE index_name = 'C'";
 
     @TempDir
@@ -52,8 +52,8 @@ class OnlineConstraintsTest {
     private String url;
     private Connection connection;
 
-    /** What is built; all under the name C. */
-    enum Built {
+    /** The kinds of build. Each creates or rebuilds an object named {@code c}. */
+    enum BuildCase {
         UNIQUE("ALTER TABLE t ADD CONSTRAINT c UNIQUE (v) ONLINE", "UNIQUE CONSTRAINT", "[C 1 V]", "[]"),
         FOREIGN_KEY(
                 "ALTER TABLE t ADD CONSTRAINT c FOREIGN KEY (v) REFERENCES p ON DELETE CASCADE ONLINE",
@@ -68,7 +68,7 @@ class OnlineConstraintsTest {
         private final String indexes;
         private final String keys;
 
-        Built(String sql, String kind, String indexes, String keys) {
+        BuildCase(String sql, String kind, String indexes, String keys) {
             this.sql = sql;
             this.kind = kind;
             this.indexes = indexes;
@@ -76,7 +76,7 @@ class OnlineConstraintsTest {
         }
 
         String nowait() {
-            return sql + " NOWAIT" + SLOWLY;
+            return sql + " NOWAIT" + THROTTLED;
         }
     }
 
@@ -99,20 +99,20 @@ class OnlineConstraintsTest {
         }
     }
 
-    /** A REINDEX needs the index. */
-    private void prepare(Built built) throws SQLException {
-        if (built == Built.INDEX) {
+    /** Creates the index that REINDEX rebuilds. */
+    private void prepare(BuildCase build) throws SQLException {
+        if (build == BuildCase.INDEX) {
             run(connection, "CREATE INDEX c ON t (v)");
         }
     }
 
-    private void await(String phase) throws SQLException {
+    private void awaitPhase(String phase) throws SQLException {
         while (!column(connection, PHASE).contains(phase)) {
             Thread.onSpinWait();
         }
     }
 
-    /** The secondary indexes of T: name, place in the key, column. */
+    /** Returns the name, key position and column of each secondary index on {@code t}. */
     private String indexes() throws SQLException {
         List<String> found = new ArrayList<>();
         try (ResultSet rows = connection.getMetaData().getIndexInfo(null, "PUBLIC", "T", false, false)) {
@@ -147,23 +147,23 @@ class OnlineConstraintsTest {
         }
     }
 
-    /** As before the statement: the index that REINDEX was to make anew, or nothing. */
-    private void assertNothingLeft(Built built) throws SQLException {
+    /** Asserts that the schema is unchanged and that the build succeeds when it is retried. */
+    private void assertUndoneAndRetryable(BuildCase build) throws SQLException {
         while (!column(connection, "SELECT id FROM information_schema.tarn_index_builds WHERE ended IS NULL")
                 .isEmpty()) {
             Thread.onSpinWait();
         }
-        assertEquals(built == Built.INDEX ? "[C 1 V]" : "[]", indexes());
+        assertEquals(build == BuildCase.INDEX ? "[C 1 V]" : "[]", indexes());
         assertEquals("[]", keys());
         run(connection, "INSERT INTO t VALUES (100, 1), (101, 1), (102, 1000)");
         run(connection, "DELETE FROM t WHERE id >= 100");
-        run(connection, built.sql);
-        assertPublic(built);
+        run(connection, build.sql);
+        assertActive(build);
     }
 
-    private void assertPublic(Built built) throws SQLException {
-        assertEquals(built.indexes, indexes());
-        assertEquals(built.keys, keys());
+    private void assertActive(BuildCase build) throws SQLException {
+        assertEquals(build.indexes, indexes());
+        assertEquals(build.keys, keys());
         assertEquals(Set.of("OK"), new HashSet<>(column(connection, "CHECK TABLE t")));
         assertEquals(List.of(13), column(connection, "SELECT id FROM t WHERE v = 3"));
     }
@@ -176,12 +176,12 @@ class OnlineConstraintsTest {
 
     @ParameterizedTest
     @EnumSource
-    void nowaitReturnsAndMetadataHasItFromItsPublicationOn(Built built) throws SQLException {
-        prepare(built);
+    void metadataShowsObjectOnlyAfterActivation(BuildCase build) throws SQLException {
+        prepare(build);
         String before = indexes();
-        run(connection, built.nowait());
+        run(connection, build.nowait());
         assertEquals(
-                List.of(built.kind),
+                List.of(build.kind),
                 column(
                         connection,
                         "SELECT kind FROM information_schema.tarn_index_builds"
@@ -189,19 +189,19 @@ class OnlineConstraintsTest {
         assertEquals(before, indexes());
         assertEquals("[]", keys());
         run(connection, "ALTER INDEX c SET (max_rows_per_second = DEFAULT)");
-        await("DONE");
-        assertPublic(built);
+        awaitPhase("DONE");
+        assertActive(build);
     }
 
     @ParameterizedTest
     @EnumSource
-    void theStatementWaitsAndTells(Built built) throws SQLException {
-        prepare(built);
+    void statementWaitsAndReportsProgress(BuildCase build) throws SQLException {
+        prepare(build);
         try (Statement statement = connection.createStatement()) {
-            List<IndexBuildProgress> told = new ArrayList<>();
-            statement.unwrap(IndexBuildWatcher.class).setIndexBuildListener(told::add);
-            assertEquals(0, statement.executeUpdate(built.sql));
-            IndexBuildProgress last = told.get(told.size() - 1);
+            List<IndexBuildProgress> reports = new ArrayList<>();
+            statement.unwrap(IndexBuildWatcher.class).setIndexBuildListener(reports::add);
+            assertEquals(0, statement.executeUpdate(build.sql));
+            IndexBuildProgress last = reports.get(reports.size() - 1);
             assertEquals(
                     "PUBLIC.T.C DONE 9 9",
                     last.schema() + "." + last.table() + "." + last.index() + " " + last.phase() + " " + last.rowsDone()
@@ -210,87 +210,87 @@ class OnlineConstraintsTest {
             assertNotNull(warning);
             assertEquals("01000", warning.getSQLState());
         }
-        assertPublic(built);
+        assertActive(build);
     }
 
     @ParameterizedTest
     @EnumSource
-    void aCancelOfTheStatementLeavesNothing(Built built) throws SQLException {
-        prepare(built);
+    void cancelLeavesSchemaUnchanged(BuildCase build) throws SQLException {
+        prepare(build);
         try (Connection other = DriverManager.getConnection(url);
                 Statement statement = other.createStatement()) {
-            Future<Boolean> work = executor.submit(() -> statement.execute(built.sql + SLOWLY));
-            await("SCANNING");
+            Future<Boolean> work = executor.submit(() -> statement.execute(build.sql + THROTTLED));
+            awaitPhase("SCANNING");
             statement.cancel();
             assertEquals("57014", failure(work).getSQLState());
-            assertNothingLeft(built);
+            assertUndoneAndRetryable(build);
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void aTimeOutLeavesNothing(Built built) throws SQLException {
-        prepare(built);
-        run(connection, "SET STATEMENT_TIMEOUT = 1");
-        SQLException e = assertState("57014", () -> run(connection, built.sql + SLOWLY));
-        assertInstanceOf(SQLTimeoutException.class, e);
-        run(connection, "SET STATEMENT_TIMEOUT = DEFAULT");
-        assertNothingLeft(built);
+    void timeoutLeavesSchemaUnchanged(BuildCase build) throws SQLException {
+        prepare(build);
+        try (Connection timed = DriverManager.getConnection(url)) {
+            run(timed, "SET STATEMENT_TIMEOUT = 1");
+            SQLException e = assertState("57014", () -> run(timed, build.sql + THROTTLED));
+            assertInstanceOf(SQLTimeoutException.class, e);
+        }
+        assertUndoneAndRetryable(build);
     }
 
     @ParameterizedTest
     @EnumSource
-    void itOutlivesItsConnection(Built built) throws SQLException {
-        prepare(built);
+    void buildOutlivesConnection(BuildCase build) throws SQLException {
+        prepare(build);
         Connection other = DriverManager.getConnection(url);
-        Future<Integer> work = executor.submit(() -> run(other, built.sql + SLOWLY));
-        await("SCANNING");
+        Future<Integer> work = executor.submit(() -> run(other, build.sql + THROTTLED));
+        awaitPhase("SCANNING");
         other.close();
         assertEquals("08003", failure(work).getSQLState());
         run(connection, "ALTER INDEX c SET (max_rows_per_second = DEFAULT)");
-        await("DONE");
-        assertPublic(built);
+        awaitPhase("DONE");
+        assertActive(build);
     }
 
     @ParameterizedTest
     @EnumSource
-    void itGoesOnWhenTheDatabaseIsOpenedAgain(Built built) throws SQLException {
-        prepare(built);
+    void buildResumesAfterReopen(BuildCase build) throws SQLException {
+        prepare(build);
         Connection other = DriverManager.getConnection(url);
-        Future<Integer> work = executor.submit(() -> run(other, built.sql + SLOWLY));
-        await("SCANNING");
+        Future<Integer> work = executor.submit(() -> run(other, build.sql + THROTTLED));
+        awaitPhase("SCANNING");
         run(connection, "SHUTDOWN");
         assertEquals("08006", failure(work).getSQLState());
         other.close();
         connection.close();
         connection = DriverManager.getConnection(url);
-        await("SCANNING");
+        awaitPhase("SCANNING");
         run(connection, "ALTER INDEX c SET (max_rows_per_second = DEFAULT)");
-        await("DONE");
-        assertPublic(built);
+        awaitPhase("DONE");
+        assertActive(build);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ALTER INDEX c CANCEL BUILD", "ALTER TABLE t DROP CONSTRAINT c"})
-    void whoEndsTheBuildEndsTheStatement(String end) throws SQLException {
-        for (Built built : Built.values()) {
-            if (built == Built.INDEX) {
+    void cancelingBuildFailsWaitingStatement(String end) throws SQLException {
+        for (BuildCase build : BuildCase.values()) {
+            if (build == BuildCase.INDEX) {
                 continue;
             }
             try (Connection other = DriverManager.getConnection(url)) {
-                Future<Integer> work = executor.submit(() -> run(other, built.sql + SLOWLY));
-                await("SCANNING");
+                Future<Integer> work = executor.submit(() -> run(other, build.sql + THROTTLED));
+                awaitPhase("SCANNING");
                 run(connection, end);
                 SQLException e = failure(work);
                 assertEquals("57014", e.getSQLState());
                 assertTrue(String.valueOf(e.getMessage()).contains("C was canceled"), e::getMessage);
-                assertNothingLeft(built);
+                assertUndoneAndRetryable(build);
                 run(connection, "ALTER TABLE t DROP CONSTRAINT c");
             }
         }
     }
 
-    /** The row that breaks it was there before; it is repaired, then the same statement succeeds. */
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
@@ -298,10 +298,10 @@ class OnlineConstraintsTest {
                 "UNIQUE; INSERT INTO t VALUES (50, 3); 23505; C of table T, (ID) = (50), (ID) = (13), (V) = (3)",
                 "FOREIGN_KEY; INSERT INTO t VALUES (50, 77); 23503; foreign key C, table T, (ID) = (50), (V) = (77), table P",
             })
-    void aRowThatBreaksItIsNamedInTheErrorAndInTheView(Built built, String wrong, String state, String parts)
+    void reportsViolatingRowInErrorAndView(BuildCase build, String violation, String state, String parts)
             throws SQLException {
-        run(connection, wrong);
-        SQLException e = assertState(state, () -> run(connection, built.sql));
+        run(connection, violation);
+        SQLException e = assertState(state, () -> run(connection, build.sql));
         assertInstanceOf(SQLIntegrityConstraintViolationException.class, e);
         String message = String.valueOf(e.getMessage());
         for (String part : parts.split(", ", -1)) {
@@ -312,7 +312,7 @@ class OnlineConstraintsTest {
         assertEquals(List.of(state), column(connection, "SELECT sql_state" + failed));
         assertEquals(List.of((long) e.getErrorCode()), column(connection, "SELECT error_code" + failed));
         run(connection, "DELETE FROM t WHERE id = 50");
-        assertNothingLeft(built);
+        assertUndoneAndRetryable(build);
     }
 
     @ParameterizedTest
@@ -326,17 +326,16 @@ class OnlineConstraintsTest {
                 "INSERT INTO t VALUES (50, 5); DELETE FROM p WHERE id = 5; false",
                 "INSERT INTO t VALUES (50, 5); UPDATE p SET id = 55 WHERE id = 5; false",
             })
-    void whatWritersDoBeforeTheRowsAreLookedThroughDecides(String before, String during, boolean holds)
-            throws SQLException {
+    void validationSeesConcurrentWrites(String before, String during, boolean valid) throws SQLException {
         run(connection, before);
-        run(connection, Built.FOREIGN_KEY.nowait());
+        run(connection, BuildCase.FOREIGN_KEY.nowait());
         run(connection, "ALTER INDEX c PAUSE BUILD");
         run(connection, during);
         run(connection, "ALTER INDEX c SET (max_rows_per_second = DEFAULT)");
         run(connection, "ALTER INDEX c RESUME BUILD");
-        await(holds ? "DONE" : "FAILED");
-        assertEquals(holds ? Built.FOREIGN_KEY.keys : "[]", keys());
-        if (holds) {
+        awaitPhase(valid ? "DONE" : "FAILED");
+        assertEquals(valid ? BuildCase.FOREIGN_KEY.keys : "[]", keys());
+        if (valid) {
             assertState("23503", () -> run(connection, "INSERT INTO t VALUES (60, 1000)"));
         } else {
             run(connection, "INSERT INTO t VALUES (60, 1000)");

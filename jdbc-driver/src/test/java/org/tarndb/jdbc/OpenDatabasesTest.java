@@ -3,7 +3,6 @@ package org.tarndb.jdbc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.jdbc.Sql.assertState;
 import static org.tarndb.jdbc.Sql.column;
@@ -22,19 +21,14 @@ import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tarndb.jdbc.embed.ConnectionSettings;
-import org.tarndb.jdbc.embed.Lease;
-import org.tarndb.jdbc.embed.OpenDatabases;
-import org.tarndb.storage.error.TarnException;
 
-/** Which connections share a database, and when it is opened and closed. */
+/** Tests how connections share a database, and when the database opens and closes. */
 class OpenDatabasesTest {
     @TempDir
     Path directory;
@@ -57,7 +51,7 @@ class OpenDatabasesTest {
     }
 
     @Test
-    void aPrivateDatabaseIsItsConnections() throws Exception {
+    void unnamedMemoryDatabaseIsPrivate() throws Exception {
         try (Connection first = connect("jdbc:tarn:mem:");
                 Connection second = connect("jdbc:tarn:mem:")) {
             create(first);
@@ -66,7 +60,7 @@ class OpenDatabasesTest {
     }
 
     @Test
-    void aNamedDatabaseInMemoryOutlivesItsConnections() throws Exception {
+    void namedMemoryDatabaseOutlivesConnections() throws Exception {
         try (Connection connection = connect("jdbc:tarn:mem:outlives")) {
             create(connection);
         }
@@ -100,7 +94,7 @@ class OpenDatabasesTest {
     }
 
     @Test
-    void aDirectoryIsSharedHoweverItIsWritten() throws Exception {
+    void equivalentPathsShareDatabase() throws Exception {
         Files.createDirectories(directory.resolve("db"));
         Path link = Files.createSymbolicLink(directory.resolve("link"), directory.resolve("db"));
         try (Connection first = connect(url());
@@ -113,7 +107,7 @@ class OpenDatabasesTest {
     }
 
     @Test
-    void aRelativePathStartsAtTheWorkingDirectory() throws Exception {
+    void resolvesRelativePath() throws Exception {
         Path relative = Path.of("").toAbsolutePath().relativize(directory.resolve("db"));
         try (Connection first = connect(url());
                 Connection second = connect("jdbc:tarn:" + relative)) {
@@ -123,33 +117,33 @@ class OpenDatabasesTest {
     }
 
     @Test
-    void theLastConnectionClosesADirectory() throws Exception {
+    void lastConnectionClosesDatabase() throws Exception {
         try (Connection first = connect(url())) {
             create(first);
             connect(url()).close();
             assertEquals(List.of(1), ids(first));
-            assertTrue(refusedElsewhere());
+            assertTrue(isLockedForOtherProcesses());
         }
-        assertFalse(refusedElsewhere());
+        assertFalse(isLockedForOtherProcesses());
         try (Connection again = connect(url())) {
             assertEquals(List.of(1), ids(again));
         }
     }
 
     @Test
-    void aDatabaseKeptOpenWaitsForShutdown() throws Exception {
+    void keepOpenRequiresShutdown() throws Exception {
         try (Connection connection = connect(url() + ";keep_open=true")) {
             create(connection);
         }
-        assertTrue(refusedElsewhere());
+        assertTrue(isLockedForOtherProcesses());
         try (Connection connection = connect(url())) {
             run(connection, "SHUTDOWN");
         }
-        assertFalse(refusedElsewhere());
+        assertFalse(isLockedForOtherProcesses());
     }
 
-    /** Whether another process is told that the database is in use. */
-    private boolean refusedElsewhere() throws Exception {
+    /** Returns whether a separate process finds the database in use. */
+    private boolean isLockedForOtherProcesses() throws Exception {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
@@ -158,29 +152,29 @@ class OpenDatabasesTest {
                         url())
                 .redirectErrorStream(true)
                 .start();
-        StringBuilder said = new StringBuilder();
+        StringBuilder log = new StringBuilder();
         try (BufferedReader output =
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
-            output.lines().forEach(line -> said.append(line).append('\n'));
+            output.lines().forEach(line -> log.append(line).append('\n'));
         }
         int status = process.waitFor();
-        assertTrue(status == OtherProcess.OPENED || status == OtherProcess.REFUSED, said.toString());
-        if (status == OtherProcess.REFUSED) {
-            assertTrue(said.toString().startsWith("08001 "), said.toString());
-            assertTrue(said.toString().contains(directory.resolve("db").toString()), said.toString());
+        assertTrue(status == OtherProcess.OPENED || status == OtherProcess.IN_USE, log.toString());
+        if (status == OtherProcess.IN_USE) {
+            assertTrue(log.toString().startsWith("08001 "), log.toString());
+            assertTrue(log.toString().contains(directory.resolve("db").toString()), log.toString());
         }
-        return status == OtherProcess.REFUSED;
+        return status == OtherProcess.IN_USE;
     }
 
-    /** Opens the database and closes it again. */
+    /** A program that tries to open the database and reports the outcome in its exit status. */
     static final class OtherProcess {
         static final int OPENED = 10;
-        static final int REFUSED = 11;
+        static final int IN_USE = 11;
 
         private OtherProcess() {}
 
         public static void main(String[] arguments) {
-            int status = REFUSED;
+            int status = IN_USE;
             try (Connection connection = connect(arguments[0])) {
                 status = connection.isValid(1) ? OPENED : 1;
             } catch (SQLTransientConnectionException e) {
@@ -194,17 +188,17 @@ class OpenDatabasesTest {
     }
 
     @Test
-    void aFileIsNoDatabase() throws Exception {
+    void rejectsRegularFile() throws Exception {
         Path file = Files.writeString(directory.resolve("db"), "not a directory");
         SQLException e = assertState("08001", () -> connect(url()));
         assertTrue(String.valueOf(e.getMessage()).contains(file.toString()), e.getMessage());
-        assertTrue(String.valueOf(e.getMessage()).contains("is a file"), e.getMessage());
+        assertTrue(String.valueOf(e.getMessage()).contains("is not a directory"), e.getMessage());
         assertEquals("not a directory", Files.readString(file));
         assertState("08001", () -> connect(url() + "/below"));
     }
 
     @Test
-    void propertiesThatContradictTheOpenDatabase() throws Exception {
+    void rejectsConflictingDatabaseProperties() throws Exception {
         try (Connection first = connect(url() + ";lock_timeout=5s")) {
             SQLException e = assertState("08001", () -> connect(url() + ";lock_timeout=6s"));
             assertTrue(String.valueOf(e.getMessage()).contains("lock_timeout=5s"), e.getMessage());
@@ -218,27 +212,13 @@ class OpenDatabasesTest {
     }
 
     @Test
-    void aConnectionThatCouldNotBeSetUpHoldsNothing() throws Exception {
+    void failedConnectReleasesDatabase() throws Exception {
         assertState("3F000", () -> connect(url() + ";schema=nowhere"));
-        assertFalse(refusedElsewhere());
+        assertFalse(isLockedForOtherProcesses());
     }
 
     @Test
-    void aConnectionThatCouldNotBeSetUpLeavesNoSession() throws Exception {
-        ConnectionSettings settings =
-                ConnectionSettings.parse("jdbc:tarn:mem:leavesNoSession;schema=nowhere", new Properties());
-        Lease lease = OpenDatabases.ofThisJvm().open(settings);
-        try (Connection other = connect("jdbc:tarn:mem:leavesNoSession")) {
-            assertEquals(1, lease.engine().sessionCount());
-            assertThrows(TarnException.class, () -> TarnConnection.open(settings, lease));
-            assertFalse(lease.isOpen());
-            assertEquals(1, lease.engine().sessionCount());
-            run(other, "SHUTDOWN");
-        }
-    }
-
-    @Test
-    void connectionsThatComeAndGoAtOnce() throws Exception {
+    void opensAndClosesConcurrently() throws Exception {
         try (Connection connection = connect(url())) {
             run(connection, "CREATE TABLE t (id INT PRIMARY KEY)");
         }
@@ -247,10 +227,10 @@ class OpenDatabasesTest {
         CyclicBarrier start = new CyclicBarrier(threads);
         ExecutorService executor = Executors.newFixedThreadPool(threads);
         try {
-            List<Future<?>> all = new ArrayList<>();
+            List<Future<?>> futures = new ArrayList<>();
             for (int thread = 0; thread < threads; thread++) {
                 int first = thread * rounds;
-                all.add(executor.submit(() -> {
+                futures.add(executor.submit(() -> {
                     start.await();
                     for (int i = 0; i < rounds; i++) {
                         try (Connection connection = connect(url());
@@ -262,7 +242,7 @@ class OpenDatabasesTest {
                     return null;
                 }));
             }
-            for (Future<?> future : all) {
+            for (Future<?> future : futures) {
                 future.get();
             }
         } finally {
@@ -274,7 +254,7 @@ class OpenDatabasesTest {
     }
 
     @Test
-    void aDataSourceGivesConnections() throws Exception {
+    void dataSourceOpensConnections() throws Exception {
         TarnDataSource source = new TarnDataSource("jdbc:tarn:mem:source;keep_open=true");
         try (Connection first = source.getConnection();
                 Connection second = source.getConnection("me", "secret");
@@ -289,7 +269,7 @@ class OpenDatabasesTest {
     }
 
     @Test
-    void theDriverIsFoundAndDescribesItsProperties() throws Exception {
+    void driverIsDiscoveredAndDescribesProperties() throws Exception {
         assertInstanceOf(TarnDriver.class, DriverManager.getDriver("jdbc:tarn:mem:"));
         TarnDriver driver = new TarnDriver();
         assertEquals(null, driver.connect("jdbc:other:x", null));

@@ -21,7 +21,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** HikariCP over Tarn. */
+/** Tests the driver behind a HikariCP pool. */
 class PoolTest {
     @TempDir
     Path directory;
@@ -36,7 +36,7 @@ class PoolTest {
     }
 
     @Test
-    void manyThreadsOverAFewConnections() throws Exception {
+    void sharesFewConnectionsAmongManyThreads() throws Exception {
         try (HikariDataSource pool = new HikariDataSource(config("jdbc:tarn:" + directory, 3))) {
             try (Connection connection = pool.getConnection()) {
                 run(connection, "CREATE TABLE t (id INT PRIMARY KEY)");
@@ -72,7 +72,7 @@ class PoolTest {
     }
 
     @Test
-    void whatABorrowerChangedIsReset() throws Exception {
+    void resetsConnectionStateOnReturn() throws Exception {
         HikariConfig config = config("jdbc:tarn:mem:reset;keep_open=true", 1);
         config.setTransactionIsolation("TRANSACTION_REPEATABLE_READ");
         config.setSchema("PUBLIC");
@@ -105,8 +105,8 @@ class PoolTest {
     }
 
     /**
-     * After SHUTDOWN the pool must notice that its connection is dead, and open the database again. It has one alone: the
-     * pool gives out others unchecked that it opened in the last half second.
+     * After SHUTDOWN the pool must evict its connection and reopen the database. The pool has size 1 because HikariCP
+     * skips validation for connections used within the last 500 ms.
      */
     @Test
     void deadConnectionsAreReplaced() throws Exception {
@@ -126,7 +126,7 @@ class PoolTest {
     }
 
     @Test
-    void errorsOfStatementsKeepTheConnection() throws Exception {
+    void statementErrorsDoNotEvictConnection() throws Exception {
         try (HikariDataSource pool = new HikariDataSource(config("jdbc:tarn:mem:errors", 1))) {
             Connection before;
             try (Connection connection = pool.getConnection()) {
@@ -144,7 +144,7 @@ class PoolTest {
     }
 
     @Test
-    void theDataSourceAsABean() throws Exception {
+    void configuresDataSourceAsBean() throws Exception {
         HikariConfig config = new HikariConfig();
         config.setDataSourceClassName("org.tarndb.jdbc.TarnDataSource");
         config.addDataSourceProperty("url", "jdbc:tarn:mem:bean");

@@ -10,6 +10,7 @@ import static org.tarndb.jdbc.Sql.assertState;
 import static org.tarndb.jdbc.Sql.column;
 import static org.tarndb.jdbc.Sql.run;
 
+import com.google.common.testing.GcFinalization;
 import java.lang.ref.WeakReference;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
@@ -43,7 +44,7 @@ class PreparedStatementTest {
     }
 
     @Test
-    void oneStatementManyParameters() throws Exception {
+    void executesRepeatedly() throws Exception {
         try (PreparedStatement select = prepare("SELECT v FROM t WHERE id = ?")) {
             for (int round = 0; round < 3; round++) {
                 for (int id = 1; id <= 3; id++) {
@@ -59,7 +60,7 @@ class PreparedStatementTest {
     }
 
     @Test
-    void parametersStayUntilTheyAreSetAgain() throws Exception {
+    void retainsParametersBetweenExecutions() throws Exception {
         try (PreparedStatement update = prepare("UPDATE t SET v = ? WHERE id = ?")) {
             update.setString(1, "x");
             update.setInt(2, 1);
@@ -73,12 +74,12 @@ class PreparedStatementTest {
     }
 
     @Test
-    void aMissingParameterIsNamed() throws Exception {
+    void reportsMissingParameter() throws Exception {
         try (PreparedStatement update = prepare("UPDATE t SET v = ? WHERE id = ?")) {
             update.setString(1, "x");
             assertTrue(
                     String.valueOf(assertState("07001", update::executeUpdate).getMessage())
-                            .contains("Parameter 2"));
+                            .contains("parameter 2"));
             assertState("07001", update::addBatch);
             assertState("07009", () -> update.setInt(3, 1));
             assertState("07009", () -> update.setInt(0, 1));
@@ -86,7 +87,7 @@ class PreparedStatementTest {
     }
 
     @Test
-    void nullIsAValue() throws Exception {
+    void bindsNull() throws Exception {
         try (PreparedStatement insert = prepare("INSERT INTO t VALUES (?, ?)")) {
             insert.setInt(1, 4);
             insert.setNull(2, Types.VARCHAR);
@@ -104,7 +105,7 @@ class PreparedStatementTest {
     }
 
     @Test
-    void rowsKeepTheParametersTheyWereAskedWith() throws Exception {
+    void rebindingDoesNotAffectOpenResultSet() throws Exception {
         try (PreparedStatement select = prepare("SELECT id FROM t WHERE id >= ? ORDER BY id")) {
             select.setInt(1, 1);
             ResultSet rows = select.executeQuery();
@@ -118,7 +119,7 @@ class PreparedStatementTest {
     }
 
     @Test
-    void aValueThatDoesNotFitItsColumn() throws Exception {
+    void rejectsValueThatDoesNotFitColumn() throws Exception {
         try (PreparedStatement insert = prepare("INSERT INTO t VALUES (?, ?)")) {
             insert.setString(2, "x");
             insert.setLong(1, 3_000_000_000L);
@@ -136,7 +137,7 @@ class PreparedStatementTest {
     }
 
     @Test
-    void aBoundBeyondTheColumnsTypeSelectsWhatItShould() throws Exception {
+    void comparesWithBoundOutsideColumnRange() throws Exception {
         try (PreparedStatement select = prepare("SELECT id FROM t WHERE id < ? ORDER BY id")) {
             select.setLong(1, 3_000_000_000L);
             assertEquals(List.of(1, 2, 3), column(select.executeQuery(), 1));
@@ -150,7 +151,7 @@ class PreparedStatementTest {
     }
 
     @Test
-    void aBatchOfParameters() throws Exception {
+    void executesBatch() throws Exception {
         try (PreparedStatement insert = prepare("INSERT INTO t VALUES (?, ?)")) {
             for (int id = 4; id <= 6; id++) {
                 insert.setInt(1, id);
@@ -165,7 +166,7 @@ class PreparedStatementTest {
     }
 
     @Test
-    void aBatchKeepsWhatItDidBeforeItFailed() throws Exception {
+    void failedBatchKeepsEarlierEntries() throws Exception {
         BatchUpdateException e = assertThrows(BatchUpdateException.class, () -> insertBatch(4, 5, 1, 6));
         assertArrayEquals(new int[] {1, 1}, e.getUpdateCounts());
         assertEquals("23505", e.getSQLState());
@@ -174,7 +175,7 @@ class PreparedStatementTest {
     }
 
     @Test
-    void aBatchInATransactionIsPartOfIt() throws Exception {
+    void batchJoinsOpenTransaction() throws Exception {
         connection.setAutoCommit(false);
         insertBatch(4, 5);
         connection.rollback();
@@ -193,9 +194,9 @@ class PreparedStatementTest {
         }
     }
 
-    /** A deadlock rolls the whole batch back; its counts must not say that a part of it was done. */
+    /** A serialization failure rolls back the whole batch, so no entry may be reported as successful. */
     @Test
-    void afterARollbackNoneOfTheBatchCounts() throws Exception {
+    void rolledBackBatchHasNoUpdateCounts() throws Exception {
         try (Connection first = DriverManager.getConnection("jdbc:tarn:mem:batchRollback");
                 Connection second = DriverManager.getConnection("jdbc:tarn:mem:batchRollback")) {
             run(first, "CREATE TABLE t (id INT PRIMARY KEY, v INT)");
@@ -220,7 +221,7 @@ class PreparedStatementTest {
     }
 
     @Test
-    void metadataBeforeRunning() throws Exception {
+    void providesMetadataBeforeExecution() throws Exception {
         try (PreparedStatement select = prepare("SELECT id, v FROM t WHERE v = ? AND id > ?")) {
             assertEquals(2, select.getMetaData().getColumnCount());
             assertEquals("ID", select.getMetaData().getColumnName(1));
@@ -231,7 +232,7 @@ class PreparedStatementTest {
             ParameterMetaData parameters = select.getParameterMetaData();
             assertEquals(2, parameters.getParameterCount());
             assertEquals(Types.VARCHAR, parameters.getParameterType(1));
-            // Of the column's kind, without its limits: a bound may lie beyond them.
+            // The inferred type may be wider than the column, because a bound can exceed the column's range.
             assertTrue(List.of(Types.INTEGER, Types.BIGINT).contains(parameters.getParameterType(2)));
             assertTrue(parameters.isSigned(2));
             assertState("07009", () -> parameters.getParameterType(3));
@@ -243,7 +244,7 @@ class PreparedStatementTest {
     }
 
     @Test
-    void theSqlIsThatOfTheStatement() throws Exception {
+    void rejectsSqlTextMethods() throws Exception {
         try (PreparedStatement delete = prepare("DELETE FROM t")) {
             assertState("55000", () -> delete.execute("SELECT 1"));
             assertState("55000", () -> delete.executeQuery("SELECT 1"));
@@ -256,7 +257,7 @@ class PreparedStatementTest {
     }
 
     @Test
-    void aStatementOutlivesAChangeOfItsTable() throws Exception {
+    void survivesSchemaChange() throws Exception {
         try (PreparedStatement select = prepare("SELECT v FROM t WHERE id = ?")) {
             select.setInt(1, 2);
             assertEquals(List.of("b"), column(select.executeQuery(), 1));
@@ -271,7 +272,7 @@ class PreparedStatementTest {
     }
 
     @Test
-    void aClosedStatementTakesNothing() throws Exception {
+    void closedStatementRejectsCalls() throws Exception {
         PreparedStatement select = prepare("SELECT v FROM t WHERE id = ?");
         select.close();
         assertState("55000", () -> select.setInt(1, 1));
@@ -281,13 +282,13 @@ class PreparedStatementTest {
     }
 
     @Test
-    void syntaxErrorsComeAtOnce() {
+    void reportsErrorsAtPrepare() {
         assertState("42601", () -> prepare("SELEC"));
         assertState("42P01", () -> prepare("SELECT 1 FROM nowhere"));
     }
 
     @Test
-    void aBatchInABlockIsPartOfIt() throws Exception {
+    void batchJoinsTransactionBlock() throws Exception {
         run(connection, "BEGIN");
         insertBatch(4, 5);
         run(connection, "ROLLBACK");
@@ -300,15 +301,12 @@ class PreparedStatementTest {
     }
 
     @Test
-    void aClosedResultSetIsForgotten() throws Exception {
+    void doesNotRetainClosedResultSet() throws Exception {
         for (int type : List.of(ResultSet.TYPE_FORWARD_ONLY, ResultSet.TYPE_SCROLL_INSENSITIVE)) {
             try (PreparedStatement select =
                     connection.prepareStatement("SELECT v FROM t", type, ResultSet.CONCUR_READ_ONLY)) {
                 WeakReference<ResultSet> closed = readAndClose(select);
-                for (int i = 0; i < 50 && closed.get() != null; i++) {
-                    System.gc();
-                }
-                assertNull(closed.get());
+                GcFinalization.awaitClear(closed);
                 assertNull(select.getResultSet());
             }
         }

@@ -40,7 +40,7 @@ class ResultSetTest {
     }
 
     @Test
-    void theCursorMustBeOnARow() throws Exception {
+    void gettersRequireCurrentRow() throws Exception {
         ResultSet rows = statement.executeQuery("SELECT id FROM t");
         assertState("24000", () -> rows.getInt(1));
         assertEquals(0, rows.getRow());
@@ -61,9 +61,9 @@ class ResultSetTest {
         assertState("55000", () -> rows.findColumn("ID"));
     }
 
-    /** An idiom for "is there anything": it must not lose the first row. */
+    /** Applications use isBeforeFirst() to test for an empty result, so it must not consume the first row. */
     @Test
-    void isBeforeFirstTellsWhetherThereAreRows() throws Exception {
+    void isBeforeFirstDetectsEmptyResult() throws Exception {
         ResultSet rows = statement.executeQuery("SELECT id FROM t");
         assertTrue(rows.isBeforeFirst());
         assertTrue(rows.isBeforeFirst());
@@ -77,7 +77,7 @@ class ResultSetTest {
     }
 
     @Test
-    void nullReadsAsNullOrZeroAndIsRemembered() throws Exception {
+    void readsNullAndReportsWasNull() throws Exception {
         ResultSet rows = statement.executeQuery("SELECT v, n, id FROM t WHERE id = 2");
         assertTrue(rows.next());
         assertNull(rows.getString(1));
@@ -103,7 +103,7 @@ class ResultSetTest {
     }
 
     @Test
-    void columnsByLabelInAnyCase() throws Exception {
+    void findsLabelsIgnoringCase() throws Exception {
         ResultSet rows = statement.executeQuery("SELECT id, v AS \"Text\", v AS text, n AS id FROM t WHERE id = 1");
         assertTrue(rows.next());
         assertEquals(1, rows.findColumn("id"));
@@ -122,7 +122,7 @@ class ResultSetTest {
     }
 
     @Test
-    void numbersBeyondTheGetterAreRefused() throws Exception {
+    void rejectsOverflowAndInvalidConversion() throws Exception {
         ResultSet rows = statement.executeQuery("SELECT n, v FROM t WHERE id = 1");
         assertTrue(rows.next());
         assertEquals(3_000_000_000L, rows.getLong(1));
@@ -134,7 +134,7 @@ class ResultSetTest {
     }
 
     @Test
-    void rowsAreThoseOfTheQuerysStart() throws Exception {
+    void ignoresChangesAfterQueryStart() throws Exception {
         ResultSet rows = statement.executeQuery("SELECT id FROM t");
         assertTrue(rows.next());
         run(connection, "DELETE FROM t");
@@ -144,7 +144,7 @@ class ResultSetTest {
     }
 
     @Test
-    void metadata() throws Exception {
+    void describesColumns() throws Exception {
         ResultSetMetaData columns =
                 statement.executeQuery("SELECT id AS k, v, n FROM t").getMetaData();
         assertEquals(3, columns.getColumnCount());
@@ -170,7 +170,7 @@ class ResultSetTest {
     }
 
     @Test
-    void forwardOnlyGoesForward() throws Exception {
+    void forwardOnlyRejectsScrolling() throws Exception {
         ResultSet rows = statement.executeQuery("SELECT id FROM t");
         assertEquals(ResultSet.TYPE_FORWARD_ONLY, rows.getType());
         assertThrows(SQLFeatureNotSupportedException.class, rows::previous);
@@ -184,7 +184,7 @@ class ResultSetTest {
     }
 
     @Test
-    void nothingIsChangedThroughAResultSet() throws Exception {
+    void rejectsUpdates() throws Exception {
         ResultSet rows = statement.executeQuery("SELECT id FROM t");
         assertTrue(rows.next());
         assertThrows(SQLFeatureNotSupportedException.class, () -> rows.updateInt(1, 7));
@@ -194,20 +194,20 @@ class ResultSetTest {
     }
 
     @Test
-    void theStatementIsKnown() throws Exception {
+    void returnsOwningStatement() throws Exception {
         assertSame(statement, statement.executeQuery("SELECT id FROM t").getStatement());
     }
 
-    /** Against a list and an index into it. */
+    /** Compares random cursor movements with an index into a list. */
     @Test
-    void scrollingAgainstAModel() throws Exception {
+    void scrollingMatchesModel() throws Exception {
         long seed = 42;
         Random random = new Random(seed);
         List<Integer> model = new ArrayList<>();
         for (int id = 1; id <= 3; id++) {
             model.add(id);
         }
-        int at = 0;
+        int position = 0;
         int end = model.size() + 1;
         try (Statement scrolling =
                         connection.createStatement(ResultSet.TYPE_SCROLL_INSENSITIVE, ResultSet.CONCUR_READ_ONLY);
@@ -216,54 +216,54 @@ class ResultSetTest {
             run(connection, "DELETE FROM t");
             for (int step = 0; step < 2000; step++) {
                 int target = random.nextInt(-6, 7);
-                int before = at;
+                int before = position;
                 boolean found;
                 switch (random.nextInt(8)) {
                     case 0 -> {
-                        at = Math.min(at + 1, end);
+                        position = Math.min(position + 1, end);
                         found = rows.next();
                     }
                     case 1 -> {
-                        at = Math.max(at - 1, 0);
+                        position = Math.max(position - 1, 0);
                         found = rows.previous();
                     }
                     case 2 -> {
-                        at = 1;
+                        position = 1;
                         found = rows.first();
                     }
                     case 3 -> {
-                        at = model.size();
+                        position = model.size();
                         found = rows.last();
                     }
                     case 4 -> {
-                        at = Math.max(0, Math.min(target >= 0 ? target : end + target, end));
+                        position = Math.max(0, Math.min(target >= 0 ? target : end + target, end));
                         found = rows.absolute(target);
                     }
                     case 5 -> {
-                        at = Math.max(0, Math.min(at + target, end));
+                        position = Math.max(0, Math.min(position + target, end));
                         found = rows.relative(target);
                     }
                     case 6 -> {
-                        at = 0;
+                        position = 0;
                         rows.beforeFirst();
                         found = false;
                     }
                     default -> {
-                        at = end;
+                        position = end;
                         rows.afterLast();
                         found = false;
                     }
                 }
-                String where = "seed " + seed + " step " + step + " from " + before;
-                boolean onRow = at >= 1 && at < end;
-                assertEquals(onRow, found, where);
-                assertEquals(onRow ? at : 0, rows.getRow(), where);
-                assertEquals(at == 0, rows.isBeforeFirst(), where);
-                assertEquals(at == end, rows.isAfterLast(), where);
-                assertEquals(at == 1, rows.isFirst(), where);
-                assertEquals(at == end - 1, rows.isLast(), where);
+                String context = "seed " + seed + " step " + step + " from " + before;
+                boolean onRow = position >= 1 && position < end;
+                assertEquals(onRow, found, context);
+                assertEquals(onRow ? position : 0, rows.getRow(), context);
+                assertEquals(position == 0, rows.isBeforeFirst(), context);
+                assertEquals(position == end, rows.isAfterLast(), context);
+                assertEquals(position == 1, rows.isFirst(), context);
+                assertEquals(position == end - 1, rows.isLast(), context);
                 if (onRow) {
-                    assertEquals(model.get(at - 1), rows.getInt(1), where);
+                    assertEquals(model.get(position - 1), rows.getInt(1), context);
                 } else {
                     assertState("24000", () -> rows.getInt(1));
                 }
@@ -272,7 +272,7 @@ class ResultSetTest {
     }
 
     @Test
-    void scrollingOverNothing() throws Exception {
+    void scrollsEmptyResult() throws Exception {
         try (Statement scrolling =
                         connection.createStatement(ResultSet.TYPE_SCROLL_INSENSITIVE, ResultSet.CONCUR_READ_ONLY);
                 ResultSet rows = scrolling.executeQuery("SELECT id FROM t WHERE id = 99")) {

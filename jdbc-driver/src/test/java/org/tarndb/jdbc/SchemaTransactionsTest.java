@@ -23,10 +23,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Changes of the schema belong to their transaction, and do not disturb who reads. */
+/** Tests that schema changes are transactional and do not disturb readers. */
 @Timeout(60)
 class SchemaTransactionsTest {
-    /** More than a query reads at once. */
+    /** More than one batch, so that a query is still running when the schema changes. */
     private static final int ROWS = 2048;
 
     private static final AtomicInteger DATABASES = new AtomicInteger();
@@ -64,7 +64,7 @@ class SchemaTransactionsTest {
                     + " UNION ALL SELECT 'retention ' || CAST(retention AS VARCHAR) FROM information_schema.tarn_database"
                     + " UNION ALL SELECT 'rows ' || count(*) FROM t ORDER BY 1";
 
-    /** All that the statements below may change. */
+    /** Returns a summary of everything that the tested statements can change. */
     private static List<@Nullable Object> state(Connection connection) throws SQLException {
         return column(connection, NAMES);
     }
@@ -85,7 +85,7 @@ class SchemaTransactionsTest {
                 "SET DATABASE RETENTION INTERVAL '1' HOUR",
                 "ALTER TABLE t SET (synchronous = true)"
             })
-    void rollsBackWithTheRows(String ddl) throws SQLException {
+    void rollsBackTogetherWithRowChanges(String ddl) throws SQLException {
         List<?> before = state(second);
         first.setAutoCommit(false);
         run(first, "INSERT INTO t VALUES (10001, 10001)");
@@ -102,9 +102,9 @@ class SchemaTransactionsTest {
         first.rollback(savepoint);
         assertEquals(atSavepoint, column(first, "SELECT id FROM t WHERE id > 10000"));
         first.commit();
-        List<Object> oneMore = new ArrayList<>(before);
-        oneMore.replaceAll(line -> ("rows " + ROWS).equals(line) ? "rows " + (ROWS + 1) : line);
-        assertEquals(oneMore, state(second));
+        List<Object> expected = new ArrayList<>(before);
+        expected.replaceAll(line -> ("rows " + ROWS).equals(line) ? "rows " + (ROWS + 1) : line);
+        assertEquals(expected, state(second));
         run(first, ddl);
         run(first, "DELETE FROM t WHERE id > 10000");
         first.commit();
@@ -112,7 +112,7 @@ class SchemaTransactionsTest {
     }
 
     @Test
-    void statementThatFailsLeavesTheSchemaOfItsTransaction() throws SQLException {
+    void failedStatementKeepsEarlierDdl() throws SQLException {
         first.setAutoCommit(false);
         run(first, "CREATE TABLE u (a INT)");
         assertState("42P07", () -> run(first, "CREATE TABLE u (a INT)"));
@@ -134,7 +134,7 @@ class SchemaTransactionsTest {
                 "CREATE UNIQUE INDEX i ON t (v) ONLINE",
                 "CREATE TABLE u AS SELECT * FROM t"
             })
-    void runningQueryGoesOn(String ddl) throws SQLException {
+    void doesNotAffectRunningQuery(String ddl) throws SQLException {
         for (String query : new String[] {"SELECT v FROM t ORDER BY id", "SELECT v FROM t WHERE v > 0 ORDER BY v"}) {
             try (Statement statement = first.createStatement();
                     ResultSet rows = statement.executeQuery(query)) {
@@ -151,13 +151,13 @@ class SchemaTransactionsTest {
                 }
             }
             if (ddl.contains("TABLE t") || ddl.contains("FROM t")) {
-                return; // the second query would find nothing
+                return; // The table may now be empty or gone, so skip the second query.
             }
         }
     }
 
     @Test
-    void preparedStatementFollowsTheSchema() throws SQLException {
+    void replansPreparedStatement() throws SQLException {
         try (var query = first.prepareStatement("SELECT * FROM t WHERE v = 7")) {
             for (String ddl : List.of(
                     "DROP INDEX by_v",
@@ -177,7 +177,7 @@ class SchemaTransactionsTest {
     }
 
     @Test
-    void conflictsAreOnTheSameObjectOnly() throws SQLException {
+    void conflictsOnlyOnSameObject() throws SQLException {
         first.setAutoCommit(false);
         second.setAutoCommit(false);
         run(first, "CREATE TABLE a (x INT)");
@@ -188,7 +188,7 @@ class SchemaTransactionsTest {
         run(second, "INSERT INTO b VALUES (1)");
         run(second, "CREATE SCHEMA sb");
         run(second, "DROP TABLE other");
-        // Each waits, and for no longer than the time-out.
+        // Each of these conflicts with the first transaction and hits the lock timeout.
         assertState("55P03", () -> run(second, "CREATE TABLE a (y INT)"));
         assertState("55P03", () -> run(second, "DROP TABLE t"));
         assertState("55P03", () -> run(second, "INSERT INTO t VALUES (10001, 10001)"));

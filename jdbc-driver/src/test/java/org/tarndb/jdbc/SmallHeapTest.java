@@ -20,11 +20,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Queries that fill a small heap, beside a connection that commits: in a JVM of its own. */
+/** Tests queries that exhaust the heap of a separate JVM while another connection commits. */
 @Timeout(60)
 class SmallHeapTest {
     @Test
-    void errorsInReadersLeaveTheDatabaseUsable(@TempDir Path directory) throws Exception {
+    void outOfMemoryInReaderLeavesDatabaseUsable(@TempDir Path directory) throws Exception {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx64m",
@@ -40,9 +40,9 @@ class SmallHeapTest {
         assertEquals("done", ended ? output.strip() : "not ended: " + output);
     }
 
-    /** What runs in the small heap; its output is the result. */
+    /** The program that runs with a small heap. Prints "done" on success. */
     static final class Child {
-        private static final int READERS_TURNS = 3;
+        private static final int ROUNDS = 3;
 
         private Child() {}
 
@@ -54,8 +54,8 @@ class SmallHeapTest {
                 run(reader, "CREATE INDEX by_v ON t (v)");
                 Thread writer = new Thread(() -> write(arguments[0], committed, stop));
                 writer.start();
-                for (int i = 0; i < READERS_TURNS; i++) {
-                    exhaust(reader, i);
+                for (int i = 0; i < ROUNDS; i++) {
+                    exhaustHeap(reader, i);
                 }
                 synchronized (stop) {
                     stop[0] = true;
@@ -69,7 +69,7 @@ class SmallHeapTest {
             System.out.println("done");
         }
 
-        /** Each row is committed, or the commit fails for want of memory and the row is nowhere. */
+        /** Inserts rows until stopped. Each insert must either commit or fail cleanly with out-of-memory. */
         private static void write(String url, AtomicLong committed, boolean[] stop) {
             try (Connection connection = DriverManager.getConnection(url);
                     PreparedStatement insert = connection.prepareStatement("INSERT INTO t VALUES (?, ?)")) {
@@ -93,22 +93,22 @@ class SmallHeapTest {
             }
         }
 
-        /** Past the budget of a query's operators: texts as large as the heap, and a user who keeps all he reads. */
-        private static void exhaust(Connection connection, int turn) throws SQLException {
-            connection.setAutoCommit(turn % 2 == 0);
-            List<Object> kept = new ArrayList<>();
+        /** Fills the heap in ways that the query memory budget cannot prevent: huge strings, or retaining every row. */
+        private static void exhaustHeap(Connection connection, int round) throws SQLException {
+            connection.setAutoCommit(round % 2 == 0);
+            List<Object> retained = new ArrayList<>();
             try (Statement statement = connection.createStatement();
                     ResultSet rows = statement.executeQuery(
-                            turn % 3 == 0
+                            round % 3 == 0
                                     ? "SELECT REPEAT('x', 40000000) || REPEAT('y', 40000000)"
                                     : "WITH RECURSIVE r(n) AS (VALUES (1) UNION ALL SELECT n + 1 FROM r WHERE n < 100)"
                                             + " SELECT REPEAT('x', 1000000 + n) FROM r")) {
                 while (rows.next()) {
-                    kept.add(rows.getString(1));
+                    retained.add(rows.getString(1));
                 }
-                throw new IllegalStateException("the heap took " + kept.size() + " rows");
+                throw new IllegalStateException("expected out-of-memory but read " + retained.size() + " rows");
             } catch (SQLException e) {
-                kept.clear();
+                retained.clear();
                 requireOutOfMemory(e);
             } finally {
                 connection.setAutoCommit(true);
@@ -127,7 +127,7 @@ class SmallHeapTest {
             run(connection, "CREATE TABLE later (id INT)");
             run(connection, "DROP TABLE later");
             if (!status.equals(List.of("OK", "OK")) || !rows.equals(committed) || committed == 0) {
-                throw new IllegalStateException(status + ", " + committed + " committed, " + rows + " there");
+                throw new IllegalStateException(status + ", " + committed + " committed, " + rows + " found");
             }
         }
     }

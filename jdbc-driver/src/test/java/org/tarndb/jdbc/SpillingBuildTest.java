@@ -34,7 +34,7 @@ import org.tarndb.storage.env.SimulatedFileSystem.Fault;
 import org.tarndb.storage.env.SimulatedFileSystem.Operation;
 import org.tarndb.txn.Database;
 
-/** Builds whose entries take more memory than they may, as JDBC programs see them: on disks that have room, or have not. */
+/** Tests index builds that exceed their memory limit and spill to disk, including when the disk is full. */
 @Timeout(60)
 class SpillingBuildTest {
     private static final int LENGTH = 8000;
@@ -47,7 +47,7 @@ class SpillingBuildTest {
     private Path directory;
 
     private final SimulatedFileSystem files = new SimulatedFileSystem();
-    private final HeldMerges merges = new HeldMerges();
+    private final MergeBlocker merges = new MergeBlocker();
     private Connection connection;
 
     @BeforeEach
@@ -55,17 +55,17 @@ class SpillingBuildTest {
         openSimulated(merges.files());
     }
 
-    /** Leaves the simulated files for real ones. */
+    /** Switches from the simulated file system to the real one. */
     private void openOnRealFiles(String properties) throws SQLException {
         close();
         connection = DriverManager.getConnection("jdbc:tarn:" + directory + properties);
     }
 
-    private void openSimulated(FileSystem seen) throws SQLException {
+    private void openSimulated(FileSystem fileSystem) throws SQLException {
         OpenDatabases.ofThisJvm()
                 .expectInMemory(
                         "spilling",
-                        (url, options) -> Database.open(SIMULATED, Env.system().withFiles(seen), options));
+                        (url, options) -> Database.open(SIMULATED, Env.system().withFiles(fileSystem), options));
         connection = DriverManager.getConnection("jdbc:tarn:mem:spilling");
     }
 
@@ -75,7 +75,7 @@ class SpillingBuildTest {
         connection.close();
     }
 
-    /** Rows whose keys have so many bytes, in another order than the rows. */
+    /** Inserts rows whose index keys have the specified length and sort differently from the primary key. */
     private void fill(int rows, int length) throws SQLException {
         run(connection, "CREATE TABLE t (id INT PRIMARY KEY, v VARCHAR)");
         try (PreparedStatement insert = connection.prepareStatement("INSERT INTO t VALUES (?, ?)")) {
@@ -100,8 +100,8 @@ class SpillingBuildTest {
         return column(connection, "SELECT " + columns + VIEW);
     }
 
-    /** By CHECK TABLE, and by a query that reads the index. */
-    private void assertExact(int rows) throws SQLException {
+    /** Verifies the index with CHECK TABLE and with a query. */
+    private void assertConsistent(int rows) throws SQLException {
         assertTrue(column(connection, "CHECK TABLE t").stream().allMatch("OK"::equals));
         assertEquals(List.of((long) rows), column(connection, "SELECT count(*) FROM t WHERE v >= ''"));
         assertEquals(
@@ -109,8 +109,8 @@ class SpillingBuildTest {
                 column(connection, "SELECT state FROM information_schema.indexes WHERE index_name = 'I'"));
     }
 
-    private static List<Path> list(Path where) throws IOException {
-        try (Stream<Path> found = Files.list(where)) {
+    private static List<Path> list(Path path) throws IOException {
+        try (Stream<Path> found = Files.list(path)) {
             return found.toList();
         }
     }
@@ -124,7 +124,7 @@ class SpillingBuildTest {
     }
 
     @Test
-    void tenTimesItsMemory() throws SQLException, IOException {
+    void buildsIndexTenTimesItsMemoryLimit() throws SQLException, IOException {
         int rows = 1_300;
         openOnRealFiles(";sync=off");
         fill(rows, LENGTH);
@@ -133,12 +133,12 @@ class SpillingBuildTest {
         long spilled = (Long) view("spilled_bytes").get(0);
         assertTrue(spilled > (long) rows * LENGTH && spilled < 2L * rows * LENGTH, "spilled " + spilled);
         assertEquals(List.of(), list(directory.resolve("tmp")));
-        assertExact(rows);
+        assertConsistent(rows);
     }
 
-    /** A build that asks for more than the limit has takes less, and spills; it never fails for that. */
+    /** A build that requests more memory than is available must spill instead of failing. */
     @Test
-    void lessMemoryIsLeftThanWasAskedFor() throws SQLException, IOException {
+    void spillsWhenRequestedMemoryIsUnavailable() throws SQLException, IOException {
         int rows = 3_000;
         openOnRealFiles(";sync=off;memory_limit=2MB");
         fill(rows, 1000);
@@ -148,10 +148,10 @@ class SpillingBuildTest {
         assertTrue(spilled > rows * 1000L, "spilled " + spilled);
         assertEquals(List.of(0L), column(connection, "SELECT transaction_bytes FROM information_schema.tarn_database"));
         assertEquals(List.of(), list(directory.resolve("tmp")));
-        assertExact(rows);
+        assertConsistent(rows);
     }
 
-    /** The disk is full from the first write on, or when some files are there; the same statement succeeds afterwards. */
+    /** The disk fills up at the first write or after several. The statement succeeds once space is available again. */
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
@@ -161,10 +161,15 @@ class SpillingBuildTest {
                 "CREATE INDEX i ON t (v) WITH (memory = '1MB'); 25; false",
                 "ALTER TABLE t ADD CONSTRAINT i UNIQUE (v) ONLINE WITH (memory = '1MB'); 25; true",
             })
-    void theDiskIsFull(String sql, int passing, boolean online) throws SQLException {
+    void failsCleanlyWhenDiskIsFull(String sql, int successfulWrites, boolean online) throws SQLException {
         int rows = 320;
         fill(rows, LENGTH);
-        files.fail(Operation.WRITE, SIMULATED_TEMPORARY + "/*", passing, SimulatedFileSystem.ALWAYS, Fault.DISK_FULL);
+        files.fail(
+                Operation.WRITE,
+                SIMULATED_TEMPORARY + "/*",
+                successfulWrites,
+                SimulatedFileSystem.ALWAYS,
+                Fault.DISK_FULL);
         assertState("53100", () -> run(connection, sql));
         assertEquals(online ? List.of("FAILED 53100") : List.of(), view("phase || ' ' || sql_state"));
         assertEquals(
@@ -174,17 +179,16 @@ class SpillingBuildTest {
         run(connection, "INSERT INTO t VALUES (" + rows + ", 'y')");
         files.heal();
         run(connection, sql);
-        assertExact(rows + 1);
+        assertConsistent(rows + 1);
         assertNoTemporaryFiles();
         run(connection, "SHUTDOWN");
         connection.close();
         openSimulated(files.kill());
-        assertExact(rows + 1);
+        assertConsistent(rows + 1);
     }
 
-    /** A REINDEX that fails leaves the index that was there. */
     @Test
-    void theDiskIsFullDuringAReindex() throws SQLException {
+    void failedReindexKeepsOldIndex() throws SQLException {
         int rows = 320;
         fill(rows, LENGTH);
         run(connection, ONLINE);
@@ -192,23 +196,23 @@ class SpillingBuildTest {
         assertState("53100", () -> run(connection, "REINDEX INDEX i ONLINE WITH (memory = '1MB')"));
         assertEquals(List.of("INDEX DONE", "REINDEX FAILED"), view("kind || ' ' || phase"));
         assertNoTemporaryFiles();
-        assertExact(rows);
+        assertConsistent(rows);
     }
 
-    /** Stops whoever reads a temporary file: he has begun to merge, so the build is sorting. */
-    private final class HeldMerges implements AutoCloseable {
-        private volatile boolean areHeld;
+    /** A file system hook that holds a build in its merge phase by blocking reads of temporary files. */
+    private final class MergeBlocker implements AutoCloseable {
+        private volatile boolean enabled;
         private final CountDownLatch reached = new CountDownLatch(1);
-        private final CountDownLatch goOn = new CountDownLatch(1);
+        private final CountDownLatch released = new CountDownLatch(1);
 
         FileSystem files() {
             return (FileSystem) Proxy.newProxyInstance(
                     FileSystem.class.getClassLoader(),
                     new Class<?>[] {FileSystem.class},
                     (proxy, method, arguments) -> {
-                        if (areHeld && method.getName().equals("open") && isReadOfTemporary(arguments)) {
+                        if (enabled && method.getName().equals("open") && isReadOfTemporary(arguments)) {
                             reached.countDown();
-                            goOn.await();
+                            released.await();
                         }
                         try {
                             return method.invoke(files, arguments);
@@ -219,17 +223,17 @@ class SpillingBuildTest {
         }
 
         void hold() {
-            areHeld = true;
+            enabled = true;
         }
 
         void awaitFirst() throws InterruptedException {
             reached.await();
         }
 
-        /** Lets them go on. */
+        /** Unblocks the build. */
         @Override
         public void close() {
-            goOn.countDown();
+            released.countDown();
         }
 
         private boolean isReadOfTemporary(Object[] openArguments) {
@@ -238,42 +242,44 @@ class SpillingBuildTest {
         }
     }
 
-    private void await(String phaseAndWait) throws SQLException {
+    private void awaitState(String phaseAndWait) throws SQLException {
         while (!view("phase || ' ' || coalesce(wait_reason, '')").equals(List.of(phaseAndWait))) {
             Thread.onSpinWait();
         }
     }
 
-    /** While it sorts, a pause lets it install what it has read, and a cancel takes everything away. */
+    /** A pause during the sort keeps the scanned rows, whereas a cancel discards them. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void steeredWhileItSorts(boolean pause) throws SQLException, InterruptedException {
+    void pausesOrCancelsDuringSort(boolean pause) throws SQLException, InterruptedException {
         int rows = 320;
         fill(rows, LENGTH);
-        try (HeldMerges held = merges) {
+        try (MergeBlocker held = merges) {
             held.hold();
             run(connection, ONLINE.replace("ONLINE", "ONLINE NOWAIT"));
             held.awaitFirst();
             assertEquals(List.of("SORTING"), view("phase"));
             long spilled = (Long) view("spilled_bytes").get(0);
-            assertTrue(spilled > (long) rows * LENGTH, "all that was read: " + spilled);
+            assertTrue(spilled > (long) rows * LENGTH, "all entries should be spilled: " + spilled);
             if (pause) {
                 run(connection, "ALTER INDEX i PAUSE BUILD");
             } else {
-                run(connection, "SET STATEMENT_TIMEOUT = 50");
-                assertState("57014", () -> run(connection, "ALTER INDEX i CANCEL BUILD")); // it waits for the merge
-                run(connection, "SET STATEMENT_TIMEOUT = 0");
+                // The cancel takes effect, but the statement times out waiting for the blocked merge.
+                try (PreparedStatement cancel = connection.prepareStatement("ALTER INDEX i CANCEL BUILD")) {
+                    cancel.setQueryTimeout(1);
+                    assertState("57014", cancel::execute);
+                }
             }
             assertEquals(List.of(pause ? "PAUSED" : "SORTING"), view("phase"));
         }
         if (pause) {
-            await("PAUSED RESUME");
+            awaitState("PAUSED RESUME");
             assertEquals(List.of(rows), view("CAST(rows_done AS INT)"));
             run(connection, "ALTER INDEX i RESUME BUILD");
-            await("DONE ");
-            assertExact(rows);
+            awaitState("DONE ");
+            assertConsistent(rows);
         } else {
-            await("CANCELED ");
+            awaitState("CANCELED ");
             assertEquals(
                     List.of(),
                     column(connection, "SELECT index_name FROM information_schema.indexes WHERE index_name = 'I'"));

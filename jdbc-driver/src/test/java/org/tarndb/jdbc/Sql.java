@@ -10,14 +10,15 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.function.Executable;
 
-/** Short forms for tests. */
+/** JDBC convenience methods for tests. */
 final class Sql {
     private Sql() {}
 
-    /** A connection to a database in memory of its own. */
+    /** Connects to a new private in-memory database. */
     static Connection connect() throws SQLException {
         return DriverManager.getConnection("jdbc:tarn:mem:");
     }
@@ -28,7 +29,7 @@ final class Sql {
         }
     }
 
-    /** The first column of all rows. */
+    /** Returns the values in the first column of a query. */
     static List<@Nullable Object> column(Connection connection, String sql) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(sql)) {
@@ -42,6 +43,20 @@ final class Sql {
             values.add(rows.getObject(column));
         }
         return values;
+    }
+
+    /** Polls until a condition is true. The test's timeout bounds the wait. */
+    static void await(Condition condition) throws SQLException {
+        while (!condition.holds()) {
+            if (Thread.interrupted()) {
+                throw new AssertionError("interrupted while waiting for a condition");
+            }
+            LockSupport.parkNanos(1_000_000);
+        }
+    }
+
+    interface Condition {
+        boolean holds() throws SQLException;
     }
 
     static SQLException assertState(String state, Executable call) {

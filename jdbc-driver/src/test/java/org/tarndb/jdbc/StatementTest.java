@@ -42,7 +42,7 @@ class StatementTest {
     }
 
     @Test
-    void executeTellsWhatItGave() throws Exception {
+    void executeReportsResultKind() throws Exception {
         assertTrue(statement.execute("SELECT id FROM t"));
         assertEquals(-1, statement.getUpdateCount());
         assertNotNull(statement.getResultSet());
@@ -62,14 +62,14 @@ class StatementTest {
     }
 
     @Test
-    void theKindMustFitTheMethod() {
+    void rejectsWrongExecuteMethod() {
         assertState("07005", () -> statement.executeUpdate("SELECT id FROM t"));
         assertState("07005", () -> statement.executeQuery("DELETE FROM t"));
         assertState("07005", () -> statement.executeQuery("CREATE TABLE u (id INT)"));
     }
 
     @Test
-    void aRefusedStatementHasNotRun() throws Exception {
+    void rejectedStatementHasNoEffect() throws Exception {
         assertThrows(SQLException.class, () -> statement.executeQuery("DELETE FROM t"));
         assertEquals(3, column(connection, "SELECT id FROM t").size());
     }
@@ -86,7 +86,7 @@ class StatementTest {
     }
 
     @Test
-    void keepingAResultSet() throws Exception {
+    void keepCurrentResultLeavesResultSetOpen() throws Exception {
         ResultSet kept = statement.executeQuery("SELECT id FROM t");
         assertFalse(statement.getMoreResults(Statement.KEEP_CURRENT_RESULT));
         statement.executeQuery("SELECT v FROM t");
@@ -94,7 +94,7 @@ class StatementTest {
     }
 
     @Test
-    void maxRowsCutsTheResult() throws Exception {
+    void maxRowsLimitsResult() throws Exception {
         statement.setMaxRows(2);
         assertEquals(2, statement.getMaxRows());
         assertEquals(2, column(statement.executeQuery("SELECT id FROM t"), 1).size());
@@ -104,7 +104,7 @@ class StatementTest {
     }
 
     @Test
-    void closing() throws Exception {
+    void closedStatementRejectsCalls() throws Exception {
         ResultSet rows = statement.executeQuery("SELECT id FROM t");
         statement.close();
         statement.close();
@@ -117,7 +117,7 @@ class StatementTest {
     }
 
     @Test
-    void closeOnCompletion() throws Exception {
+    void closesOnCompletion() throws Exception {
         statement.closeOnCompletion();
         assertTrue(statement.isCloseOnCompletion());
         statement.executeQuery("SELECT id FROM t");
@@ -128,7 +128,7 @@ class StatementTest {
     }
 
     @Test
-    void settingsAreCheckedAndKept() throws Exception {
+    void validatesAndStoresSettings() throws Exception {
         statement.setQueryTimeout(7);
         assertEquals(7, statement.getQueryTimeout());
         assertState("22023", () -> statement.setQueryTimeout(-1));
@@ -142,7 +142,7 @@ class StatementTest {
     }
 
     @Test
-    void thereAreNoGeneratedKeys() throws Exception {
+    void returnsNoGeneratedKeys() throws Exception {
         statement.executeUpdate("INSERT INTO t VALUES (4, 'd')", Statement.RETURN_GENERATED_KEYS);
         try (ResultSet keys = statement.getGeneratedKeys()) {
             assertEquals(1, keys.getMetaData().getColumnCount());
@@ -151,7 +151,7 @@ class StatementTest {
     }
 
     @Test
-    void aBatchOfStatements() throws Exception {
+    void executesBatch() throws Exception {
         statement.addBatch("INSERT INTO t VALUES (4, 'd')");
         statement.addBatch("UPDATE t SET v = 'x' WHERE id > 2");
         statement.addBatch("CREATE TABLE u (id INT PRIMARY KEY)");
@@ -163,7 +163,7 @@ class StatementTest {
     }
 
     @Test
-    void aBatchStopsWhereItFails() throws Exception {
+    void batchStopsAtFirstError() throws Exception {
         statement.addBatch("INSERT INTO t VALUES (4, 'd')");
         statement.addBatch("INSERT INTO t VALUES (4, 'e')");
         statement.addBatch("INSERT INTO t VALUES (5, 'f')");
@@ -171,12 +171,12 @@ class StatementTest {
         assertArrayEquals(new int[] {1}, e.getUpdateCounts());
         assertEquals("23505", e.getSQLState());
         assertEquals("23505", e.getNextException().getSQLState());
-        assertTrue(String.valueOf(e.getMessage()).contains("Statement 2 of 3"), e.getMessage());
+        assertTrue(String.valueOf(e.getMessage()).contains("batch entry 2 of 3"), e.getMessage());
         assertEquals(List.of(1, 2, 3, 4), column(connection, "SELECT id FROM t ORDER BY id"));
     }
 
     @Test
-    void aBatchGivesNoRows() throws Exception {
+    void batchRejectsQuery() throws Exception {
         statement.addBatch("SELECT id FROM t");
         assertState("07005", statement::executeBatch);
     }
@@ -204,15 +204,15 @@ class StatementTest {
                 "CREATE TABLE u (id INT, id INT) | 42701",
                 "SELECT 1; SELECT 2 | 42601",
             })
-    void badInputHasItsStateAndChangesNothing(String sql, String state) throws Exception {
+    void invalidStatementReportsSqlStateAndChangesNothing(String sql, String state) throws Exception {
         SQLException e = assertState(state, () -> statement.execute(sql));
-        assertTrue(e.getErrorCode() > 1000 && e.getErrorCode() < 1900, "a vendor code, not a defect");
+        assertTrue(e.getErrorCode() > 1000 && e.getErrorCode() < 1900, "expected a user error, not an internal error");
         assertNotNull(e.getCause());
         assertEquals(List.of(1, 2, 3), column(connection, "SELECT id FROM t ORDER BY id"));
     }
 
     @Test
-    void errorsNameWhatTheyAreAbout() {
+    void errorsIncludePositionAndKey() {
         String syntax = String.valueOf(assertState("42601", () -> statement.execute("SELECT id\nFROM t WERE id = 1"))
                 .getMessage());
         assertTrue(syntax.contains("line 2"), syntax);
@@ -222,14 +222,14 @@ class StatementTest {
     }
 
     @Test
-    void nestingBeyondTheLimitIsAnErrorAndNoCrash() {
+    void rejectsExcessiveNesting() {
         String deep = "SELECT " + "(".repeat(20_000) + "1" + ")".repeat(20_000);
         SQLException e = assertThrows(SQLException.class, () -> statement.execute(deep));
         assertTrue(List.of("42601", "54000").contains(e.getSQLState()), e.getSQLState());
     }
 
     @Test
-    void aKeptResultSetIsClosedWithItsStatement() throws Exception {
+    void closeAlsoClosesRetainedResultSets() throws Exception {
         ResultSet first = statement.executeQuery("SELECT id FROM t");
         assertFalse(statement.getMoreResults(Statement.KEEP_CURRENT_RESULT));
         ResultSet second = statement.executeQuery("SELECT id FROM t");
@@ -244,7 +244,7 @@ class StatementTest {
     }
 
     @Test
-    void theLastKeptResultSetCompletesTheStatement() throws Exception {
+    void closeOnCompletionWaitsForRetainedResultSets() throws Exception {
         ResultSet first = statement.executeQuery("SELECT id FROM t");
         statement.getMoreResults(Statement.KEEP_CURRENT_RESULT);
         ResultSet second = statement.executeQuery("SELECT id FROM t");
@@ -256,7 +256,7 @@ class StatementTest {
     }
 
     @Test
-    void allResultSetsCanBeClosedAtOnce() throws Exception {
+    void closesAllResults() throws Exception {
         ResultSet first = statement.executeQuery("SELECT id FROM t");
         statement.getMoreResults(Statement.KEEP_CURRENT_RESULT);
         ResultSet second = statement.executeQuery("SELECT id FROM t");

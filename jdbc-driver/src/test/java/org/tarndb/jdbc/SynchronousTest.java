@@ -37,26 +37,26 @@ import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.quorum.Quorum;
 
-/** Synchronous transactions, their status, and the views of what goes on, as a user sees them. */
+/** Tests synchronous commits, transaction status and the monitoring views through JDBC. */
 class SynchronousTest {
     @TempDir
     private Path directory;
 
-    /** Says when it was handed a record, and acknowledges when it is told to. */
+    /** A quorum that signals each appended record and acknowledges only on request. */
     private static final class TestQuorum implements Quorum {
         private volatile Listener listener = csn -> {};
-        private volatile CountDownLatch handed = new CountDownLatch(0);
+        private volatile CountDownLatch recordAppended = new CountDownLatch(0);
         private volatile long lastCsn;
 
         @Override
-        public void start(Listener told) {
-            listener = told;
+        public void start(Listener newListener) {
+            listener = newListener;
         }
 
         @Override
         public void appended(long csn) {
             lastCsn = csn;
-            handed.countDown();
+            recordAppended.countDown();
         }
 
         void acknowledge() {
@@ -67,8 +67,8 @@ class SynchronousTest {
         public void close() {}
     }
 
-    /** Without it, a test that fails would wait for its commit when it closes the connection. */
-    private interface Ending extends AutoCloseable {
+    /** Releases a pending commit, so that a failing test does not hang while closing its connection. */
+    private interface Cleanup extends AutoCloseable {
         @Override
         void close();
     }
@@ -98,7 +98,7 @@ class SynchronousTest {
         return new SqlEngine(Database.openInMemory("test", Env.system(), options), () -> {});
     }
 
-    private static @Nullable Object one(Connection connection, String sql) throws SQLException {
+    private static @Nullable Object queryValue(Connection connection, String sql) throws SQLException {
         List<@Nullable Object> values = column(connection, sql);
         assertEquals(1, values.size(), sql);
         return values.get(0);
@@ -120,7 +120,7 @@ class SynchronousTest {
         return rows;
     }
 
-    private static CompletableFuture<Void> commitElsewhere(Connection connection) {
+    private static CompletableFuture<Void> commitInBackground(Connection connection) {
         return CompletableFuture.runAsync(() -> {
             try {
                 connection.commit();
@@ -130,7 +130,7 @@ class SynchronousTest {
         });
     }
 
-    /** The quorum is handed a record before the commit that it is of begins to wait. */
+    /** Waits until the commit is waiting for the quorum, which happens shortly after the record is appended. */
     private static void awaitWaitsForQuorum(Connection connection) throws SQLException {
         List<@Nullable Object> reasons;
         do {
@@ -139,47 +139,47 @@ class SynchronousTest {
     }
 
     private static String status(Connection connection, String id) throws SQLException {
-        return String.valueOf(one(connection, "SELECT tarn_transaction_status('" + id + "')"));
+        return String.valueOf(queryValue(connection, "SELECT tarn_transaction_status('" + id + "')"));
     }
 
     @Test
-    void aDataSourceOpensItsDatabaseWithItsQuorum() throws Exception {
+    void dataSourceSuppliesQuorum() throws Exception {
         TestQuorum quorum = new TestQuorum();
         TarnDataSource source = new TarnDataSource("jdbc:tarn:" + directory + ";limbo_timeout=3600s");
         source.setQuorum(quorum);
         try (Connection writer = source.getConnection();
                 Connection other = DriverManager.getConnection("jdbc:tarn:" + directory);
-                Ending ending = quorum::acknowledge) {
+                Cleanup cleanup = quorum::acknowledge) {
             run(writer, "CREATE TABLE t (id INT PRIMARY KEY)");
             writer.setAutoCommit(false);
             run(writer, "SET TRANSACTION SYNCHRONOUS");
             run(writer, "INSERT INTO t VALUES (1)");
-            quorum.handed = new CountDownLatch(1);
-            CompletableFuture<Void> commit = commitElsewhere(writer);
-            quorum.handed.await();
+            quorum.recordAppended = new CountDownLatch(1);
+            CompletableFuture<Void> commit = commitInBackground(writer);
+            quorum.recordAppended.await();
             assertEquals(List.of(), column(other, "SELECT id FROM t"));
             quorum.acknowledge();
             commit.get();
             assertEquals(List.of(1), column(other, "SELECT id FROM t"));
-            TarnDataSource stranger = new TarnDataSource("jdbc:tarn:" + directory);
-            stranger.setQuorum(new TestQuorum());
-            assertState("08001", stranger::getConnection);
+            TarnDataSource conflicting = new TarnDataSource("jdbc:tarn:" + directory);
+            conflicting.setQuorum(new TestQuorum());
+            assertState("08001", conflicting::getConnection);
         }
     }
 
     @Test
-    void aSynchronousCommitIsSeenWhileItWaits() throws Exception {
+    void viewsShowCommitWaitingForQuorum() throws Exception {
         TestQuorum quorum = new TestQuorum();
         SqlEngine engine = inMemory(quorum, Duration.ofDays(1));
         try (Database database = engine.database();
                 Connection writer = connect(engine);
                 Connection other = connect(engine);
-                Ending ending = quorum::acknowledge) {
+                Cleanup cleanup = quorum::acknowledge) {
             run(writer, "CREATE TABLE t (id INT PRIMARY KEY)");
             writer.setAutoCommit(false);
             run(writer, "SET TRANSACTION SYNCHRONOUS");
             run(writer, "INSERT INTO t VALUES (1), (2)");
-            String id = String.valueOf(one(writer, "SELECT tarn_transaction_id()"));
+            String id = String.valueOf(queryValue(writer, "SELECT tarn_transaction_id()"));
             assertEquals("in progress", status(other, id));
             assertEquals(
                     List.of(List.of(id, "IN PROGRESS", "READ COMMITTED", "NO", "INSERT INTO t VALUES (1), (2)", 2L)),
@@ -187,9 +187,9 @@ class SynchronousTest {
                             other,
                             "SELECT transaction_id, state, isolation, is_read_only, statement, changed_rows"
                                     + " FROM information_schema.tarn_transactions"));
-            quorum.handed = new CountDownLatch(1);
-            CompletableFuture<Void> commit = commitElsewhere(writer);
-            quorum.handed.await();
+            quorum.recordAppended = new CountDownLatch(1);
+            CompletableFuture<Void> commit = commitInBackground(writer);
+            quorum.recordAppended.await();
             awaitWaitsForQuorum(other);
             assertEquals("unknown", status(other, id));
             assertEquals(
@@ -211,7 +211,7 @@ class SynchronousTest {
     }
 
     @Test
-    void aCommitWithoutAQuorumIsRolledBackInTime() throws Exception {
+    void rollsBackWhenQuorumTimesOut() throws Exception {
         SqlEngine engine = inMemory(new TestQuorum(), Duration.ofMillis(1));
         try (Database database = engine.database();
                 Connection connection = connect(engine)) {
@@ -227,7 +227,7 @@ class SynchronousTest {
 
             run(connection, "ALTER TABLE safe SET (SYNCHRONOUS = DEFAULT)");
             run(connection, "INSERT INTO safe VALUES (tarn_transaction_id())");
-            assertEquals("committed", one(connection, "SELECT tarn_transaction_status(id) FROM safe"));
+            assertEquals("committed", queryValue(connection, "SELECT tarn_transaction_status(id) FROM safe"));
 
             run(connection, "SET SESSION CHARACTERISTICS AS TRANSACTION SYNCHRONOUS");
             assertState("40000", () -> run(connection, "INSERT INTO t VALUES (2)"));
@@ -245,7 +245,7 @@ class SynchronousTest {
     }
 
     @Test
-    void settingsAreChecked() throws Exception {
+    void validatesSettings() throws Exception {
         try (Connection connection = Sql.connect()) {
             assertState("22023", () -> run(connection, "SET DATABASE SYNCHRONOUS maybe"));
             assertState("42704", () -> run(connection, "SET DATABASE nothing TRUE"));
@@ -260,7 +260,7 @@ class SynchronousTest {
     }
 
     @Test
-    void anUnknownOutcomeIs08007() throws Exception {
+    void reportsUnknownOutcome() throws Exception {
         ControlledJournal journal = new ControlledJournal();
         CountDownLatch appended = new CountDownLatch(1);
         Database database =
@@ -269,11 +269,11 @@ class SynchronousTest {
         try (Connection connection = connect(engine)) {
             connection.setAutoCommit(false);
             run(connection, "CREATE SCHEMA s");
-            String id = String.valueOf(one(connection, "SELECT tarn_transaction_id()"));
+            String id = String.valueOf(queryValue(connection, "SELECT tarn_transaction_id()"));
             journal.atAppend(csn -> appended.countDown());
-            CompletableFuture<Void> commit = commitElsewhere(connection);
+            CompletableFuture<Void> commit = commitInBackground(connection);
             appended.await();
-            // The commit latch is free only when the record is in its place.
+            // Reading the limbo takes the commit latch, so the append has completed afterward.
             assertEquals(1, database.limbo().size());
             journal.fail(
                     journal.pendingCsns().get(0), new TarnException(ErrorCode.OUTCOME_UNKNOWN, "failed by the test"));
@@ -298,10 +298,10 @@ class SynchronousTest {
             run(connection, "CREATE TABLE t (id INT PRIMARY KEY)");
             connection.setAutoCommit(false);
             run(connection, "INSERT INTO t VALUES (1)");
-            committed = String.valueOf(one(connection, "SELECT tarn_transaction_id()"));
+            committed = String.valueOf(queryValue(connection, "SELECT tarn_transaction_id()"));
             connection.commit();
             run(connection, "INSERT INTO t VALUES (2)");
-            rolledBack = String.valueOf(one(connection, "SELECT tarn_transaction_id()"));
+            rolledBack = String.valueOf(queryValue(connection, "SELECT tarn_transaction_id()"));
             connection.rollback();
         }
         for (int i = 0; i < 3; i++) {
@@ -309,7 +309,7 @@ class SynchronousTest {
                 assertEquals("committed", status(connection, committed));
                 assertEquals("rolled back", status(connection, rolledBack));
                 run(connection, "BEGIN");
-                String fresh = String.valueOf(one(connection, "SELECT tarn_transaction_id()"));
+                String fresh = String.valueOf(queryValue(connection, "SELECT tarn_transaction_id()"));
                 run(connection, "COMMIT");
                 assertTrue(!fresh.equals(committed) && !fresh.equals(rolledBack), fresh);
                 run(connection, "CHECKPOINT");
@@ -318,7 +318,7 @@ class SynchronousTest {
     }
 
     @Test
-    void locksShowWhoWaitsForWhom() throws Exception {
+    void lockViewShowsWaiterAndHolder() throws Exception {
         String url = "jdbc:tarn:mem:locksShowWhoWaits;lock_timeout=1min";
         try (Connection holder = DriverManager.getConnection(url);
                 Connection waiter = DriverManager.getConnection(url);
@@ -328,8 +328,8 @@ class SynchronousTest {
             holder.setAutoCommit(false);
             waiter.setAutoCommit(false);
             run(holder, "UPDATE t SET a = 2 WHERE id = 7");
-            Object holderId = one(holder, "SELECT tarn_transaction_id()");
-            Object waiterId = one(waiter, "SELECT tarn_transaction_id()");
+            Object holderId = queryValue(holder, "SELECT tarn_transaction_id()");
+            Object waiterId = queryValue(waiter, "SELECT tarn_transaction_id()");
             CompletableFuture<Void> blocked = CompletableFuture.runAsync(() -> {
                 try {
                     run(waiter, "UPDATE t SET a = 3 WHERE id = 7");
@@ -354,13 +354,13 @@ class SynchronousTest {
                     rows(observer, waits));
             assertEquals(
                     holderId,
-                    one(
+                    queryValue(
                             observer,
                             "SELECT waits_for FROM information_schema.tarn_transactions WHERE transaction_id = '"
                                     + waiterId + "'"));
             assertEquals(
                     2L,
-                    one(
+                    queryValue(
                             observer,
                             "SELECT COUNT(*) FROM information_schema.tarn_locks WHERE owner_id = '" + holderId
                                     + "' AND is_granted = 'YES'"));

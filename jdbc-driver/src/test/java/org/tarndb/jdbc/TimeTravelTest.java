@@ -38,17 +38,17 @@ class TimeTravelTest {
     }
 
     private long csn() throws SQLException {
-        return (Long) one("SELECT confirmed_csn FROM information_schema.tarn_database");
+        return (Long) queryValue("SELECT confirmed_csn FROM information_schema.tarn_database");
     }
 
-    private Object one(String sql) throws SQLException {
+    private Object queryValue(String sql) throws SQLException {
         List<?> values = column(connection, sql);
         assertEquals(1, values.size());
         return values.get(0);
     }
 
     @Test
-    void readsATableAsItWas() throws SQLException {
+    void readsAsOfCsn() throws SQLException {
         long before = csn();
         run(connection, "UPDATE t SET v = v + 1");
         long between = csn();
@@ -56,20 +56,20 @@ class TimeTravelTest {
         assertEquals(List.of(10, 20), column(connection, "SELECT v FROM t AS OF CSN " + before + " ORDER BY id"));
         assertEquals(List.of(11, 21), column(connection, "SELECT v FROM t AS OF CSN " + between + " ORDER BY id"));
         assertEquals(List.of(11), column(connection, "SELECT v FROM t"));
-        assertEquals(2L, one("SELECT count(*) FROM t AS OF CSN " + before));
-        assertEquals(20, one("SELECT v FROM t AS OF CSN " + before + " WHERE id = 2"));
-        assertEquals(20, one("SELECT max(v) FROM t AS OF CSN " + before));
+        assertEquals(2L, queryValue("SELECT count(*) FROM t AS OF CSN " + before));
+        assertEquals(20, queryValue("SELECT v FROM t AS OF CSN " + before + " WHERE id = 2"));
+        assertEquals(20, queryValue("SELECT max(v) FROM t AS OF CSN " + before));
     }
 
     @Test
-    void readsATableAsItWasAtATime() throws SQLException {
+    void readsAsOfTimestamp() throws SQLException {
         OffsetDateTime time;
         try (PreparedStatement now = connection.prepareStatement("SELECT CURRENT_TIMESTAMP FROM t AS OF CSN " + csn());
                 ResultSet rows = now.executeQuery()) {
             rows.next();
             time = rows.getObject(1, OffsetDateTime.class);
         }
-        // What was read as of a time stays so, also when the next commit comes within the clock's tick.
+        // The result for a timestamp must not change, even if the next commit falls within the same clock tick.
         assertEquals(List.of(10, 20), asOf(time));
         run(connection, "UPDATE t SET v = 0");
         assertEquals(List.of(10, 20), asOf(time));
@@ -81,7 +81,7 @@ class TimeTravelTest {
         assertEquals(
                 List.of(10, 20),
                 column(connection, "SELECT v FROM t FOR SYSTEM_TIME AS OF '" + time + "' x ORDER BY id"));
-        assertEquals(0L, one("SELECT count(*) FROM t FOR SYSTEM_TIME AS OF CURRENT_TIMESTAMP WHERE v <> 0"));
+        assertEquals(0L, queryValue("SELECT count(*) FROM t FOR SYSTEM_TIME AS OF CURRENT_TIMESTAMP WHERE v <> 0"));
         assertState(
                 "72000",
                 () -> run(
@@ -110,7 +110,7 @@ class TimeTravelTest {
     }
 
     @Test
-    void versionsAreJoined() throws SQLException {
+    void joinsDifferentVersions() throws SQLException {
         long before = csn();
         run(connection, "UPDATE t SET v = v * 2 WHERE id = 1");
         run(connection, "INSERT INTO t VALUES (3, 30)");
@@ -158,11 +158,11 @@ class TimeTravelTest {
     }
 
     @Test
-    void schemaIsThatOfTheVersion() throws SQLException {
+    void usesHistoricalSchema() throws SQLException {
         run(connection, "CREATE INDEX by_v ON t (v)");
         long before = csn();
         run(connection, "DROP INDEX by_v");
-        assertEquals(1, one("SELECT id FROM t AS OF CSN " + before + " WHERE v = 10"));
+        assertEquals(1, queryValue("SELECT id FROM t AS OF CSN " + before + " WHERE v = 10"));
         run(connection, "DROP TABLE t");
         run(connection, "CREATE TABLE t (name VARCHAR(10))");
         run(connection, "INSERT INTO t VALUES ('new')");
@@ -179,14 +179,14 @@ class TimeTravelTest {
         }
         assertEquals(
                 1L,
-                one("SELECT count(*) FROM information_schema.indexes AS OF CSN " + before
+                queryValue("SELECT count(*) FROM information_schema.indexes AS OF CSN " + before
                         + " WHERE index_name = 'BY_V'"));
         assertState("42P01", () -> column(connection, "SELECT * FROM nowhere AS OF CSN " + before));
         assertState("42703", () -> column(connection, "SELECT name FROM t AS OF CSN " + before));
     }
 
     @Test
-    void earlierRowsAreWrittenBack() throws SQLException {
+    void restoresHistoricalRows() throws SQLException {
         long before = csn();
         run(connection, "DELETE FROM t");
         assertEquals(2, run(connection, "INSERT INTO t SELECT * FROM t AS OF CSN " + before));
@@ -197,7 +197,7 @@ class TimeTravelTest {
         run(connection, "DELETE FROM t USING t AS OF CSN " + before + " AS old WHERE old.id = t.id AND old.v = 10");
         assertEquals(List.of(20), column(connection, "SELECT v FROM t"));
         run(connection, "CREATE TABLE copy AS SELECT * FROM t AS OF CSN " + before);
-        assertEquals(2L, one("SELECT count(*) FROM copy"));
+        assertEquals(2L, queryValue("SELECT count(*) FROM copy"));
         assertState("42601", () -> run(connection, "DELETE FROM t AS OF CSN " + before));
     }
 
@@ -212,15 +212,15 @@ class TimeTravelTest {
     }
 
     @Test
-    void outsideTheRetentionAnErrorSaysWhatThereIs() throws SQLException {
+    void errorDescribesAvailableVersions() throws SQLException {
         long csn = csn();
         SQLException old = assertState("72000", () -> column(connection, "SELECT * FROM t AS OF CSN 0"));
         assertTrue(String.valueOf(old.getMessage()).contains("goes back to CSN"), old.getMessage());
         assertEquals(1341, old.getErrorCode());
-        SQLException coming = assertState("72000", () -> column(connection, "SELECT * FROM t AS OF CSN " + (csn + 1)));
+        SQLException future = assertState("72000", () -> column(connection, "SELECT * FROM t AS OF CSN " + (csn + 1)));
         assertTrue(
-                String.valueOf(coming.getMessage()).contains("newest confirmed version is " + csn),
-                coming.getMessage());
+                String.valueOf(future.getMessage()).contains("newest confirmed version is " + csn),
+                future.getMessage());
         assertState(
                 "72000",
                 () -> column(connection, "SELECT * FROM t FOR SYSTEM_TIME AS OF TIMESTAMP '2999-01-01 00:00:00'"));
@@ -237,12 +237,12 @@ class TimeTravelTest {
         run(connection, "SET DATABASE RETENTION DEFAULT");
         connection.rollback();
         connection.setAutoCommit(true);
-        assertEquals(2L, one("SELECT count(*) FROM t AS OF CSN " + csn()));
+        assertEquals(2L, queryValue("SELECT count(*) FROM t AS OF CSN " + csn()));
     }
 
     @Test
-    void whatIsHeldIsShown() throws SQLException {
-        long before = (Long) one("SELECT history_bytes FROM information_schema.tarn_database");
+    void reportsHistoryMemoryUsage() throws SQLException {
+        long before = (Long) queryValue("SELECT history_bytes FROM information_schema.tarn_database");
         for (int i = 0; i < 100; i++) {
             run(connection, "UPDATE t SET v = " + i);
         }
@@ -261,7 +261,7 @@ class TimeTravelTest {
     }
 
     @Test
-    void historyBeginsAnewWhenTheDatabaseIsOpened(@TempDir Path directory) throws SQLException {
+    void discardsHistoryOnReopen(@TempDir Path directory) throws SQLException {
         String url = "jdbc:tarn:" + directory.resolve("db");
         long before;
         try (Connection first = DriverManager.getConnection(url)) {

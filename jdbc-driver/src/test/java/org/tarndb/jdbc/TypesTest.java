@@ -42,10 +42,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Values of every type from a setter through a table to a getter. */
+/** Tests round trips of every type from a parameter setter through a table to a result set getter. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TypesTest {
-    private static final LocalDateTime AT = LocalDateTime.of(2024, 2, 29, 23, 59, 58, 123_456_000);
+    private static final LocalDateTime DATE_TIME = LocalDateTime.of(2024, 2, 29, 23, 59, 58, 123_456_000);
     private static final UUID SOME_UUID = UUID.fromString("00112233-4455-6677-8899-aabbccddeeff");
     private static final String[] COLUMNS = {
         "b BOOLEAN",
@@ -88,7 +88,7 @@ class TypesTest {
         void set(PreparedStatement statement) throws SQLException;
     }
 
-    /** Stores a value in a column and gives the row with it, as column 1. */
+    /** Inserts a value into a column and returns a result set positioned on that value. */
     private ResultSet store(String column, Setter setter) throws SQLException {
         lastId++;
         try (PreparedStatement insert =
@@ -105,7 +105,7 @@ class TypesTest {
     }
 
     static Stream<Arguments> objects() {
-        OffsetDateTime offset = AT.atOffset(ZoneOffset.ofHoursMinutes(5, 30));
+        OffsetDateTime offset = DATE_TIME.atOffset(ZoneOffset.ofHoursMinutes(5, 30));
         return Stream.of(
                 Arguments.of("b", true, Boolean.class, true),
                 Arguments.of("b", false, Object.class, false),
@@ -138,7 +138,7 @@ class TypesTest {
                         "vc", "g\u00fcnther \ud83d\ude00 'quoted'", Object.class, "g\u00fcnther \ud83d\ude00 'quoted'"),
                 Arguments.of("vc", 'c', String.class, "c"),
                 Arguments.of("vc", 42, Integer.class, 42),
-                Arguments.of("da", AT.toLocalDate(), LocalDate.class, AT.toLocalDate()),
+                Arguments.of("da", DATE_TIME.toLocalDate(), LocalDate.class, DATE_TIME.toLocalDate()),
                 Arguments.of(
                         "da",
                         java.sql.Date.valueOf("2024-02-29"),
@@ -152,7 +152,7 @@ class TypesTest {
                         "da",
                         "2024-02-29",
                         LocalDateTime.class,
-                        AT.toLocalDate().atStartOfDay()),
+                        DATE_TIME.toLocalDate().atStartOfDay()),
                 Arguments.of(
                         "tm",
                         LocalTime.of(23, 59, 58, 123_456_789),
@@ -163,11 +163,11 @@ class TypesTest {
                         java.sql.Time.valueOf("23:59:58"),
                         java.sql.Time.class,
                         java.sql.Time.valueOf("23:59:58")),
-                Arguments.of("ts", AT, LocalDateTime.class, AT),
-                Arguments.of("ts", Timestamp.valueOf(AT), Timestamp.class, Timestamp.valueOf(AT)),
-                Arguments.of("ts", Timestamp.valueOf(AT), Object.class, Timestamp.valueOf(AT)),
-                Arguments.of("ts", AT, LocalDate.class, AT.toLocalDate()),
-                Arguments.of("ts", AT, String.class, "2024-02-29 23:59:58.123456"),
+                Arguments.of("ts", DATE_TIME, LocalDateTime.class, DATE_TIME),
+                Arguments.of("ts", Timestamp.valueOf(DATE_TIME), Timestamp.class, Timestamp.valueOf(DATE_TIME)),
+                Arguments.of("ts", Timestamp.valueOf(DATE_TIME), Object.class, Timestamp.valueOf(DATE_TIME)),
+                Arguments.of("ts", DATE_TIME, LocalDate.class, DATE_TIME.toLocalDate()),
+                Arguments.of("ts", DATE_TIME, String.class, "2024-02-29 23:59:58.123456"),
                 Arguments.of(
                         "ts",
                         LocalDateTime.of(1960, 1, 1, 0, 0, 0, 1000),
@@ -179,9 +179,9 @@ class TypesTest {
                 Arguments.of("tz", offset, Timestamp.class, Timestamp.from(offset.toInstant())),
                 Arguments.of(
                         "tz",
-                        AT.atZone(ZoneId.of("Asia/Tokyo")),
+                        DATE_TIME.atZone(ZoneId.of("Asia/Tokyo")),
                         OffsetDateTime.class,
-                        AT.atOffset(ZoneOffset.ofHours(9))),
+                        DATE_TIME.atOffset(ZoneOffset.ofHours(9))),
                 Arguments.of(
                         "tz",
                         Instant.parse("2024-01-01T00:00:00Z"),
@@ -195,11 +195,11 @@ class TypesTest {
 
     @ParameterizedTest(name = "{0} {1} as {2}")
     @MethodSource("objects")
-    void anObjectThereAndBack(String column, Object value, Class<?> wanted, Object expected) throws Exception {
+    void roundTripsObject(String column, Object value, Class<?> targetClass, Object expected) throws Exception {
         try (ResultSet rows = store(column, statement -> statement.setObject(1, value))) {
-            assertEquals(expected, rows.getObject(1, wanted));
-            assertEquals(expected, rows.getObject(column, wanted));
-            if (wanted == Object.class) {
+            assertEquals(expected, rows.getObject(1, targetClass));
+            assertEquals(expected, rows.getObject(column, targetClass));
+            if (targetClass == Object.class) {
                 assertEquals(expected, rows.getObject(1));
                 assertEquals(
                         rows.getMetaData().getColumnClassName(1),
@@ -222,7 +222,7 @@ class TypesTest {
     }
 
     @Test
-    void primitiveSettersAndGetters() throws Exception {
+    void roundTripsPrimitives() throws Exception {
         try (ResultSet rows = store("b", s -> s.setBoolean(1, true))) {
             assertTrue(rows.getBoolean(1));
             assertEquals(1, rows.getInt(1));
@@ -254,7 +254,7 @@ class TypesTest {
     }
 
     @Test
-    void bytes() throws Exception {
+    void roundTripsBinaryValues() throws Exception {
         byte[] value = {0, -1, 127};
         for (String column : new String[] {"bn", "vb"}) {
             try (ResultSet rows = store(column, s -> s.setBytes(1, value))) {
@@ -274,7 +274,7 @@ class TypesTest {
     }
 
     @Test
-    void largeText() throws Exception {
+    void roundTripsStreamsAndClobs() throws Exception {
         try (ResultSet rows = store("vc", s -> s.setCharacterStream(1, new StringReader("reader")))) {
             assertEquals("reader", rows.getString(1));
             assertEquals("reader", rows.getClob(1).getSubString(1, 6));
@@ -297,7 +297,7 @@ class TypesTest {
     }
 
     @Test
-    void calendarsTellTheZone() throws Exception {
+    void usesCalendarTimeZone() throws Exception {
         Calendar tokyo = new GregorianCalendar(TimeZone.getTimeZone("Asia/Tokyo"));
         Timestamp noonUtc = Timestamp.from(Instant.parse("2024-01-15T12:00:00Z"));
         try (ResultSet rows = store("ts", s -> s.setTimestamp(1, noonUtc, tokyo))) {
@@ -317,15 +317,15 @@ class TypesTest {
     }
 
     @Test
-    void targetTypes() throws Exception {
+    void convertsToTargetType() throws Exception {
         try (ResultSet rows = store("i", s -> s.setObject(1, "42", Types.INTEGER))) {
             assertEquals(42, rows.getInt(1));
         }
         try (ResultSet rows = store("de", s -> s.setObject(1, "1.23456", JDBCType.DECIMAL, 3))) {
             assertEquals(new BigDecimal("1.2350"), rows.getBigDecimal(1));
         }
-        try (ResultSet rows = store("da", s -> s.setObject(1, AT.toLocalDate(), Types.DATE))) {
-            assertEquals(AT.toLocalDate(), rows.getObject(1, LocalDate.class));
+        try (ResultSet rows = store("da", s -> s.setObject(1, DATE_TIME.toLocalDate(), Types.DATE))) {
+            assertEquals(DATE_TIME.toLocalDate(), rows.getObject(1, LocalDate.class));
         }
         try (ResultSet rows = store("u", s -> s.setObject(1, SOME_UUID, Types.OTHER))) {
             assertEquals(SOME_UUID, rows.getObject(1));
@@ -333,7 +333,7 @@ class TypesTest {
     }
 
     @Test
-    void valuesThatTheColumnCannotHold() {
+    void rejectsValuesThatDoNotFitColumn() {
         assertState("22003", () -> store("ti", s -> s.setInt(1, 128)));
         assertState("22003", () -> store("si", s -> s.setInt(1, 32768)));
         assertState("22003", () -> store("i", s -> s.setDouble(1, 1e10)));

@@ -26,16 +26,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** What each SQL type reads as (JDBC 4.3, table B-6). */
+/** Tests conversions from SQL types to Java classes (JDBC 4.3, table B-6). */
 class ColumnReaderTest {
     private static final UUID SOME_UUID = UUID.fromString("00112233-4455-6677-8899-aabbccddeeff");
 
-    private static <T> T read(SqlType type, Object value, Class<T> wanted) throws SQLException {
-        return ObjectClasses.read(wanted, ColumnReader.of(type), new OneValue(value), 0);
+    private static <T> T read(SqlType type, Object value, Class<T> targetClass) throws SQLException {
+        return ObjectClasses.read(targetClass, ColumnReader.of(type), new OneValue(value), 0);
     }
 
-    private static String stateOf(SqlType type, Object value, Class<?> wanted) {
-        return assertThrows(SQLDataException.class, () -> read(type, value, wanted))
+    private static String stateOf(SqlType type, Object value, Class<?> targetClass) {
+        return assertThrows(SQLDataException.class, () -> read(type, value, targetClass))
                 .getSQLState();
     }
 
@@ -145,37 +145,38 @@ class ColumnReaderTest {
 
     @ParameterizedTest
     @MethodSource("conversions")
-    void readsAs(SqlType type, Object value, Class<?> wanted, Object expected) throws SQLException {
-        assertEquals(expected, read(type, value, wanted));
+    void convertsToRequestedClass(SqlType type, Object value, Class<?> targetClass, Object expected)
+            throws SQLException {
+        assertEquals(expected, read(type, value, targetClass));
     }
 
     @ParameterizedTest
     @CsvSource({"128", "-129"})
-    void aByteThatDoesNotFit(long value) {
+    void rejectsByteOverflow(long value) {
         assertEquals("22003", stateOf(SqlType.INTEGER, value, Byte.class));
     }
 
     @ParameterizedTest
     @CsvSource({"32768", "-32769"})
-    void aShortThatDoesNotFit(long value) {
+    void rejectsShortOverflow(long value) {
         assertEquals("22003", stateOf(SqlType.INTEGER, value, Short.class));
     }
 
     @ParameterizedTest
     @CsvSource({"2147483648", "-2147483649"})
-    void anIntThatDoesNotFit(long value) {
+    void rejectsIntOverflow(long value) {
         assertEquals("22003", stateOf(SqlType.BIGINT, value, Integer.class));
     }
 
     @ParameterizedTest
     @CsvSource({"9223372036854775808", "-9223372036854775809", "1E+99999999"})
-    void aLongThatDoesNotFit(String digits) {
+    void rejectsLongOverflow(String digits) {
         assertEquals("22003", stateOf(SqlType.decimal(38, 0), new BigDecimal(digits), Long.class));
         assertEquals("22003", stateOf(SqlType.VARCHAR, digits, Long.class));
     }
 
     @Test
-    void doublesThatDoNotFit() {
+    void rejectsUnrepresentableDoubles() {
         assertEquals("22003", stateOf(SqlType.DOUBLE, 0x1p63, Long.class));
         assertEquals("22003", stateOf(SqlType.DOUBLE, Double.NaN, Long.class));
         assertEquals("22003", stateOf(SqlType.DOUBLE, 1e39, Float.class));
@@ -194,15 +195,15 @@ class ColumnReaderTest {
         "yesterday,java.time.OffsetDateTime",
         "0011,java.util.UUID",
     })
-    void textThatDoesNotRead(String text, Class<?> wanted) {
-        assertEquals("22018", stateOf(SqlType.VARCHAR, text, wanted));
+    void rejectsMalformedText(String text, Class<?> targetClass) {
+        assertEquals("22018", stateOf(SqlType.VARCHAR, text, targetClass));
     }
 
     @ParameterizedTest
     @EnumSource(
             value = TypeKind.class,
             names = {"DATE", "TIME", "TIMESTAMP", "INTERVAL_YEAR_MONTH", "INTERVAL_DAY_TIME"})
-    void timesAreNoNumbers(TypeKind kind) {
+    void rejectsDateTimeAsUnrelatedType(TypeKind kind) {
         SqlType type = new SqlType(kind, SqlType.UNSPECIFIED, 0);
         assertEquals("22018", stateOf(type, 1L, Integer.class));
         assertEquals("22018", stateOf(type, 1L, Boolean.class));
@@ -211,12 +212,12 @@ class ColumnReaderTest {
     }
 
     @Test
-    void aClassThatNothingReadsAs() {
+    void rejectsUnknownClass() {
         assertEquals("22018", stateOf(SqlType.INTEGER, 1L, Thread.class));
     }
 
     @Test
-    void bytesAreCopies() throws SQLException {
+    void copiesByteArrays() throws SQLException {
         byte[] stored = {1, 2, 3};
         byte[] read = read(SqlType.VARBINARY, stored, byte[].class);
         assertArrayEquals(stored, read);
@@ -224,7 +225,7 @@ class ColumnReaderTest {
     }
 
     @Test
-    void aUuidIsItsBytesInOrder() throws SQLException {
+    void convertsUuidToBigEndianBytes() throws SQLException {
         byte[] bytes = read(SqlType.UUID, SOME_UUID, byte[].class);
         assertEquals(
                 "00112233445566778899aabbccddeeff", java.util.HexFormat.of().formatHex(bytes));

@@ -75,7 +75,7 @@ class JavaValuesTest {
 
     @ParameterizedTest
     @MethodSource("objects")
-    void objectsHaveATypeAndAnInternalForm(Object object, TypeKind kind, Object internal) throws SQLException {
+    void infersTypeAndRepresentation(Object object, TypeKind kind, Object internal) throws SQLException {
         SqlValue value = JavaValues.of(object);
         assertEquals(kind, value.type().kind());
         assertEquals(internal, value.value());
@@ -84,15 +84,15 @@ class JavaValuesTest {
     @Test
     void bytesAreCopied() throws SQLException {
         byte[] bytes = {1, 2};
-        byte[] taken = (byte[]) JavaValues.of(bytes).value();
+        byte[] copy = (byte[]) JavaValues.of(bytes).value();
         bytes[0] = 9;
-        assertArrayEquals(new byte[] {1, 2}, taken);
+        assertArrayEquals(new byte[] {1, 2}, copy);
         assertArrayEquals(new byte[] {3}, (byte[])
                 JavaValues.of(new BinaryLob(new byte[] {3})).value());
     }
 
     @Test
-    void aDecimalHasTheTypeOfItsDigits() throws SQLException {
+    void infersDecimalPrecisionAndScale() throws SQLException {
         assertEquals(
                 SqlType.decimal(4, 2), JavaValues.of(new BigDecimal("12.30")).type());
         assertEquals(
@@ -104,7 +104,7 @@ class JavaValuesTest {
     }
 
     @Test
-    void whatHasNoTypeIsRefused() {
+    void rejectsUnrepresentableValues() {
         assertState("22018", new Object());
         assertState("22018", Period.of(0, 1, 1));
         assertState("22003", new BigDecimal("1E+200"));
@@ -140,7 +140,7 @@ class JavaValuesTest {
 
     @ParameterizedTest
     @MethodSource("targets")
-    void aTargetTypeConverts(@Nullable Object object, int jdbcType, TypeKind kind, @Nullable Object internal)
+    void convertsToTargetType(@Nullable Object object, int jdbcType, TypeKind kind, @Nullable Object internal)
             throws SQLException {
         SqlValue value = TargetTypes.convert(object, jdbcType, TargetTypes.NO_SCALE);
         assertEquals(kind, value.type().kind());
@@ -148,7 +148,7 @@ class JavaValuesTest {
     }
 
     @Test
-    void aScaleRoundsHalfUp() throws SQLException {
+    void roundsToScaleHalfUp() throws SQLException {
         assertEquals(
                 new BigDecimal("2.35"),
                 TargetTypes.convert(new BigDecimal("2.345"), Types.DECIMAL, 2).value());
@@ -158,7 +158,7 @@ class JavaValuesTest {
     }
 
     @Test
-    void aValueBeyondItsTargetIsRefused() {
+    void rejectsOverflowAndUnsupportedTarget() {
         assertEquals(
                 "22003",
                 assertThrows(SQLException.class, () -> TargetTypes.convert(300, Types.TINYINT, TargetTypes.NO_SCALE))
@@ -170,7 +170,7 @@ class JavaValuesTest {
     }
 
     @Test
-    void streamsGiveWhatWasAnnounced() throws SQLException {
+    void readsDeclaredStreamLength() throws SQLException {
         assertArrayEquals(new byte[] {1, 2}, Streams.bytes(new ByteArrayInputStream(new byte[] {1, 2, 3}), 2));
         assertEquals("ab", Streams.text(new StringReader("abc"), 2));
         String large = "x".repeat(20_000);
@@ -186,7 +186,7 @@ class JavaValuesTest {
     }
 
     @Test
-    void aBrokenStreamIsAnIoError() {
+    void reportsStreamFailureAsIoError() {
         InputStream broken = new InputStream() {
             @Override
             public int read() throws IOException {

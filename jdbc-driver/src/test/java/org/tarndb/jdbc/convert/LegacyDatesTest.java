@@ -22,25 +22,24 @@ class LegacyDatesTest {
         return new GregorianCalendar(TimeZone.getTimeZone(zone));
     }
 
-    /** The classes' own conversions are the reference: they keep the fields by the default calendar. */
     @Test
-    void withoutCalendarAsTheClassesThemselvesConvert() {
-        LocalDateTime at = LocalDateTime.of(2024, 7, 31, 23, 59, 58, 123_456_789);
-        assertEquals(Date.valueOf(at.toLocalDate()), LegacyDates.toDate(at.toLocalDate(), null));
-        assertEquals(Timestamp.valueOf(at), LegacyDates.toTimestamp(at, null));
+    void matchesJdkConversionsWithoutCalendar() {
+        LocalDateTime dateTime = LocalDateTime.of(2024, 7, 31, 23, 59, 58, 123_456_789);
+        assertEquals(Date.valueOf(dateTime.toLocalDate()), LegacyDates.toDate(dateTime.toLocalDate(), null));
+        assertEquals(Timestamp.valueOf(dateTime), LegacyDates.toTimestamp(dateTime, null));
         assertEquals(
                 Time.valueOf("23:59:58").getTime() + 123,
-                LegacyDates.toTime(at.toLocalTime(), null).getTime());
-        assertEquals(at, LegacyDates.toLocalDateTime(Timestamp.valueOf(at), null));
-        assertEquals(at.toLocalDate(), LegacyDates.toLocalDate(Date.valueOf(at.toLocalDate()), null));
+                LegacyDates.toTime(dateTime.toLocalTime(), null).getTime());
+        assertEquals(dateTime, LegacyDates.toLocalDateTime(Timestamp.valueOf(dateTime), null));
+        assertEquals(dateTime.toLocalDate(), LegacyDates.toLocalDate(Date.valueOf(dateTime.toLocalDate()), null));
     }
 
     @Test
-    void theCalendarsZoneTellsTheInstant() {
-        LocalDateTime at = LocalDateTime.of(2024, 1, 15, 12, 0);
+    void usesCalendarTimeZone() {
+        LocalDateTime dateTime = LocalDateTime.of(2024, 1, 15, 12, 0);
         assertEquals(
                 Instant.parse("2024-01-15T03:00:00Z"),
-                LegacyDates.toTimestamp(at, calendar("Asia/Tokyo")).toInstant());
+                LegacyDates.toTimestamp(dateTime, calendar("Asia/Tokyo")).toInstant());
         assertEquals(
                 LocalDateTime.of(2024, 1, 15, 21, 0),
                 LegacyDates.toLocalDateTime(
@@ -48,7 +47,7 @@ class LegacyDatesTest {
     }
 
     @Test
-    void theCallersCalendarIsNotChanged() {
+    void doesNotModifyCalendar() {
         Calendar calendar = calendar("UTC");
         calendar.setTimeInMillis(42);
         LegacyDates.toDate(LocalDate.of(2024, 1, 1), calendar);
@@ -57,7 +56,7 @@ class LegacyDatesTest {
     }
 
     @Test
-    void fieldsAreKeptBeforeTheGregorianCalendarAndBeforeChrist() {
+    void preservesJulianAndBcDates() {
         for (LocalDate date : new LocalDate[] {
             LocalDate.of(1582, 10, 4), LocalDate.of(1000, 2, 28), LocalDate.of(1, 1, 1), LocalDate.of(-43, 3, 15)
         }) {
@@ -68,7 +67,7 @@ class LegacyDatesTest {
     }
 
     @Test
-    void anHourThatTheZoneSkipsMovesOn() {
+    void shiftsTimeInDaylightSavingGap() {
         LocalDateTime skipped = LocalDateTime.of(2024, 3, 31, 2, 30);
         assertEquals(
                 Instant.parse("2024-03-31T01:30:00Z"),
@@ -77,15 +76,15 @@ class LegacyDatesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTC", "America/New_York", "Asia/Kolkata", "Pacific/Apia"})
-    void whatIsWrittenIsReadBack(String zone) {
+    void roundTripsRandomTimestamps(String zone) {
         long seed = zone.hashCode();
         Random random = new Random(seed);
         for (int i = 0; i < 2000; i++) {
-            Timestamp at = new Timestamp(random.nextLong(4_102_444_800_000L));
-            at.setNanos(random.nextInt(1_000_000_000));
-            LocalDateTime fields = LegacyDates.toLocalDateTime(at, calendar(zone));
+            Timestamp dateTime = new Timestamp(random.nextLong(4_102_444_800_000L));
+            dateTime.setNanos(random.nextInt(1_000_000_000));
+            LocalDateTime fields = LegacyDates.toLocalDateTime(dateTime, calendar(zone));
             Timestamp back = LegacyDates.toTimestamp(fields, calendar(zone));
-            // An hour that occurs twice reads as the one or the other.
+            // Compare fields, not instants: a local time is ambiguous when daylight saving time ends.
             assertEquals(fields, LegacyDates.toLocalDateTime(back, calendar(zone)), "seed " + seed);
         }
     }

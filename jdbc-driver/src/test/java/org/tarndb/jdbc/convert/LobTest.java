@@ -15,7 +15,7 @@ class LobTest {
     private final TextLob clob = new TextLob("abcdef");
 
     @Test
-    void partsOfABlob() throws Exception {
+    void readsAndSearchesBlob() throws Exception {
         assertEquals(5, blob.length());
         assertArrayEquals(new byte[] {2, 3}, blob.getBytes(2, 2));
         assertArrayEquals(new byte[] {4, 5}, blob.getBytes(4, 99));
@@ -26,7 +26,7 @@ class LobTest {
     }
 
     @Test
-    void writingABlob() throws Exception {
+    void writesBlob() throws Exception {
         assertEquals(2, blob.setBytes(5, new byte[] {9, 8}));
         assertArrayEquals(new byte[] {1, 2, 3, 4, 9, 8}, blob.getBytes(1, 10));
         try (OutputStream out = blob.setBinaryStream(7)) {
@@ -37,7 +37,7 @@ class LobTest {
     }
 
     @Test
-    void partsOfAClob() throws Exception {
+    void readsAndSearchesClob() throws Exception {
         assertEquals(6, clob.length());
         assertEquals("bc", clob.getSubString(2, 2));
         assertEquals("f", clob.getSubString(6, 99));
@@ -51,7 +51,7 @@ class LobTest {
     }
 
     @Test
-    void writingAClob() throws Exception {
+    void writesClob() throws Exception {
         assertEquals(3, clob.setString(5, "XYZ"));
         assertEquals("abcdXYZ", clob.getSubString(1, 99));
         try (Writer out = clob.setCharacterStream(8)) {
@@ -66,7 +66,7 @@ class LobTest {
     }
 
     @Test
-    void positionsOutsideAreRefused() {
+    void rejectsInvalidRanges() {
         assertState("22023", () -> blob.getBytes(0, 1));
         assertState("22023", () -> blob.getBytes(7, 1));
         assertState("22023", () -> blob.getBinaryStream(5, 2));
@@ -76,7 +76,7 @@ class LobTest {
     }
 
     @Test
-    void aFreedLobIsGone() {
+    void rejectsUseAfterFree() {
         blob.free();
         clob.free();
         assertState("55000", blob::length);

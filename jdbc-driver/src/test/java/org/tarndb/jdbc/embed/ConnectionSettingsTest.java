@@ -24,14 +24,14 @@ class ConnectionSettingsTest {
         return ConnectionSettings.parse(url, new Properties());
     }
 
-    private static TarnException refused(String url, ErrorCode code) {
+    private static TarnException assertRejected(String url, ErrorCode code) {
         TarnException e = assertThrows(TarnException.class, () -> parse(url));
         assertEquals(code, e.code());
         return e;
     }
 
     @Test
-    void theFourFormsOfAddress() {
+    void parsesEveryAddressForm() {
         assertEquals(
                 new DatabaseAddress.PrivateMemory(), parse("jdbc:tarn:mem:").address());
         assertEquals(
@@ -49,7 +49,7 @@ class ConnectionSettingsTest {
     }
 
     @Test
-    void aTildeIsTheHomeDirectory() {
+    void expandsTildeToHomeDirectory() {
         assertEquals(
                 new DatabaseAddress.Directory(Path.of(System.getProperty("user.home"), "shop")),
                 parse("jdbc:tarn:~/shop").address());
@@ -65,20 +65,20 @@ class ConnectionSettingsTest {
                 "jdbc:tarn:mem",
                 "jdbc:h2:mem:x"
             })
-    void noDatabaseNamedIsAnError(String url) {
-        assertTrue(
-                String.valueOf(refused(url, ErrorCode.INVALID_URL).getMessage()).contains("jdbc:tarn:mem:name"));
+    void rejectsInvalidAddress(String url) {
+        assertTrue(String.valueOf(assertRejected(url, ErrorCode.INVALID_URL).getMessage())
+                .contains("jdbc:tarn:mem:name"));
     }
 
     @Test
-    void onlyUrlsOfThisDriverAreAccepted() {
+    void acceptsOnlyTarnUrls() {
         assertTrue(ConnectionSettings.accepts("jdbc:tarn:x"));
         assertFalse(ConnectionSettings.accepts("jdbc:h2:x"));
         assertFalse(ConnectionSettings.accepts(null));
     }
 
     @Test
-    void defaultsAreThoseOfTheDatabase() {
+    void defaultsMatchDatabaseDefaults() {
         ConnectionSettings settings = parse("jdbc:tarn:mem:");
         assertEquals(DatabaseOptions.defaults(), settings.options());
         assertEquals(IsolationLevel.READ_COMMITTED, settings.isolation());
@@ -88,7 +88,7 @@ class ConnectionSettingsTest {
     }
 
     @Test
-    void propertiesOfTheUrl() {
+    void parsesUrlProperties() {
         ConnectionSettings settings = parse(
                 "jdbc:tarn:/d; Sync = Interval ;sync_interval=250ms;lock_timeout=2min;"
                         + "checkpoint_size=8MB;memory_limit=512MB;isolation=REPEATABLE_READ;schema=sales;read_only=true;keep_open=true;");
@@ -106,13 +106,13 @@ class ConnectionSettingsTest {
     }
 
     @Test
-    void theUrlToldToOthersHasNoProperties() {
+    void addressOmitsProperties() {
         assertEquals(
                 "jdbc:tarn:/d", parse("jdbc:tarn:/d;user=me;password=secret").url());
     }
 
     @Test
-    void propertiesMayComeBesideTheUrl() {
+    void mergesUrlAndProperties() {
         Properties properties = new Properties();
         properties.setProperty("user", "me");
         properties.setProperty("sync", "off");
@@ -122,26 +122,26 @@ class ConnectionSettingsTest {
     }
 
     @Test
-    void twoValuesForOnePropertyAreAnErrorThatHidesThePassword() {
+    void rejectsConflictingValuesWithoutRevealingPassword() {
         Properties properties = new Properties();
         properties.setProperty("sync", "sync");
         TarnException e = assertThrows(
                 TarnException.class, () -> ConnectionSettings.parse("jdbc:tarn:mem:;sync=off", properties));
         assertEquals(ErrorCode.INVALID_PROPERTY, e.code());
         TarnException secret =
-                refused("jdbc:tarn:mem:;password=hunter2;password=swordfish", ErrorCode.INVALID_PROPERTY);
+                assertRejected("jdbc:tarn:mem:;password=hunter2;password=swordfish", ErrorCode.INVALID_PROPERTY);
         assertFalse(String.valueOf(secret.getMessage()).contains("hunter2"));
     }
 
     @Test
-    void anUnknownPropertyListsTheKnownOnesAndTheNearest() {
-        String message = String.valueOf(refused("jdbc:tarn:mem:;lock_timout=5s", ErrorCode.INVALID_PROPERTY)
+    void suggestsSimilarProperty() {
+        String message = String.valueOf(assertRejected("jdbc:tarn:mem:;lock_timout=5s", ErrorCode.INVALID_PROPERTY)
                 .getMessage());
         assertTrue(message.contains("did you mean lock_timeout?"), message);
         for (Property property : Property.values()) {
             assertTrue(message.contains(property.key()), message);
         }
-        String far = String.valueOf(refused("jdbc:tarn:mem:;cache_size=5", ErrorCode.INVALID_PROPERTY)
+        String far = String.valueOf(assertRejected("jdbc:tarn:mem:;cache_size=5", ErrorCode.INVALID_PROPERTY)
                 .getMessage());
         assertFalse(far.contains("did you mean"), far);
         assertTrue(far.contains("'cache_size'. The known ones"), far);
@@ -162,17 +162,18 @@ class ConnectionSettingsTest {
         "read_only,yes,'true, false'",
         "keep_open,1,'true, false'",
     })
-    void aBadValueNamesThePropertyAndWhatItAccepts(String property, String value, String accepted) {
-        String message = String.valueOf(refused("jdbc:tarn:mem:;" + property + "=" + value, ErrorCode.INVALID_PROPERTY)
-                .getMessage());
+    void invalidValueErrorListsValidValues(String property, String value, String accepted) {
+        String message =
+                String.valueOf(assertRejected("jdbc:tarn:mem:;" + property + "=" + value, ErrorCode.INVALID_PROPERTY)
+                        .getMessage());
         assertTrue(message.contains(property) && message.contains("'" + value + "'"), message);
         assertTrue(message.contains(accepted), message);
     }
 
     @Test
-    void aPropertyWithoutValueIsAnError() {
-        assertTrue(String.valueOf(
-                        refused("jdbc:tarn:mem:;sync", ErrorCode.INVALID_URL).getMessage())
+    void rejectsPropertyWithoutValue() {
+        assertTrue(String.valueOf(assertRejected("jdbc:tarn:mem:;sync", ErrorCode.INVALID_URL)
+                        .getMessage())
                 .contains("'sync'"));
     }
 

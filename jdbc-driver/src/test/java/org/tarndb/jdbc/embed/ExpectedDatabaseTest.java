@@ -20,12 +20,12 @@ import org.tarndb.txn.DatabaseOptions;
 class ExpectedDatabaseTest {
     private final OpenDatabases databases = OpenDatabases.ofThisJvm();
     private final List<Database> opened = new ArrayList<>();
-    private final List<DatabaseOptions> asked = new ArrayList<>();
+    private final List<DatabaseOptions> requestedOptions = new ArrayList<>();
 
-    private Database openOwn(String url, DatabaseOptions options) {
+    private Database openAndRecord(String url, DatabaseOptions options) {
         Database database = Database.openInMemory(url, Env.system(), options);
         opened.add(database);
-        asked.add(options);
+        requestedOptions.add(options);
         return database;
     }
 
@@ -43,40 +43,40 @@ class ExpectedDatabaseTest {
     }
 
     @Test
-    void anExpectedDatabaseIsOpenedByTheFirstConnectionWithItsProperties() throws SQLException {
-        databases.expectInMemory("expected", this::openOwn);
+    void firstConnectionCallsRegisteredOpener() throws SQLException {
+        databases.expectInMemory("expected", this::openAndRecord);
         run("jdbc:tarn:mem:expected-not", "CREATE TABLE t (a INT)", "SHUTDOWN");
         assertEquals(0, opened.size());
         run("jdbc:tarn:mem:expected;lock_timeout=7s", "CREATE TABLE t (a INT)");
         run("jdbc:tarn:mem:expected", "CREATE TABLE u (a INT)");
         assertEquals(1, opened.size());
         assertEquals(2, tables());
-        assertEquals(Duration.ofSeconds(7), asked.get(0).lockTimeout());
+        assertEquals(Duration.ofSeconds(7), requestedOptions.get(0).lockTimeout());
     }
 
     @Test
-    void afterShutdownTheNameIsAnOrdinaryOne() throws SQLException {
-        databases.expectInMemory("expected-once", this::openOwn);
+    void registrationEndsAtShutdown() throws SQLException {
+        databases.expectInMemory("expected-once", this::openAndRecord);
         run("jdbc:tarn:mem:expected-once", "CREATE TABLE t (a INT)", "SHUTDOWN");
         run("jdbc:tarn:mem:expected-once", "CREATE TABLE t (a INT)", "SHUTDOWN");
         assertEquals(1, opened.size());
-        databases.expectInMemory("expected-once", this::openOwn);
+        databases.expectInMemory("expected-once", this::openAndRecord);
         run("jdbc:tarn:mem:expected-once", "CREATE TABLE t (a INT)", "SHUTDOWN");
         assertEquals(2, opened.size());
     }
 
     @Test
-    void aNameIsExpectedOnceAndNotWhileItIsOpen() throws SQLException {
-        databases.expectInMemory("expected-twice", this::openOwn);
-        assertRefused("expected-twice");
+    void rejectsNameThatIsRegisteredOrOpen() throws SQLException {
+        databases.expectInMemory("expected-twice", this::openAndRecord);
+        assertRejected("expected-twice");
         run("jdbc:tarn:mem:expected-late", "CREATE TABLE t (a INT)");
-        assertRefused("expected-late");
+        assertRejected("expected-late");
         run("jdbc:tarn:mem:expected-late", "SHUTDOWN");
-        databases.expectInMemory("expected-late", this::openOwn);
+        databases.expectInMemory("expected-late", this::openAndRecord);
     }
 
-    private void assertRefused(String name) {
-        TarnException e = assertThrows(TarnException.class, () -> databases.expectInMemory(name, this::openOwn));
+    private void assertRejected(String name) {
+        TarnException e = assertThrows(TarnException.class, () -> databases.expectInMemory(name, this::openAndRecord));
         assertEquals(ErrorCode.DATABASE_IN_USE, e.code());
     }
 }

@@ -29,18 +29,18 @@ class SqlErrorsTest {
     @ParameterizedTest
     @EnumSource(ErrorCode.class)
     void everyCodeKeepsStateNumberMessageAndCause(ErrorCode code) {
-        TarnException cause = new TarnException(code, "what happened");
+        TarnException cause = new TarnException(code, "test message");
         SQLException e = SqlErrors.of(cause);
         assertEquals(code.sqlState(), e.getSQLState());
         assertEquals(code.number(), e.getErrorCode());
-        assertEquals("what happened", e.getMessage());
+        assertEquals("test message", e.getMessage());
         assertSame(cause, e.getCause());
     }
 
-    /** A retry loop that looks at the class alone must neither repeat what cannot succeed nor give up what may. */
+    /** Retry loops often look only at the exception class, so the class must agree with the error code. */
     @ParameterizedTest
     @EnumSource(ErrorCode.class)
-    void theClassAgreesWithWhatTheTableSaysOfRetrying(ErrorCode code) {
+    void exceptionClassMatchesRetryability(ErrorCode code) {
         SQLException e = SqlErrors.of(code, "x");
         boolean canceled = code.sqlState().startsWith("57");
         if (e instanceof SQLNonTransientException && !(e instanceof SQLNonTransientConnectionException)) {
@@ -52,7 +52,7 @@ class SqlErrorsTest {
     }
 
     @Test
-    void classesAsJdbcLaysThemDown() {
+    void usesJdbcExceptionSubclasses() {
         assertClass(SQLSyntaxErrorException.class, ErrorCode.SYNTAX_ERROR, ErrorCode.UNDEFINED_TABLE);
         assertClass(SQLDataException.class, ErrorCode.NUMERIC_OUT_OF_RANGE, ErrorCode.DIVISION_BY_ZERO);
         assertClass(
@@ -80,7 +80,7 @@ class SqlErrorsTest {
     }
 
     @Test
-    void aSyntaxErrorKeepsItsPosition() {
+    void exposesDetailHintAndPosition() {
         ParseException cause = new ParseException(new Position(3, 7, 40), "unexpected FROM", null);
         SQLException e = SqlErrors.of(cause);
         assertInstanceOf(SQLSyntaxErrorException.class, e);
@@ -90,7 +90,7 @@ class SqlErrorsTest {
     }
 
     @Test
-    void whatTheEngineDoesNotDeclareIsADefect() {
+    void translatesUnexpectedThrowables() {
         IllegalStateException cause = new IllegalStateException("boom");
         SQLException e = SqlErrors.of(cause);
         assertEquals("XX000", e.getSQLState());

@@ -14,7 +14,7 @@ import org.tarndb.storage.error.TarnException;
 
 class EscapesTest {
     @Test
-    void sqlWithoutEscapesIsTheSameObject() {
+    void returnsSqlWithoutEscapesUnchanged() {
         String sql = "SELECT 1";
         assertSame(sql, Escapes.process(sql));
     }
@@ -45,11 +45,11 @@ class EscapesTest {
                 "SELECT {fn dayofmonth(d)}, {fn year(d)} | SELECT EXTRACT(DAY FROM d), EXTRACT(YEAR FROM d)",
                 "SELECT {fn sqrt(x)} | SELECT sqrt(x)",
             })
-    void escapesBecomeSql(String escaped, String sql) {
-        assertEquals(squeeze(sql), squeeze(Escapes.process(escaped)));
+    void translatesEscapes(String escaped, String sql) {
+        assertEquals(normalizeSpaces(sql), normalizeSpaces(Escapes.process(escaped)));
     }
 
-    private static String squeeze(String sql) {
+    private static String normalizeSpaces(String sql) {
         return sql.strip().replaceAll("\\s+", " ").replace("( ", "(");
     }
 
@@ -63,17 +63,17 @@ class EscapesTest {
                 "SELECT 1 /* {ts} */ + 2",
                 "SELECT '{",
             })
-    void quotesAndCommentsAreLeftAlone(String sql) {
+    void ignoresQuotesAndComments(String sql) {
         assertEquals(sql, Escapes.process(sql));
     }
 
     @Test
-    void aQuotedBraceDoesNotEndAnEscape() {
+    void quotedBraceDoesNotEndEscape() {
         assertEquals("SELECT LOWER('}')", Escapes.process("SELECT {fn lcase('}')}"));
     }
 
     @Test
-    void aNulCharacterIsACharacterLikeOthers() {
+    void preservesNulCharacters() {
         assertEquals("SELECT DATE '2000-01-01', '\0', 1", Escapes.process("SELECT {d '2000-01-01'}, '\0', 1"));
         assertEquals("\0 DATE '2000-01-01'", Escapes.process("\0 {d '2000-01-01'}"));
     }
@@ -90,7 +90,7 @@ class EscapesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{call p(?)}", "{?=call p(?)}", "{? = call p(?)}"})
-    void thereAreNoProcedures(String sql) {
+    void rejectsProcedureCalls(String sql) {
         TarnException e = assertThrows(TarnException.class, () -> Escapes.process(sql));
         assertEquals(ErrorCode.FEATURE_NOT_SUPPORTED, e.code());
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tarndb.txn.IsolationLevel;
 
-/** Money is moved between accounts, accounts are closed and opened again; the total never changes and nobody owes. */
+/** Tests that concurrent transfers preserve the total balance and never overdraw an account. */
 @Timeout(300)
 class BankTest {
     private static final int ACCOUNTS = 8;
@@ -34,27 +34,27 @@ class BankTest {
 
     @ParameterizedTest
     @EnumSource
-    void theTotalStays(IsolationLevel level) throws Exception {
-        try (Crowd crowd = new Crowd(directory, level)) {
-            crowd.setUp("CREATE TABLE accounts (id INT PRIMARY KEY, balance INT NOT NULL CHECK (balance >= 0))");
-            crowd.setUp(IntStream.range(0, ACCOUNTS)
+    void preservesTotalBalance(IsolationLevel level) throws Exception {
+        try (Crowd workload = new Crowd(directory, level)) {
+            workload.setUp("CREATE TABLE accounts (id INT PRIMARY KEY, balance INT NOT NULL CHECK (balance >= 0))");
+            workload.setUp(IntStream.range(0, ACCOUNTS)
                     .mapToObj(id -> "INSERT INTO accounts VALUES (" + id + ", 100)")
                     .toArray(String[]::new));
-            boolean snapshots = level != IsolationLevel.READ_COMMITTED;
-            crowd.run(
+            boolean snapshotIsolation = level != IsolationLevel.READ_COMMITTED;
+            workload.run(
                     TRANSACTIONS,
                     "accounts",
                     List.of("INDEX i ON accounts (balance)", "UNIQUE INDEX u ON accounts (balance, id)"),
-                    (connection, random) -> transaction(connection, random, snapshots));
-            try (Connection connection = crowd.connection()) {
+                    (connection, random) -> transaction(connection, random, snapshotIsolation));
+            try (Connection connection = workload.connection()) {
                 checkInOneStatement(connection);
             }
         }
         assertTrue(totalsSeen.get() > TRANSACTIONS / 10, "totals were seen " + totalsSeen + " times only");
     }
 
-    /** @param snapshots whether a transaction reads one state, and fails when it writes over another's change */
-    private void transaction(Connection connection, Random random, boolean snapshots) throws SQLException {
+    /** Runs one random transaction. Some kinds are safe only with snapshot isolation. */
+    private void transaction(Connection connection, Random random, boolean snapshotIsolation) throws SQLException {
         int from = random.nextInt(ACCOUNTS);
         int to = (from + 1 + random.nextInt(ACCOUNTS - 1)) % ACCOUNTS;
         int amount = 1 + random.nextInt(60);
@@ -64,15 +64,17 @@ class BankTest {
                 yield true;
             }
             case 1 -> {
-                if (snapshots) {
+                if (snapshotIsolation) {
                     checkOneByOne(connection, random);
                 }
                 yield true;
             }
             case 2 -> reopen(connection, from, to);
-            case 5 -> transferIfTheCheckLets(connection, from, to, amount);
+            case 5 -> transferUnguarded(connection, from, to, amount);
             case 3, 4 ->
-                snapshots ? transferComputedHere(connection, from, to, amount) : transfer(connection, from, to, amount);
+                snapshotIsolation
+                        ? transferReadModifyWrite(connection, from, to, amount)
+                        : transfer(connection, from, to, amount);
             default -> transfer(connection, from, to, amount);
         };
         if (moved) {
@@ -103,7 +105,7 @@ class BankTest {
         totalsSeen.incrementAndGet();
     }
 
-    /** The database computes: right at every level. */
+    /** Transfers with relative updates, which is safe at every isolation level. */
     private static boolean transfer(Connection connection, int from, int to, int amount) throws SQLException {
         return Sql.update(
                                 connection,
@@ -115,9 +117,8 @@ class BankTest {
                 && Sql.update(connection, "UPDATE accounts SET balance = balance + ? WHERE id = ?", amount, to) == 1;
     }
 
-    /** No condition keeps the balance from falling below zero but the table's own. */
-    private static boolean transferIfTheCheckLets(Connection connection, int from, int to, int amount)
-            throws SQLException {
+    /** Transfers while relying on the CHECK constraint to prevent an overdraft. */
+    private static boolean transferUnguarded(Connection connection, int from, int to, int amount) throws SQLException {
         String move = "UPDATE accounts SET balance = balance + ? WHERE id = ?";
         try {
             return Sql.update(connection, move, -3 * amount, from) == 1
@@ -130,8 +131,8 @@ class BankTest {
         }
     }
 
-    /** The client computes: money is lost or made if an update is lost. */
-    private static boolean transferComputedHere(Connection connection, int from, int to, int amount)
+    /** Transfers with a read followed by a write, so that a lost update would change the total. */
+    private static boolean transferReadModifyWrite(Connection connection, int from, int to, int amount)
             throws SQLException {
         long source = Sql.number(connection, READ, from);
         long target = Sql.number(connection, READ, to);
@@ -141,7 +142,7 @@ class BankTest {
                 && Sql.update(connection, write, target + amount, to) == 1;
     }
 
-    /** All that an account holds goes to another; its row is deleted and inserted anew. */
+    /** Moves an account's whole balance to another account, then deletes and reinserts its row. */
     private static boolean reopen(Connection connection, int from, int to) throws SQLException {
         long balance = Sql.number(connection, READ, from);
         return Sql.update(connection, "DELETE FROM accounts WHERE id = ? AND balance = ?", from, balance) == 1

@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.txn.IsolationLevel;
 
 /**
- * Clients of one database, on a thread each, over a pool; beside them one thread builds and drops indexes online and
- * another writes checkpoints, for as long as the clients work.
+ * A harness that runs client threads through a connection pool. While they run, one more thread builds and drops
+ * indexes online and another writes checkpoints.
  */
 final class Crowd implements AutoCloseable {
     static final int CLIENTS = 6;
 
-    /** A client's transaction. It begins and ends it; class 40 may escape, when the transaction is over. */
+    /** One client transaction, including its commit or rollback. It may throw errors of SQLSTATE class 40. */
     interface Work {
         void run(Connection connection, Random random) throws SQLException;
     }
@@ -57,10 +57,10 @@ final class Crowd implements AutoCloseable {
     }
 
     /**
-     * Runs the clients, each with its number of transactions, and the turmoil beside them.
+     * Runs the clients and the background tasks, then verifies the table.
      *
-     * @param table the table whose indexes come and go
-     * @param indexes what to index, as the statement has it: {@code "UNIQUE INDEX i ON t (a)"}
+     * @param table the table to build indexes on
+     * @param indexes index definitions such as {@code "UNIQUE INDEX i ON t (a)"}
      */
     void run(int transactionsEach, String table, List<String> indexes, Work work) throws Exception {
         busyClients.set(CLIENTS);
@@ -69,8 +69,10 @@ final class Crowd implements AutoCloseable {
             Random random = new Random(client);
             all.add(threads.submit(() -> client(transactionsEach, random, work)));
         }
-        Future<Integer> builds = threads.submit(whileBusy(connection -> buildAndDrop(connection, table, indexes)));
-        Future<Integer> checkpoints = threads.submit(whileBusy(connection -> Sql.update(connection, "CHECKPOINT")));
+        Future<Integer> builds =
+                threads.submit(repeatWhileClientsRun(connection -> buildAndDrop(connection, table, indexes)));
+        Future<Integer> checkpoints =
+                threads.submit(repeatWhileClientsRun(connection -> Sql.update(connection, "CHECKPOINT")));
         for (Future<?> client : all) {
             client.get();
         }
@@ -106,18 +108,18 @@ final class Crowd implements AutoCloseable {
         }
     }
 
-    private interface Disturbance {
+    private interface BackgroundTask {
         void run(Connection connection) throws SQLException;
     }
 
-    private Callable<Integer> whileBusy(Disturbance disturbance) {
+    private Callable<Integer> repeatWhileClientsRun(BackgroundTask task) {
         return () -> {
             int rounds = 0;
             try (Connection connection = pool.getConnection()) {
-                while (busyClients.get() > 0) {
-                    disturbance.run(connection);
+                do {
+                    task.run(connection);
                     rounds++;
-                }
+                } while (busyClients.get() > 0);
             }
             return rounds;
         };
@@ -131,7 +133,7 @@ final class Crowd implements AutoCloseable {
         }
     }
 
-    /** A drop locks the table and takes part in deadlocks. */
+    /** Drops an index, retrying because the table lock can cause a deadlock. */
     private static void drop(Connection connection, String index) throws SQLException {
         boolean dropped = false;
         while (!dropped) {
@@ -144,7 +146,7 @@ final class Crowd implements AutoCloseable {
         }
     }
 
-    /** Every index holds exactly what the rows say (I3, I4, I5). */
+    /** Asserts that every index matches the table's rows. */
     private static void checkTable(Connection connection, String table) throws SQLException {
         for (List<@Nullable Object> tree : Sql.query(connection, "CHECK TABLE " + table)) {
             assertEquals("OK", tree.get(0), tree::toString);

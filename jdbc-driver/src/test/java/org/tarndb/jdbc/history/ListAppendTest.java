@@ -24,17 +24,17 @@ import org.tarndb.txn.history.ListAppendCheck;
 import org.tarndb.txn.history.Outcome;
 
 /**
- * Lists are rows of text, such as {@code 03:,1,7}; they are appended to by {@code ||} and read by primary key or by a range
- * of the text, through an index while there is one.
+ * Checks list-append histories for isolation anomalies. Each list is a text value such as {@code 03:,1,7}. Clients
+ * append with {@code ||} and read by primary key or by a text range, which uses an index when one exists.
  */
 @Timeout(300)
 class ListAppendTest {
     private static final int LISTS = 24;
-    /** So many lists are in use at a time, so that transactions meet. */
+    /** The number of lists in use at any time. It is small to provoke conflicts. */
     private static final int LISTS_IN_USE = 5;
 
     private static final int TRANSACTIONS = 50 * Integer.getInteger("tarn.test.budget", 1);
-    /** Checked together; more of them would be slow to check. */
+    /** Transactions per client in one history. Longer histories are slow to check. */
     private static final int TRANSACTIONS_IN_HISTORY = 50;
 
     @TempDir
@@ -44,20 +44,20 @@ class ListAppendTest {
 
     @ParameterizedTest
     @EnumSource
-    void onlyPermittedAnomalies(IsolationLevel level) throws Exception {
+    void showsOnlyPermittedAnomalies(IsolationLevel level) throws Exception {
         for (int done = 0; done < TRANSACTIONS; done += TRANSACTIONS_IN_HISTORY) {
             recorder = new HistoryRecorder();
-            try (Crowd crowd = new Crowd(directory.resolve("db" + done), level)) {
-                crowd.setUp("CREATE TABLE lists (k INT PRIMARY KEY, v VARCHAR NOT NULL)");
+            try (Crowd workload = new Crowd(directory.resolve("db" + done), level)) {
+                workload.setUp("CREATE TABLE lists (k INT PRIMARY KEY, v VARCHAR NOT NULL)");
                 for (int key = 0; key < LISTS; key++) {
-                    crowd.setUp("INSERT INTO lists VALUES (" + key + ", '" + label(key) + "')");
+                    workload.setUp("INSERT INTO lists VALUES (" + key + ", '" + label(key) + "')");
                 }
-                crowd.run(
+                workload.run(
                         TRANSACTIONS_IN_HISTORY,
                         "lists",
                         List.of("UNIQUE INDEX u ON lists (v)", "INDEX i ON lists (v, k)"),
                         this::transaction);
-                check(level, allLists(crowd));
+                check(level, allLists(workload));
             }
         }
     }
@@ -94,7 +94,7 @@ class ListAppendTest {
     private void step(Connection connection, Random random, HistoryRecorder.Recording recording) throws SQLException {
         int key = (recording.id() * LISTS_IN_USE / TRANSACTIONS_IN_HISTORY + random.nextInt(LISTS_IN_USE)) % LISTS;
         switch (random.nextInt(16)) {
-            case 0 -> appendThatIsUndone(connection, key);
+            case 0 -> appendAndRollBack(connection, key);
             case 1, 2, 3, 4 -> read(connection, "k = ?", recording, key, key);
             case 5, 6 -> read(connection, "v >= ? AND v < ?", recording, key, label(key), label(key + 1));
             case 7 -> readAll(connection, recording);
@@ -108,8 +108,8 @@ class ListAppendTest {
         }
     }
 
-    /** What a savepoint undoes counts as a transaction of its own that rolls back. */
-    private void appendThatIsUndone(Connection connection, int key) throws SQLException {
+    /** Appends and rolls back to a savepoint. The history records this as a separate, rolled-back transaction. */
+    private void appendAndRollBack(Connection connection, int key) throws SQLException {
         HistoryRecorder.Recording undone = recorder.begin();
         try {
             Savepoint savepoint = connection.setSavepoint();
@@ -135,8 +135,8 @@ class ListAppendTest {
         parse(Sql.query(connection, "SELECT k, v FROM lists")).forEach(recording::read);
     }
 
-    private static Map<Integer, List<Integer>> allLists(Crowd crowd) throws SQLException {
-        try (Connection connection = crowd.connection()) {
+    private static Map<Integer, List<Integer>> allLists(Crowd workload) throws SQLException {
+        try (Connection connection = workload.connection()) {
             return parse(Sql.query(connection, "SELECT k, v FROM lists"));
         }
     }
@@ -149,13 +149,13 @@ class ListAppendTest {
                     Stream.of(parts).skip(1).map(Integer::valueOf).toList());
             int key = Integer.parseInt(String.valueOf(row.get(0)));
             if (!label(key).equals(parts[0]) || lists.put(key, values) != null) {
-                throw new AssertionError("damaged or twice: " + row);
+                throw new AssertionError("corrupt or duplicate list: " + row);
             }
         }
         return lists;
     }
 
-    /** Sorts as its number does. */
+    /** Returns a list's prefix, zero-padded so that text order matches key order. */
     private static String label(int key) {
         return String.format(Locale.ROOT, "%02d:", key);
     }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Statements in one call each. */
+/** Helpers that prepare, bind and execute a statement in one call. */
 final class Sql {
     private Sql() {}
 
@@ -18,7 +18,6 @@ final class Sql {
         }
     }
 
-    /** The rows, each as its values. */
     static List<List<@Nullable Object>> query(Connection connection, String sql, Object... parameters)
             throws SQLException {
         try (PreparedStatement statement = prepare(connection, sql, parameters);
@@ -36,13 +35,13 @@ final class Sql {
         }
     }
 
-    /** The first column of the only row. */
+    /** Returns the result of a query that produces a single number. */
     static long number(Connection connection, String sql, Object... parameters) throws SQLException {
         Object value = query(connection, sql, parameters).get(0).get(0);
         if (value instanceof Number number) {
             return number.longValue();
         }
-        throw new AssertionError(sql + " gives " + value);
+        throw new AssertionError(sql + " returned " + value);
     }
 
     private static PreparedStatement prepare(Connection connection, String sql, Object... parameters)

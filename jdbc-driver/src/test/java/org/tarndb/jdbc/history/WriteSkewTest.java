@@ -17,9 +17,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.tarndb.txn.IsolationLevel;
 
 /**
- * Two transactions each read what the other changes, and each keeps a rule by what it read: together they break it. READ
- * COMMITTED and REPEATABLE READ let it happen, SERIALIZABLE must not. (Cahill, Röhm, Fekete: "Serializable Isolation for
- * Snapshot Databases", TODS 2009, whose example is the doctors on call.)
+ * Tests write skew: two transactions each preserve an invariant according to what they read, but together violate it.
+ * Only SERIALIZABLE prevents this. The on-call doctors example is from Cahill, Röhm and Fekete, "Serializable Isolation
+ * for Snapshot Databases" (TODS 2009).
  */
 @Timeout(300)
 class WriteSkewTest {
@@ -55,16 +55,16 @@ class WriteSkewTest {
         };
     }
 
-    /** Runs both steps, then commits both; the second commit, or its step before it, fails if the level forbids it. */
-    private static void commitBoth(IsolationLevel level, Connection one, Connection two, Step first, Step second)
+    /** Runs both steps and commits both transactions. Under SERIALIZABLE the second commit must fail. */
+    private static void commitBoth(IsolationLevel level, Connection alice, Connection bob, Step first, Step second)
             throws SQLException {
-        first.run(one);
-        second.run(two);
-        one.commit();
+        first.run(alice);
+        second.run(bob);
+        alice.commit();
         if (isSerializable(level)) {
-            assertEquals("40001", assertThrows(SQLException.class, two::commit).getSQLState());
+            assertEquals("40001", assertThrows(SQLException.class, bob::commit).getSQLState());
         } else {
-            two.commit();
+            bob.commit();
         }
     }
 
@@ -74,58 +74,58 @@ class WriteSkewTest {
 
     @ParameterizedTest
     @EnumSource
-    void theLastTwoDoctorsSignOff(IsolationLevel level) throws Exception {
+    void onlySerializableKeepsLastDoctorOnCall(IsolationLevel level) throws Exception {
         String url = "jdbc:tarn:mem:doctors" + level;
-        try (Connection one = connect(url, level);
-                Connection two = connect(url, level)) {
+        try (Connection alice = connect(url, level);
+                Connection bob = connect(url, level)) {
             for (String statement : doctors()) {
-                Sql.update(one, statement);
+                Sql.update(alice, statement);
             }
-            Sql.update(one, SIGN_OFF, 0, 2);
-            one.commit();
-            assertEquals(2, Sql.number(one, ON_CALL, 0));
-            assertEquals(2, Sql.number(two, ON_CALL, 0));
+            Sql.update(alice, SIGN_OFF, 0, 2);
+            alice.commit();
+            assertEquals(2, Sql.number(alice, ON_CALL, 0));
+            assertEquals(2, Sql.number(bob, ON_CALL, 0));
             commitBoth(
                     level,
-                    one,
-                    two,
+                    alice,
+                    bob,
                     connection -> Sql.update(connection, SIGN_OFF, 0, 0),
                     connection -> Sql.update(connection, SIGN_OFF, 0, 1));
-            assertEquals(isSerializable(level) ? 1 : 0, Sql.number(one, ON_CALL, 0));
+            assertEquals(isSerializable(level) ? 1 : 0, Sql.number(alice, ON_CALL, 0));
         }
     }
 
-    /** Both find no row, by a condition, and insert one: no row that was read is changed. */
+    /** The conflict involves only phantoms: both transactions find no matching row and then insert one. */
     @ParameterizedTest
     @EnumSource
-    void twoBookingsOfAFreeRoom(IsolationLevel level) throws Exception {
+    void onlySerializablePreventsDoubleBooking(IsolationLevel level) throws Exception {
         String url = "jdbc:tarn:mem:rooms" + level;
         String bookings = "SELECT count(*) FROM bookings WHERE room = 7 AND hour BETWEEN 9 AND 11";
-        try (Connection one = connect(url, level);
-                Connection two = connect(url, level)) {
-            Sql.update(one, "CREATE TABLE bookings (id INT PRIMARY KEY, room INT, hour INT)");
-            Sql.update(one, "CREATE INDEX by_room ON bookings (room, hour)");
-            Sql.update(one, "INSERT INTO bookings VALUES (1, 6, 10), (2, 7, 8), (3, 7, 12)");
-            one.commit();
-            assertEquals(0, Sql.number(one, bookings));
-            assertEquals(0, Sql.number(two, bookings));
+        try (Connection alice = connect(url, level);
+                Connection bob = connect(url, level)) {
+            Sql.update(alice, "CREATE TABLE bookings (id INT PRIMARY KEY, room INT, hour INT)");
+            Sql.update(alice, "CREATE INDEX by_room ON bookings (room, hour)");
+            Sql.update(alice, "INSERT INTO bookings VALUES (1, 6, 10), (2, 7, 8), (3, 7, 12)");
+            alice.commit();
+            assertEquals(0, Sql.number(alice, bookings));
+            assertEquals(0, Sql.number(bob, bookings));
             commitBoth(
                     level,
-                    one,
-                    two,
+                    alice,
+                    bob,
                     connection -> Sql.update(connection, "INSERT INTO bookings VALUES (4, 7, 9)"),
                     connection -> Sql.update(connection, "INSERT INTO bookings VALUES (5, 7, 10)"));
-            assertEquals(isSerializable(level) ? 1 : 2, Sql.number(one, bookings));
+            assertEquals(isSerializable(level) ? 1 : 2, Sql.number(alice, bookings));
         }
     }
 
-    /** On real threads, beside builds and checkpoints: at SERIALIZABLE no snapshot shows a shift without a doctor. */
+    /** Runs on real threads, concurrently with index builds and checkpoints. */
     @ParameterizedTest
     @EnumSource
-    void aCrowdOfDoctors(IsolationLevel level) throws Exception {
-        try (Crowd crowd = new Crowd(directory, level)) {
-            crowd.setUp(doctors());
-            crowd.run(
+    void serializableKeepsEveryShiftStaffedUnderLoad(IsolationLevel level) throws Exception {
+        try (Crowd workload = new Crowd(directory, level)) {
+            workload.setUp(doctors());
+            workload.run(
                     TRANSACTIONS,
                     "doctors",
                     List.of(
@@ -135,11 +135,11 @@ class WriteSkewTest {
         }
     }
 
-    private static void signOnOrOff(Connection connection, Random random, boolean ruleHolds) throws SQLException {
+    private static void signOnOrOff(Connection connection, Random random, boolean checkInvariant) throws SQLException {
         int shift = random.nextInt(SHIFTS);
         int doctor = random.nextInt(DOCTORS);
         long onCall = Sql.number(connection, ON_CALL, shift);
-        if (ruleHolds) {
+        if (checkInvariant) {
             assertTrue(onCall >= 1, "nobody is on call in shift " + shift);
         }
         if (onCall >= 2 && random.nextInt(3) > 0) {

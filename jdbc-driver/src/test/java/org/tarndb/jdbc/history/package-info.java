@@ -1,9 +1,9 @@
 /**
- * Histories of concurrent transactions on real threads, through JDBC and a pool, while indexes are built and dropped and
- * checkpoints are written. What a level forbids is looked for in what the clients saw; see {@code org.tarndb.txn.history}.
+ * Isolation tests that run concurrent transactions through JDBC while indexes are built and checkpoints are written,
+ * and then check what the clients observed.
  *
- * <p>How the threads interleave is the machine's choice, so a failure prints the history, not a way to repeat it. Schedules
- * that can be repeated are in {@code org.tarndb.txn}.
+ * <p>These tests use real threads, so a failure cannot be replayed from a seed; it prints the history instead. The
+ * deterministic equivalents are in the {@code txn} module.
  */
 @NullMarked
 package org.tarndb.jdbc.history;

@@ -114,14 +114,14 @@ class CatalogRowsTest {
         ",'',''",
         "'',,''",
     })
-    void tablesByPattern(@Nullable String schema, @Nullable String table, String expected) {
+    void filtersTablesByPattern(@Nullable String schema, @Nullable String table, String expected) {
         List<@Nullable Object> names = column(CatalogRows.tables(CATALOG, null, schema, table, null), "TABLE_NAME");
         assertEquals(
                 expected, String.join(",", names.stream().map(String::valueOf).toList()));
     }
 
     @Test
-    void tablesByCatalogAndType() {
+    void filtersTablesByCatalogAndType() {
         assertEquals(
                 3,
                 read(CatalogRows.tables(CATALOG, "TARN", null, null, new String[] {"VIEW", "TABLE"}))
@@ -136,7 +136,7 @@ class CatalogRowsTest {
     }
 
     @Test
-    void columnsTellTypeSizeAndPlace() {
+    void describesColumnTypeSizeAndPosition() {
         List<Map<String, @Nullable Object>> rows = read(CatalogRows.columns(CATALOG, null, null, "ORDERS", null));
         assertEquals(5, rows.size());
         Map<String, @Nullable Object> line = rows.get(1);
@@ -161,14 +161,14 @@ class CatalogRowsTest {
     }
 
     @Test
-    void columnsByPatternOverAllTables() {
+    void filtersColumnsByPattern() {
         assertEquals(
                 List.of("LOG_1", "ORDERS"),
                 column(CatalogRows.columns(CATALOG, null, null, null, "LIN_"), "TABLE_NAME"));
     }
 
     @Test
-    void primaryKeysByColumnNameWithTheirPlaceInTheKey() {
+    void ordersPrimaryKeyByColumnName() {
         List<Map<String, @Nullable Object>> rows = read(CatalogRows.primaryKeys(CATALOG, null, "PUBLIC", "ORDERS"));
         assertEquals(
                 List.of("ID", "LINE"),
@@ -182,7 +182,7 @@ class CatalogRowsTest {
     }
 
     @Test
-    void indexesUniqueOnesFirstBuildingOnesNot() {
+    void listsUniqueIndexesFirstAndOmitsUnfinishedOnes() {
         List<Map<String, @Nullable Object>> rows =
                 read(CatalogRows.indexInfo(CATALOG, null, null, "ORDERS", false, table -> 77));
         assertEquals(
@@ -202,7 +202,7 @@ class CatalogRowsTest {
     }
 
     @Test
-    void theBestRowIdentifierIsTheKeyOrAUniqueIndexWithoutNulls() {
+    void usesPrimaryKeyAsBestRowIdentifier() {
         assertEquals(
                 List.of("LINE", "ID"),
                 column(CatalogRows.bestRowIdentifier(CATALOG, null, null, "ORDERS", false), "COLUMN_NAME"));
@@ -211,7 +211,7 @@ class CatalogRowsTest {
     }
 
     @Test
-    void schemasWithTheOneOfTheSystem() {
+    void includesInformationSchema() {
         assertEquals(
                 List.of("AUDIT", "INFORMATION_SCHEMA", "PUBLIC"),
                 column(CatalogRows.schemas(CATALOG, null, null), "TABLE_SCHEM"));
@@ -219,7 +219,7 @@ class CatalogRowsTest {
     }
 
     @Test
-    void typesByNumberOfTheType() {
+    void ordersTypesByJdbcCode() {
         List<Map<String, @Nullable Object>> rows = read(TypeRows.typeInfo());
         assertEquals(19, rows.size());
         List<Long> numbers =

@@ -27,17 +27,17 @@ import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.quorum.LocalQuorum;
 
 /**
- * The statement that waits for a build ends, or another one ends the build, wherever the build is; where a synchronous
- * commit is undecided, with both of its fates.
+ * Tests every way of ending a waiting CREATE INDEX ONLINE statement in every stage of its build. Where the build waits
+ * for a synchronous commit, both outcomes of that commit are tested.
  */
 class BuildStatementEventsTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final Duration LIMBO_TIMEOUT = Duration.ofSeconds(60);
 
-    /** More than a limit of a row a second lets pass in any test. */
+    /** Enough rows that a build throttled to one row per second never finishes during a test. */
     private static final int ROWS = 100;
 
-    private enum Place {
+    private enum Stage {
         REGISTERING,
         THROTTLED,
         PAUSED,
@@ -72,7 +72,7 @@ class BuildStatementEventsTest {
     private final Client creator = db.connect();
     private final Actor session = scheduler.actor("creator");
     private @Nullable Call<?> undecided;
-    private @Nullable Call<?> unlimit;
+    private @Nullable Call<?> removeRateLimit;
 
     @BeforeEach
     void create() {
@@ -91,91 +91,94 @@ class BuildStatementEventsTest {
     }
 
     static Stream<Arguments> cases() {
-        return Stream.of(Place.values())
-                .flatMap(place -> Stream.of(Event.values())
-                        .flatMap(event -> place.hasUndecided()
-                                ? Stream.of(arguments(place, event, true), arguments(place, event, false))
-                                : Stream.of(arguments(place, event, true))));
+        return Stream.of(Stage.values())
+                .flatMap(stage -> Stream.of(Event.values())
+                        .flatMap(event -> stage.hasUndecided()
+                                ? Stream.of(arguments(stage, event, true), arguments(stage, event, false))
+                                : Stream.of(arguments(stage, event, true))));
     }
 
     @ParameterizedTest
     @MethodSource("cases")
-    void whereverTheBuildIs(Place place, Event event, boolean confirmed) {
+    void handlesEventInEveryStage(Stage stage, Event event, boolean confirmed) {
         if (event == Event.TIMEOUT) {
             creator.run("SET STATEMENT_TIMEOUT = 10000");
         }
-        Call<?> create = bring(place);
+        Call<?> create = advanceTo(stage);
         assertTrue(create.isBlocked(), () -> client.text("SELECT phase FROM information_schema.tarn_index_builds"));
-        Call<?> other = happen(event);
+        Call<?> other = trigger(event);
         scheduler.runUntilIdle();
         boolean endsStatement = other == null;
-        boolean isWithdrawn = event == Event.CANCEL || event == Event.TIMEOUT;
-        boolean isRegistered = place == Place.WAITING_FOR_DUPLICATE || place == Place.PUBLISHING;
-        if (isWithdrawn && isRegistered) {
-            assertTrue(create.isBlocked(), "the removal stands behind the undecided commit, and is waited for");
+        boolean cancelsBuild = event == Event.CANCEL || event == Event.TIMEOUT;
+        boolean isRegistered = stage == Stage.WAITING_FOR_DUPLICATE || stage == Stage.PUBLISHING;
+        if (cancelsBuild && isRegistered) {
+            assertTrue(create.isBlocked(), "removing the index must wait for the undecided commit");
             scheduler.advance(SECOND);
             scheduler.runUntilIdle();
         }
         if (endsStatement) {
-            assertEquals(event.error, create.failure(TarnException.class).code(), "though not for long");
+            assertEquals(event.error, create.failure(TarnException.class).code(), "the wait must be bounded");
         }
         decide(confirmed);
         assertEquals(event.error, create.failure(TarnException.class).code());
         if (other != null) {
             other.result();
         }
-        boolean goesOn = event == Event.INTERRUPT && place != Place.REGISTERING;
-        if (goesOn && place == Place.PAUSED) {
+        boolean buildContinues = event == Event.INTERRUPT && stage != Stage.REGISTERING;
+        if (buildContinues && stage == Stage.PAUSED) {
             client.run("ALTER INDEX i RESUME BUILD");
         }
-        if (goesOn && !place.hasUndecided()) {
+        if (buildContinues && !stage.hasUndecided()) {
             client.run("ALTER INDEX i SET (max_rows_per_second = DEFAULT)");
         }
         scheduler.runUntilIdle();
-        Call<?> altered = unlimit;
-        if (altered != null && altered.failure() != null) { // rolled back with the commit, when the build was over
+        Call<?> altered = removeRateLimit;
+        if (altered != null
+                && altered.failure()
+                        != null) { // The ALTER was rolled back with the synchronous commit, and by then the build had
+                                   // ended.
             assertEquals(
                     ErrorCode.OBJECT_NOT_IN_STATE,
                     altered.failure(TarnException.class).code());
         }
-        boolean fails = place == Place.WAITING_FOR_DUPLICATE && confirmed;
+        boolean fails = stage == Stage.WAITING_FOR_DUPLICATE && confirmed;
         IndexDef index = db.database().confirmed().catalog().index(new TableName("PUBLIC", "I"));
-        assertEquals(goesOn && !fails, index != null && index.isPublic());
-        assertEquals(goesOn && !fails, index != null, "half an index is left");
+        assertEquals(buildContinues && !fails, index != null && index.isPublic());
+        assertEquals(buildContinues && !fails, index != null, "no incomplete index may remain");
         assertEquals(
-                goesOn ? (fails ? "[[FAILED]]" : "[[DONE]]") : "[[CANCELED]]",
+                buildContinues ? (fails ? "[[FAILED]]" : "[[DONE]]") : "[[CANCELED]]",
                 client.text("SELECT phase FROM information_schema.tarn_index_builds"));
         client.run("INSERT INTO t VALUES (2001, 2)");
         assertEquals("[]", client.text("SELECT * FROM information_schema.tarn_transactions WHERE state = 'PREPARED'"));
     }
 
-    private Call<?> bring(Place place) {
-        if (place == Place.REGISTERING) {
+    private Call<?> advanceTo(Stage stage) {
+        if (stage == Stage.REGISTERING) {
             commitSynchronously("INSERT INTO t VALUES (2000, 1)");
         }
-        String options = place == Place.THROTTLED || place == Place.PAUSED ? " WITH (max_rows_per_second = 1)" : "";
-        if (place == Place.PUBLISHING || place == Place.WAITING_FOR_DUPLICATE) {
-            return bringBehindUndecided(place);
+        String options = stage == Stage.THROTTLED || stage == Stage.PAUSED ? " WITH (max_rows_per_second = 1)" : "";
+        if (stage == Stage.PUBLISHING || stage == Stage.WAITING_FOR_DUPLICATE) {
+            return blockBehindUndecidedCommit(stage);
         }
         Call<?> create = create(options);
-        if (place == Place.PAUSED) {
+        if (stage == Stage.PAUSED) {
             client.run("ALTER INDEX i PAUSE BUILD");
             scheduler.runUntilIdle();
         }
         return create;
     }
 
-    /** The registration is confirmed before the synchronous commit comes, which the build meets. */
-    private Call<?> bringBehindUndecided(Place place) {
+    /** Registers the build, then starts a synchronous commit that the build has to wait for. */
+    private Call<?> blockBehindUndecidedCommit(Stage stage) {
         Call<?> create = create(" WITH (max_rows_per_second = 1)");
         commitSynchronously(
-                place == Place.PUBLISHING ? "INSERT INTO t VALUES (2000, 1)" : "INSERT INTO t VALUES (2000, 10)");
-        unlimit = scheduler
+                stage == Stage.PUBLISHING ? "INSERT INTO t VALUES (2000, 1)" : "INSERT INTO t VALUES (2000, 10)");
+        removeRateLimit = scheduler
                 .actor("alter")
                 .submit(() -> db.connect().run("ALTER INDEX i SET (max_rows_per_second = DEFAULT)"));
         scheduler.runUntilIdle();
         assertEquals(
-                "[[" + place.name().replace('_', ' ') + "]]",
+                "[[" + stage.name().replace('_', ' ') + "]]",
                 client.text("SELECT phase FROM information_schema.tarn_index_builds"));
         return create;
     }
@@ -196,7 +199,7 @@ class BuildStatementEventsTest {
             writer.run("COMMIT");
         });
         scheduler.runUntilIdle();
-        assertTrue(commit.isBlocked(), () -> "the quorum is awaited: " + commit.failure());
+        assertTrue(commit.isBlocked(), () -> "commit should wait for the quorum: " + commit.failure());
         undecided = commit;
     }
 
@@ -221,8 +224,8 @@ class BuildStatementEventsTest {
         }
     }
 
-    /** Gives the other statement, or null when the waiting one ends. */
-    private @Nullable Call<?> happen(Event event) {
+    /** Triggers the event. Returns the concurrent statement, or null if the event targets the waiting statement. */
+    private @Nullable Call<?> trigger(Event event) {
         switch (event) {
             case CANCEL -> creator.cancel();
             case TIMEOUT -> scheduler.advance(10 * SECOND);
@@ -237,14 +240,15 @@ class BuildStatementEventsTest {
         return null;
     }
 
-    /** The ALTER is prepared when the index is registered: its fate is waited for, and the table looked at again. */
+    /** CREATE INDEX waits for the outcome of a prepared ALTER TABLE and then resolves the table again. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aTableWhoseAlterationIsUndecidedIsLookedAtAgain(boolean confirmed) {
+    void waitsForUndecidedAlterTable(boolean confirmed) {
         commitSynchronously("ALTER TABLE t ADD COLUMN w INT DEFAULT 7");
         Call<?> create = create("");
         assertTrue(create.isBlocked());
-        assertEquals(List.of(), db.database().builds().statuses(), "nothing is registered on a table that may not be");
+        assertEquals(
+                List.of(), db.database().builds().statuses(), "the build must not start before the ALTER is decided");
         decide(confirmed);
         create.result();
         IndexDef index = db.database().confirmed().catalog().index(new TableName("PUBLIC", "I"));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.env.SimulatedFileSystem;
@@ -14,26 +15,22 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
 
-/** ALTER INDEX ... CANCEL BUILD is durable on return: neither a crash nor a closing brings the build back. */
+/** Tests that ALTER INDEX ... CANCEL BUILD is durable on return, so that the build never resumes after a restart. */
 class CanceledBuildTest {
     private static final String BUILDS = "SELECT index_name, phase FROM information_schema.tarn_index_builds";
     private static final String INDEXES = "SELECT index_name FROM information_schema.indexes WHERE index_name = 'I'";
 
     private SimulatedFileSystem files = new SimulatedFileSystem();
 
-    private interface Use {
-        void with(Database database, Client client);
-    }
-
-    private void withDatabase(Use use) {
+    private void withDatabase(Consumer<Client> action) {
         try (Database database = Database.open(Path.of("/db"), files.env(1), DatabaseOptions.defaults());
                 SqlEngine engine = new SqlEngine(database, () -> {});
                 Client client = new Client(engine)) {
-            use.with(database, client);
+            action.accept(client);
         }
     }
 
-    private static void begin(Client client, String build) {
+    private static void startSlowBuild(Client client, String build) {
         client.run("CREATE TABLE t (id INT PRIMARY KEY, v INT)");
         client.run("INSERT INTO t VALUES (1, 1), (2, 2), (3, 3)");
         if (build.startsWith("REINDEX")) {
@@ -50,34 +47,34 @@ class CanceledBuildTest {
                 "ALTER TABLE t ADD CONSTRAINT i FOREIGN KEY (v) REFERENCES t NOT DEFERRABLE",
                 "REINDEX INDEX i"
             })
-    void aCrashRightAfterIt(String build) {
+    void staysCanceledAfterCrash(String build) {
         SimulatedFileSystem[] crashed = new SimulatedFileSystem[4];
-        withDatabase((database, client) -> {
-            begin(client, build);
+        withDatabase(client -> {
+            startSlowBuild(client, build);
             client.run("ALTER INDEX i CANCEL BUILD");
             assertEquals("[[I, CANCELED]]", client.text(BUILDS));
             for (int seed = 0; seed < crashed.length; seed++) {
                 crashed[seed] = files.crash(seed);
             }
         });
-        for (SimulatedFileSystem each : crashed) {
-            files = each;
+        for (SimulatedFileSystem image : crashed) {
+            files = image;
             assertGone(build);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"CREATE INDEX i ON t (v)", "REINDEX INDEX i"})
-    void aClosingRightAfterIt(String build) {
-        withDatabase((database, client) -> {
-            begin(client, build);
+    void staysCanceledAfterClose(String build) {
+        withDatabase(client -> {
+            startSlowBuild(client, build);
             client.run("ALTER INDEX i CANCEL BUILD");
         });
         assertGone(build);
     }
 
     private void assertGone(String build) {
-        withDatabase((database, client) -> {
+        withDatabase(client -> {
             assertEquals("[]", client.text(BUILDS));
             assertEquals(build.startsWith("REINDEX") ? "[[I]]" : "[]", client.text(INDEXES));
             assertEquals(
@@ -86,14 +83,13 @@ class CanceledBuildTest {
         });
     }
 
-    /** It says so when it can't promise that. */
     @ParameterizedTest
     @ValueSource(strings = {"CREATE INDEX i ON t (v)"})
-    void aJournalThatFails(String build) {
+    void reportsThatBuildMayResumeIfJournalFails(String build) {
         TarnException[] closing = new TarnException[1];
         try {
-            withDatabase((database, client) -> {
-                begin(client, build);
+            withDatabase(client -> {
+                startSlowBuild(client, build);
                 files.fail(Operation.FORCE, "**", 0, SimulatedFileSystem.ALWAYS, Fault.IO_ERROR);
                 TarnException e = assertThrows(TarnException.class, () -> client.run("ALTER INDEX i CANCEL BUILD"));
                 assertEquals(ErrorCode.DATABASE_READ_ONLY, e.code(), e::getMessage);

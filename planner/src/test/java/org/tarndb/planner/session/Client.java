@@ -19,7 +19,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** A session with short methods for tests. */
+/** A session wrapper with convenience methods for tests. */
 final class Client implements AutoCloseable {
     private final Session session;
     private volatile Cancellation cancellation;
@@ -33,7 +33,7 @@ final class Client implements AutoCloseable {
         return session;
     }
 
-    /** Runs a statement; its rows are read and dropped. */
+    /** Runs a statement, discards any rows, and returns the update count. */
     long run(String sql, @Nullable Object... parameters) {
         Result result = execute(sql, parameters);
         Rows rows = result.rows();
@@ -43,16 +43,16 @@ final class Client implements AutoCloseable {
         return result.updateCount();
     }
 
-    /** All rows of a query, each value in internal form. */
+    /** Returns all rows of a query, with values in their internal representation. */
     List<List<@Nullable Object>> rows(String sql, @Nullable Object... parameters) {
         Rows rows = execute(sql, parameters).rows();
         if (rows == null) {
-            throw new AssertionError("no query: " + sql);
+            throw new AssertionError("not a query: " + sql);
         }
         return readAll(rows);
     }
 
-    /** The rows as text, for instance {@code [[1, a], [2, null]]}. */
+    /** Returns the rows of a query as text, such as {@code [[1, a], [2, null]]}. */
     String text(String sql, @Nullable Object... parameters) {
         return rows(sql, parameters).toString();
     }
@@ -70,12 +70,12 @@ final class Client implements AutoCloseable {
         return session.execute(prepared, parameters(parameters), 0, cancellation);
     }
 
-    /** Cancels what was run last. */
+    /** Cancels the most recent statement. */
     void cancel() {
-        cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "cancelled by the test"));
+        cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "canceled by the test"));
     }
 
-    /** Runs a statement that must fail, and gives its error. */
+    /** Asserts that a statement fails with the error code, and returns the error. */
     TarnException fails(ErrorCode code, String sql, @Nullable Object... parameters) {
         TarnException e = assertThrows(TarnException.class, () -> run(sql, parameters), sql);
         assertEquals(code, e.code(), () -> sql + ": " + e.getMessage());

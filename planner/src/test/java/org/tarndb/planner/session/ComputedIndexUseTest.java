@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Statements that find and change rows by indexes of expressions and indexes with a predicate. */
+/** Tests queries and DML that use expression indexes and partial indexes. */
 class ComputedIndexUseTest {
     private final InMemory db = new InMemory();
     private final Client client = db.connect();
@@ -30,9 +30,9 @@ class ComputedIndexUseTest {
         return client.text("EXPLAIN " + sql).contains("by " + index + " ");
     }
 
-    /** The Halloween problem: a row that is changed moves ahead of the scan that found it. */
+    /** Guards against the Halloween problem, where an updated row moves ahead of the scan and is updated again. */
     @Test
-    void aRowIsChangedOnceByTheExpressionThatItChanges() {
+    void updatesIndexedExpressionOncePerRow() {
         client.run("CREATE INDEX i ON t (a * 2)");
         assertTrue(uses("I", "UPDATE t SET a = a + 5 WHERE a * 2 > 70"));
         assertEquals(4, client.run("UPDATE t SET a = a + 5 WHERE a * 2 > 70"));
@@ -40,7 +40,7 @@ class ComputedIndexUseTest {
     }
 
     @Test
-    void rowsEnterAndLeaveAnIndexByThePredicateTheyAreFoundBy() {
+    void updateMovesRowsOutOfPartialIndex() {
         client.run("CREATE INDEX i ON t (a) WHERE s = 'Open'");
         assertTrue(uses("I", "UPDATE t SET s = 'done' WHERE s = 'Open' AND a < 10"));
         assertEquals(5, client.run("UPDATE t SET s = 'done' WHERE s = 'Open' AND a < 10"));
@@ -50,7 +50,7 @@ class ComputedIndexUseTest {
     }
 
     @Test
-    void plansFollowARenameInThePredicateAndTheExpression() {
+    void usesIndexAfterColumnRename() {
         client.run("CREATE INDEX i ON t (lower(s)) WHERE a > 30");
         String sql = "SELECT count(*) FROM t WHERE lower(s) = 'open' AND a > 30";
         assertTrue(uses("I", sql));
@@ -66,7 +66,7 @@ class ComputedIndexUseTest {
     }
 
     @Test
-    void joinsAndGroupsUseAnExpression() {
+    void usesExpressionIndexForJoinsAndAggregates() {
         client.run("CREATE TABLE names (name VARCHAR(10))");
         client.run("INSERT INTO names VALUES ('2'), ('7')");
         client.run("CREATE TABLE big (id INT PRIMARY KEY, s VARCHAR(10))");
@@ -81,7 +81,7 @@ class ComputedIndexUseTest {
     }
 
     @Test
-    void nullIsOneRowWhereNullsAreNotDistinct() {
+    void findsNullInNullsNotDistinctIndex() {
         client.run("CREATE TABLE u (id INT PRIMARY KEY, k INT)");
         client.run("CREATE UNIQUE INDEX i ON u (k) NULLS NOT DISTINCT");
         client.run("INSERT INTO u VALUES (1, NULL), (2, 5)");

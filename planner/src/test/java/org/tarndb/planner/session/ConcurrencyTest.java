@@ -23,7 +23,7 @@ import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 
-/** Sessions that meet: waits, restarts, deadlocks, and what ends a wait. */
+/** Tests lock waits, statement restarts, deadlocks, cancellation and timeouts between sessions. */
 class ConcurrencyTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
@@ -45,12 +45,12 @@ class ConcurrencyTest {
         scheduler.close();
     }
 
-    private String all() {
+    private String allRows() {
         return a.text("SELECT * FROM t");
     }
 
     @Test
-    void anUpdateThatWaitedSeesWhatItWaitedFor() {
+    void blockedUpdateSeesCommittedChange() {
         a.run("BEGIN");
         a.run("UPDATE t SET v = v + 1 WHERE id = 1");
         Call<Long> update = second.call(() -> b.run("UPDATE t SET v = v * 2 WHERE id = 1"));
@@ -58,11 +58,11 @@ class ConcurrencyTest {
         a.run("COMMIT");
         second.proceed();
         assertEquals(1L, update.result());
-        assertEquals("[[1, 22], [2, 20]]", all());
+        assertEquals("[[1, 22], [2, 20]]", allRows());
     }
 
     @Test
-    void anUpdateFindsNothingWhenTheRowWasDeletedMeanwhile() {
+    void blockedUpdateSkipsDeletedRow() {
         a.run("BEGIN");
         a.run("DELETE FROM t WHERE id = 1");
         Call<Long> update = second.call(() -> b.run("UPDATE t SET v = 0 WHERE id = 1"));
@@ -72,7 +72,7 @@ class ConcurrencyTest {
     }
 
     @Test
-    void anInsertWaitsForTheFateOfItsKey() {
+    void insertWaitsForConflictingTransaction() {
         a.run("BEGIN");
         a.run("INSERT INTO t VALUES (3, 30)");
         Call<Long> insert = second.call(() -> b.run("INSERT INTO t VALUES (3, 31)"));
@@ -80,11 +80,11 @@ class ConcurrencyTest {
         a.run("ROLLBACK");
         second.proceed();
         assertEquals(1L, insert.result());
-        assertEquals("[[1, 10], [2, 20], [3, 31]]", all());
+        assertEquals("[[1, 10], [2, 20], [3, 31]]", allRows());
     }
 
     @Test
-    void aDeadlockEndsOneTransaction() {
+    void deadlockAbortsOneTransaction() {
         b.session().setAutoCommit(false);
         a.run("BEGIN");
         a.run("UPDATE t SET v = 11 WHERE id = 1");
@@ -97,11 +97,11 @@ class ConcurrencyTest {
         second.proceed();
         waiting.result();
         second.call(() -> b.session().commit()).result();
-        assertEquals("[[1, 12], [2, 21]]", all());
+        assertEquals("[[1, 12], [2, 21]]", allRows());
     }
 
     @Test
-    void cancelEndsALockWaitAtOnce() {
+    void cancelEndsLockWait() {
         a.run("BEGIN");
         a.run("UPDATE t SET v = 11 WHERE id = 1");
         b.session().setAutoCommit(false);
@@ -115,11 +115,11 @@ class ConcurrencyTest {
         assertTrue(b.session().inTransaction());
         second.call(() -> b.session().commit()).result();
         a.run("COMMIT");
-        assertEquals("[[1, 11], [2, 20], [3, 30]]", all());
+        assertEquals("[[1, 11], [2, 20], [3, 30]]", allRows());
     }
 
     @Test
-    void aTimeOutEndsALockWait() {
+    void timeoutEndsLockWait() {
         a.run("BEGIN");
         a.run("UPDATE t SET v = 11 WHERE id = 1");
         Call<Result> update = second.call(() -> b.session()
@@ -136,7 +136,7 @@ class ConcurrencyTest {
     }
 
     @Test
-    void theSessionsTimeOutHoldsForStatementsWithoutOne() {
+    void appliesSessionTimeoutByDefault() {
         b.run("SET STATEMENT_TIMEOUT = 500");
         a.run("BEGIN");
         a.run("UPDATE t SET v = 11 WHERE id = 1");
@@ -149,7 +149,7 @@ class ConcurrencyTest {
     }
 
     @Test
-    void anInterruptEndsTheCallersWaitOnly() {
+    void interruptFailsOnlyCurrentStatement() {
         a.run("BEGIN");
         a.run("UPDATE t SET v = 11 WHERE id = 1");
         Call<Long> update = second.call(() -> b.run("UPDATE t SET v = 12 WHERE id = 1"));
@@ -159,21 +159,21 @@ class ConcurrencyTest {
         second.call(() -> Thread.interrupted()).result();
         a.run("COMMIT");
         second.call(() -> b.run("UPDATE t SET v = 12 WHERE id = 1")).result();
-        assertEquals("[[1, 12], [2, 20]]", all());
+        assertEquals("[[1, 12], [2, 20]]", allRows());
     }
 
     @Test
-    void cancelWithNothingRunningDoesNothing() {
+    void ignoresCancelWhileIdle() {
         a.cancel();
-        assertEquals("[[1, 10], [2, 20]]", all());
+        assertEquals("[[1, 10], [2, 20]]", allRows());
         a.run("UPDATE t SET v = 11 WHERE id = 1");
         a.cancel();
         a.run("UPDATE t SET v = 12 WHERE id = 1");
-        assertEquals("[[1, 12], [2, 20]]", all());
+        assertEquals("[[1, 12], [2, 20]]", allRows());
     }
 
     @Test
-    void aStatementPlannedForAnOlderSchemaIsPlannedAgainWhenItRunsAgain() {
+    void replansAfterConcurrentSchemaChange() {
         Prepared insert = b.session().prepare("INSERT INTO t VALUES (5, 50)");
         a.run("BEGIN");
         a.run("CREATE UNIQUE INDEX i ON t (v)");
@@ -187,7 +187,7 @@ class ConcurrencyTest {
     }
 
     @Test
-    void aStatementThatRunsAgainForANewSchemaKeepsTheModesOfItsTransaction() {
+    void schemaChangeRetryKeepsTransactionModes() {
         b.run("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
         a.run("BEGIN");
         a.run("CREATE UNIQUE INDEX i ON t (v)");
@@ -204,11 +204,11 @@ class ConcurrencyTest {
                 ErrorCode.SERIALIZATION_FAILURE,
                 update.failure(TarnException.class).code());
         second.call(() -> b.run("UPDATE t SET v = v + 1 WHERE id = 1")).result();
-        assertEquals("[[1, 12], [2, 20]]", all());
+        assertEquals("[[1, 12], [2, 20]]", allRows());
     }
 
     @Test
-    void switchingAutoCommitKeepsTheModesOfATransactionThatHasNotBegun() {
+    void autoCommitChangeKeepsPendingModes() {
         a.run("SET TRANSACTION READ ONLY");
         a.session().setAutoCommit(false);
         a.fails(ErrorCode.READ_ONLY_TRANSACTION, "DELETE FROM t");
@@ -216,9 +216,8 @@ class ConcurrencyTest {
         a.run("DELETE FROM t");
     }
 
-    /** However the moment falls: before the call, while it plans, or in an operator. */
     @Test
-    void aCancelBeforeTheCallIsNotLost() {
+    void honorsCancelIssuedBeforeExecution() {
         for (String sql : List.of(
                 "SELECT v FROM t WHERE id = 1",
                 "SELECT COUNT(*) FROM t x, t y",
@@ -231,10 +230,10 @@ class ConcurrencyTest {
                     TarnException.class, () -> a.session().execute(prepared, new Parameters(0), 0, cancellation), sql);
             assertEquals(ErrorCode.QUERY_CANCELED, e.code());
         }
-        assertEquals("[[1, 10], [2, 20]]", all());
+        assertEquals("[[1, 10], [2, 20]]", allRows());
     }
 
-    private Rows pairs(long timeoutNanos, Cancellation cancellation) {
+    private Rows openSelfJoin(long timeoutNanos, Cancellation cancellation) {
         Prepared query = a.session().prepare("SELECT x.v FROM t x JOIN t y ON x.id <> y.id");
         return Objects.requireNonNull(a.session()
                 .execute(query, new Parameters(0), timeoutNanos, cancellation)
@@ -242,10 +241,10 @@ class ConcurrencyTest {
     }
 
     @Test
-    void eachOfTwoOpenResultsIsCancelledAlone() {
+    void cancelsOpenResultsIndependently() {
         Cancellation first = a.session().newCancellation();
-        Rows older = pairs(0, first);
-        Rows newer = pairs(0, a.session().newCancellation());
+        Rows older = openSelfJoin(0, first);
+        Rows newer = openSelfJoin(0, a.session().newCancellation());
         first.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "the older one"));
         assertEquals(
                 ErrorCode.QUERY_CANCELED,
@@ -254,19 +253,19 @@ class ConcurrencyTest {
     }
 
     @Test
-    void theTimeOutOfOneExecutionLeavesTheNextAlone() {
+    void timeoutDoesNotAffectNextExecution() {
         Cancellation shared = a.session().newCancellation();
-        Rows slow = pairs(SECOND, shared);
+        Rows slow = openSelfJoin(SECOND, shared);
         scheduler.advance(2 * SECOND);
         scheduler.runUntilIdle();
         assertEquals(
                 ErrorCode.QUERY_TIMEOUT,
                 assertThrows(TarnException.class, slow::next).code());
-        assertEquals(2, Client.readAll(pairs(SECOND, shared)).size());
+        assertEquals(2, Client.readAll(openSelfJoin(SECOND, shared)).size());
     }
 
     @Test
-    void aStoppedSessionFailsAndIsClosedByItsOwnThread() {
+    void stoppedSessionRejectsStatementsAndReleasesLocksOnClose() {
         a.run("BEGIN");
         a.run("UPDATE t SET v = 11 WHERE id = 1");
         second.call(() -> b.run("BEGIN")).result();
@@ -279,7 +278,7 @@ class ConcurrencyTest {
         TarnException first = second.call(() -> b.run("SELECT 1")).failure(TarnException.class);
         TarnException next = second.call(() -> b.run("SELECT 1")).failure(TarnException.class);
         assertEquals(ErrorCode.CONNECTION_CLOSED, next.code());
-        assertNotSame(first, next, "an exception is of the call that throws it");
+        assertNotSame(first, next, "each call must throw a new exception");
         second.call(() -> {
                     b.session().close();
                     return true;
@@ -287,6 +286,6 @@ class ConcurrencyTest {
                 .result();
         a.run("UPDATE t SET v = 22 WHERE id = 2");
         a.run("COMMIT");
-        assertEquals("[[1, 11], [2, 22]]", all());
+        assertEquals("[[1, 11], [2, 22]]", allRows());
     }
 }

@@ -13,7 +13,7 @@ import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 
-/** A database in memory and connections to it, each with a thread of its own that runs only when the test says so. */
+/** An in-memory database whose connections each run on a thread controlled by a deterministic scheduler. */
 final class Concurrent implements AutoCloseable {
     final DeterministicScheduler scheduler = new DeterministicScheduler(1);
     final InMemory db = new InMemory(scheduler);
@@ -23,7 +23,7 @@ final class Concurrent implements AutoCloseable {
         return new Connection();
     }
 
-    /** Lets time pass. */
+    /** Advances the simulated clock and runs the threads that wake up. */
     void seconds(long seconds) {
         scheduler.advance(TimeUnit.SECONDS.toNanos(seconds));
         scheduler.runUntilIdle();
@@ -40,7 +40,7 @@ final class Concurrent implements AutoCloseable {
         final Client client = db.connect();
         private final Actor actor = scheduler.actor("connection " + ++connections);
 
-        /** Runs a statement, which may come to wait. Gives rows as {@code [[1, a]]}, or the number of rows changed. */
+        /** Starts a statement that may block. Its result is the rows as text, or the update count. */
         Call<String> start(String sql, @Nullable Object... parameters) {
             return actor.call(() -> {
                 Result result = client.execute(sql, parameters);
@@ -51,21 +51,21 @@ final class Concurrent implements AutoCloseable {
             });
         }
 
-        /** Runs a statement that has nothing to wait for. */
+        /** Runs a statement and asserts that it does not block. */
         String run(String sql, @Nullable Object... parameters) {
             Call<String> call = start(sql, parameters);
             assertTrue(call.isDone(), () -> sql + " waits");
             return call.result();
         }
 
-        /** Runs a statement that comes to wait. */
+        /** Starts a statement and asserts that it blocks. */
         Call<String> waits(String sql, @Nullable Object... parameters) {
             Call<String> call = start(sql, parameters);
             assertTrue(call.isBlocked(), () -> sql + " does not wait");
             return call;
         }
 
-        /** Runs a statement that fails, and gives the message. */
+        /** Asserts that a statement fails with the error code, and returns the message. */
         String fails(ErrorCode code, String sql, @Nullable Object... parameters) {
             return failure(code, start(sql, parameters));
         }

@@ -23,7 +23,7 @@ class DdlTest {
     }
 
     @Test
-    void ifNotExistsAndIfExistsAreQuiet() {
+    void supportsIfExistsAndIfNotExists() {
         client.run("CREATE TABLE t (a INT PRIMARY KEY, b INT)");
         client.run("CREATE TABLE IF NOT EXISTS t (x VARCHAR(3))");
         client.run("CREATE INDEX IF NOT EXISTS i ON t (b)");
@@ -37,7 +37,7 @@ class DdlTest {
     }
 
     @Test
-    void defaultsFillWhatAnInsertLeavesOut() {
+    void appliesColumnDefaults() {
         client.run("CREATE TABLE t (id INT PRIMARY KEY, a INT DEFAULT 7, b VARCHAR(5) DEFAULT 'x' NOT NULL,"
                 + " c TIMESTAMP WITH TIME ZONE DEFAULT CURRENT_TIMESTAMP, d UUID DEFAULT RANDOM_UUID(), e INT)");
         client.run("INSERT INTO t (id) VALUES (1), (2)");
@@ -51,7 +51,7 @@ class DdlTest {
     }
 
     @Test
-    void schemasHoldTables() {
+    void resolvesTablesInSchemas() {
         client.run("CREATE SCHEMA s");
         client.run("CREATE TABLE s.t (a INT PRIMARY KEY)");
         client.fails(ErrorCode.UNDEFINED_TABLE, "SELECT * FROM t");
@@ -78,7 +78,7 @@ class DdlTest {
     }
 
     @Test
-    void aUniqueIndexRefusesTheDuplicatesItFinds() {
+    void createUniqueIndexRejectsDuplicates() {
         client.run("CREATE TABLE t (a INT PRIMARY KEY, b INT)");
         client.run("INSERT INTO t VALUES (1, 5), (2, 5), (3, NULL), (4, NULL)");
         client.fails(ErrorCode.UNIQUE_VIOLATION, "CREATE UNIQUE INDEX i ON t (b)");
@@ -90,7 +90,7 @@ class DdlTest {
     }
 
     @Test
-    void aPlanIsMadeAgainWhenTheSchemaChanged() {
+    void replansAfterSchemaChange() {
         client.run("CREATE TABLE t (a INT PRIMARY KEY, b INT)");
         client.run("INSERT INTO t VALUES (1, 5)");
         Prepared query = client.session().prepare("SELECT * FROM t WHERE a = 1");
@@ -111,7 +111,7 @@ class DdlTest {
     }
 
     @Test
-    void createTableAsTakesColumnsAndRows() {
+    void createTableAsCopiesColumnsAndRows() {
         client.run("CREATE TABLE t (a INT PRIMARY KEY, b VARCHAR(3))");
         client.run("INSERT INTO t VALUES (1, 'x'), (2, NULL)");
         client.run("CREATE TABLE u AS SELECT a + 1 AS n, b FROM t WHERE a < ?", 9);
@@ -125,7 +125,7 @@ class DdlTest {
     }
 
     @Test
-    void aTableIsInsertedIntoItself() {
+    void insertsTableIntoItself() {
         client.run("CREATE TABLE t (a INT PRIMARY KEY)");
         client.run("INSERT INTO t VALUES (1)");
         for (int i = 0; i < 12; i++) {
@@ -152,7 +152,7 @@ class DdlTest {
     }
 
     @Test
-    void checkTableGivesARowPerTree() {
+    void checkTableReportsStatusAndCount() {
         client.run("CREATE TABLE t (a INT PRIMARY KEY, b INT UNIQUE)");
         client.run("INSERT INTO t VALUES (1, 5), (2, NULL)");
         assertTrue(client.rows("CHECK TABLE t").stream().allMatch(row -> "OK".equals(row.get(0))));
@@ -160,7 +160,7 @@ class DdlTest {
     }
 
     @Test
-    void showAndSet() {
+    void showsAndSetsVariables() {
         assertEquals("ON", client.value("SHOW AUTOCOMMIT"));
         client.run("SET STATEMENT_TIMEOUT = 1500");
         assertEquals("1500", client.value("SHOW STATEMENT_TIMEOUT"));
@@ -172,7 +172,7 @@ class DdlTest {
     }
 
     @Test
-    void showAllGivesEachVariableWithItsValue() {
+    void showAllListsEveryVariable() {
         client.run("SET STATEMENT_TIMEOUT = 1500");
         List<List<@Nullable Object>> all = client.rows("SHOW ALL");
         assertTrue(all.contains(List.of("STATEMENT_TIMEOUT", "1500")), all::toString);

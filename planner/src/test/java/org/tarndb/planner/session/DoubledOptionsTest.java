@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** No statement about published tables takes an option twice. */
+/** Tests that table snapshot statements reject duplicate options. */
 class DoubledOptionsTest {
     private final InMemory db = new InMemory();
     private final Client client = db.connect();
@@ -49,9 +49,9 @@ class DoubledOptionsTest {
                         + " orphans_older_than = INTERVAL '3' DAY)",
                 "SELECT * FROM snapshot('memory:doubled/t?a=1&A=2')",
             })
-    void anOptionThatIsGivenTwiceIsRefused(String statement) {
-        TarnException refused = client.fails(ErrorCode.SYNTAX_ERROR, statement);
-        assertEquals("42601", refused.code().sqlState());
-        assertTrue(refused.toString().contains("given twice"), refused::toString);
+    void rejectsDuplicateOption(String statement) {
+        TarnException error = client.fails(ErrorCode.SYNTAX_ERROR, statement);
+        assertEquals("42601", error.code().sqlState());
+        assertTrue(error.toString().contains("given twice"), error::toString);
     }
 }

@@ -20,35 +20,35 @@ import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
 
-/** DROP INDEX that meets a build which is failing for a reason of its own. */
+/** Tests DROP INDEX racing with a build that is already failing. */
 class DropFailedBuildTest {
-    /** Records are durable at once, unless it is slow. */
+    /** A journal that reports records as durable immediately, unless it is stalled. */
     private static final class TestJournal implements Journal {
         @GuardedBy("this")
         private @Nullable Listener listener;
 
         @GuardedBy("this")
-        private boolean slow;
+        private boolean stalled;
 
         @GuardedBy("this")
         private long lastCsn;
 
         @Override
-        public synchronized void start(Listener toldOfRecords) {
-            listener = toldOfRecords;
+        public synchronized void start(Listener newListener) {
+            listener = newListener;
         }
 
         @Override
         public synchronized void append(long csn, JournalRecord record, Durability durability) {
             lastCsn = csn;
-            if (!slow && listener != null) {
+            if (!stalled && listener != null) {
                 listener.durable(csn);
             }
         }
 
-        synchronized void setSlow(boolean newSlow) {
-            slow = newSlow;
-            if (!slow && listener != null) {
+        synchronized void setStalled(boolean value) {
+            stalled = value;
+            if (!stalled && listener != null) {
                 listener.durable(lastCsn);
             }
         }
@@ -71,7 +71,7 @@ class DropFailedBuildTest {
     }
 
     @Test
-    void theIndexIsGoneSoTheStatementSucceeds() {
+    void succeedsWhenFailedBuildRemovesIndex() {
         TestJournal journal = new TestJournal();
         try (DeterministicScheduler scheduler = new DeterministicScheduler(5);
                 Database database = Database.withJournal(
@@ -87,12 +87,12 @@ class DropFailedBuildTest {
             builder.unhold();
             scheduler.runUntilIdle();
             // The build fails, and waits until the removal of its index is durable.
-            journal.setSlow(true);
+            journal.setStalled(true);
             builder.interrupt();
             scheduler.runUntilIdle();
             Call<Long> drop = scheduler.actor("dropping").call(() -> dropping.run("DROP INDEX i"));
             assertTrue(drop.isBlocked());
-            journal.setSlow(false);
+            journal.setStalled(false);
             scheduler.runUntilIdle();
             drop.result();
             assertNull(database.confirmed().catalog().index(new TableName("PUBLIC", "I")));

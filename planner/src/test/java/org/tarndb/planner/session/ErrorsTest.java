@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** What is wrong with a statement is said with the right SQLSTATE, and nothing of it remains. */
+/** Tests that invalid statements report the right SQLSTATE and change nothing. */
 class ErrorsTest {
     private final InMemory db = new InMemory();
     private final Client client = db.connect();
@@ -96,7 +96,7 @@ class ErrorsTest {
                 "RELEASE SAVEPOINT s; 3B001",
                 "SET TRANSACTION_ISOLATION = 'CHAOS'; 22023"
             })
-    void areTold(String sql, String sqlState) {
+    void reportsSqlState(String sql, String sqlState) {
         String before = client.text("SELECT * FROM t");
         TarnException e =
                 org.junit.jupiter.api.Assertions.assertThrows(TarnException.class, () -> client.run(sql), sql);
@@ -117,7 +117,7 @@ class ErrorsTest {
                 "CREATE TABLE x (a INT REFERENCES t MATCH FULL); MATCH FULL",
                 "EXPLAIN ANALYZE SELECT * FROM t; EXPLAIN ANALYZE"
             })
-    void whatALaterReleaseWillDoIsRefusedByName(String sql, String feature) {
+    void namesUnsupportedFeature(String sql, String feature) {
         TarnException e = client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, sql);
         assertTrue(String.valueOf(e.getMessage()).contains(feature), e.getMessage());
     }
@@ -137,7 +137,7 @@ class ErrorsTest {
     }
 
     @Test
-    void parametersMustBeThere() {
+    void rejectsWrongParameterCount() {
         client.fails(ErrorCode.PARAMETER_COUNT, "SELECT * FROM t WHERE id = ?");
         client.fails(ErrorCode.PARAMETER_COUNT, "SELECT * FROM t WHERE id = 1", 5);
     }
@@ -152,7 +152,7 @@ class ErrorsTest {
                 "DELETE FROM t WHERE id = 1; FOREIGN_KEY_VIOLATION; since the row number ",
                 "CREATE UNIQUE INDEX i ON bare (a); UNIQUE_VIOLATION; the rows number "
             })
-    void aRowWithoutAPrimaryKeyIsNamedByANumber(String statement, ErrorCode code, String words) {
+    void identifiesRowWithoutPrimaryKeyByNumber(String statement, ErrorCode code, String words) {
         client.run("CREATE TABLE bare (a INT REFERENCES t CHECK (a > 0))");
         client.run("INSERT INTO bare VALUES (1), (1)");
         String message = client.fails(code, statement).getMessage();

@@ -6,7 +6,7 @@ import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
 
-/** A database in memory with its engine, for one test. */
+/** An in-memory database and its SQL engine, for one test. */
 final class InMemory implements AutoCloseable {
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
@@ -52,7 +52,7 @@ final class InMemory implements AutoCloseable {
         return engine;
     }
 
-    /** How often SHUTDOWN was run. */
+    /** Returns how many times SHUTDOWN was executed. */
     int shutdowns() {
         return shutdowns.get();
     }

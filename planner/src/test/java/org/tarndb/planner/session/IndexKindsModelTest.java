@@ -17,16 +17,16 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 
 /**
- * Random changes of a table with indexes of all kinds, and of a twin that has none, in one transaction. The twin says what
- * the indexes must refuse: rows that are duplicates by a query, or for which an expression fails. Indexes come and go, some
- * built online in the middle of a transaction.
+ * A model-based test of index maintenance. Each random change is applied to table {@code a}, which has every kind of
+ * index, and to the unindexed reference table {@code b}. Queries on {@code b} predict which changes the indexes must
+ * reject. Indexes are created and dropped throughout, some online while a transaction is open.
  */
 class IndexKindsModelTest {
     /**
-     * An index.
+     * An index under test.
      *
-     * @param duplicates a condition of the twin's groups of equal keys; null when the index is not unique
-     * @param uncomputable a condition of rows for which it has no key; null for none
+     * @param duplicates the WHERE and GROUP BY clauses that group rows by index key, or null if the index is not unique
+     * @param uncomputable a condition for the rows on which the index's expressions fail, or null
      */
     private record Kind(
             String name,
@@ -79,7 +79,7 @@ class IndexKindsModelTest {
         @Override
         public void close() {
             scheduler.holdStarted(thread -> false);
-            letBuild();
+            runBuilds();
             db.close();
             scheduler.close();
         }
@@ -130,22 +130,22 @@ class IndexKindsModelTest {
             return db.database().confirmed().catalog().index(new TableName("PUBLIC", kind.name));
         }
 
-        private boolean isAnywhere(Predicate<IndexDef> which, @Nullable String query, Kind kind) {
+        private boolean hasViolation(Predicate<IndexDef> indexFilter, @Nullable String query, Kind kind) {
             IndexDef index = index(kind);
             return query != null
                     && index != null
-                    && which.test(index)
+                    && indexFilter.test(index)
                     && !client.rows("SELECT 1 FROM b " + query + " LIMIT 1").isEmpty();
         }
 
-        /** Whether the twin has rows that an index of the table must refuse; null when it is not to be tried. */
-        private @Nullable Boolean mustRefuse() {
-            boolean refuses = false;
+        /** Returns whether an index must reject the reference table's rows, or null to skip the change. */
+        private @Nullable Boolean mustReject() {
+            boolean rejects = false;
             for (Kind kind : KINDS) {
                 String duplicates = kind.duplicates == null ? null : kind.duplicates + " HAVING COUNT(*) > 1";
                 String uncomputable = kind.uncomputable == null ? null : "WHERE " + kind.uncomputable;
-                refuses |= isAnywhere(IndexDef::isPublic, duplicates, kind);
-                refuses |= isAnywhere(index -> true, uncomputable, kind);
+                rejects |= hasViolation(IndexDef::isPublic, duplicates, kind);
+                rejects |= hasViolation(index -> true, uncomputable, kind);
             }
             for (Kind kind : KINDS) {
                 String duplicates = kind.duplicates == null ? null : kind.duplicates + " HAVING COUNT(*) > 1";
@@ -155,29 +155,29 @@ class IndexKindsModelTest {
                         || (kind.uncomputable != null
                                 && !client.rows("SELECT 1 FROM b WHERE " + kind.uncomputable + " LIMIT 1")
                                         .isEmpty());
-                if (violates && !refuses) {
-                    return null; // it would keep the index from being made later
+                if (violates && !rejects) {
+                    return null; // The change would prevent creating this index later.
                 }
             }
-            return refuses;
+            return rejects;
         }
 
         private void changeBoth() {
             String sql = change();
             events.add(sql);
             client.run("SAVEPOINT s");
-            Boolean refused;
+            Boolean rejected;
             try {
                 client.run(sql.replace("%", "b"));
-                refused = mustRefuse();
+                rejected = mustReject();
             } catch (TarnException e) {
-                refused = true; // the primary key
+                rejected = true; // Primary key violation.
             }
-            if (refused == null) {
+            if (rejected == null) {
                 client.run("ROLLBACK TO s");
-            } else if (refused) {
+            } else if (rejected) {
                 client.run("ROLLBACK TO s");
-                events.add("  must be refused");
+                events.add("  must be rejected");
                 assertThrows(TarnException.class, () -> client.run(sql.replace("%", "a")));
             } else {
                 client.run(sql.replace("%", "a"));
@@ -210,7 +210,7 @@ class IndexKindsModelTest {
                 events.add("ROLLBACK TO outer_one");
                 client.run("ROLLBACK TO outer_one");
             } else if (event < 20) {
-                letBuild();
+                runBuilds();
                 for (Kind kind : KINDS) {
                     IndexDef index = index(kind);
                     assertTrue(
@@ -239,7 +239,7 @@ class IndexKindsModelTest {
             }
         }
 
-        /** The transaction goes on meanwhile. */
+        /** Starts an online build while the client's transaction stays open. */
         private void build(Kind kind) {
             if (index(kind) == null) {
                 events.add(kind.sql + " ONLINE NOWAIT");
@@ -247,7 +247,7 @@ class IndexKindsModelTest {
             }
         }
 
-        private void letBuild() {
+        private void runBuilds() {
             for (Kind kind : KINDS) {
                 IndexDef index = index(kind);
                 if (index != null && !index.isPublic()) {
@@ -273,13 +273,13 @@ class IndexKindsModelTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void aTableWithAPrimaryKey(long seed) {
+    void matchesModelWithPrimaryKey(long seed) {
         run(seed, true);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {11, 12})
-    void aTableWithoutAPrimaryKey(long seed) {
+    void matchesModelWithoutPrimaryKey(long seed) {
         run(seed, false);
     }
 }

@@ -17,16 +17,16 @@ import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.check.CheckReport;
 import org.tarndb.txn.check.DirectoryCheck;
 
-/** Indexes of all kinds on files: read back from the journal, from a checkpoint and from a backup. */
+/** Tests that every kind of index is recovered from the journal, a checkpoint and a backup. */
 class IndexKindsRecoveryTest {
     @TempDir
     private Path directory;
 
-    private static void withDatabase(Path at, Consumer<Client> use) {
-        try (Database database = Database.open(at, Env.system(), DatabaseOptions.defaults());
+    private static void withDatabase(Path path, Consumer<Client> action) {
+        try (Database database = Database.open(path, Env.system(), DatabaseOptions.defaults());
                 SqlEngine engine = new SqlEngine(database, () -> {});
                 Client client = new Client(engine)) {
-            use.accept(client);
+            action.accept(client);
         }
     }
 
@@ -39,14 +39,14 @@ class IndexKindsRecoveryTest {
         client.run("CREATE INDEX k ON t (name NULLS FIRST) INCLUDE (n) WHERE n IS NOT NULL");
     }
 
-    private static void change(Client client, int from) {
+    private static void change(Client client, int firstId) {
         client.run(
                 "INSERT INTO t VALUES (?, 'Cid', 'open', ?), (?, 'Cid', 'done', ?)",
-                from,
-                10 * from,
-                from + 1,
-                10 * from + 1);
-        client.run("UPDATE t SET n = n + 100, status = 'done' WHERE id IN (1, ?)", from);
+                firstId,
+                10 * firstId,
+                firstId + 1,
+                10 * firstId + 1);
+        client.run("UPDATE t SET n = n + 100, status = 'done' WHERE id IN (1, ?)", firstId);
         client.run("UPDATE t SET status = CASE WHEN status = 'done' THEN 'open' ELSE 'done' END WHERE id = 2");
         client.run("ALTER TABLE t RENAME COLUMN name TO other");
         client.run("UPDATE t SET other = UPPER(other) WHERE id = 1");
@@ -72,13 +72,13 @@ class IndexKindsRecoveryTest {
         client.fails(ErrorCode.DIVISION_BY_ZERO, "INSERT INTO t VALUES (99, NULL, 'x', 0)");
     }
 
-    private static void verifyFiles(Path at) {
-        CheckReport report = DirectoryCheck.run(Env.system(), at);
+    private static void verifyFiles(Path path) {
+        CheckReport report = DirectoryCheck.run(Env.system(), path);
         assertTrue(report.isSound(), () -> report.problems().toString());
     }
 
     @Test
-    void journalCheckpointAndBackup() {
+    void recoversFromJournalCheckpointAndBackup() {
         Path database = directory.resolve("db");
         Path backup = directory.resolve("backup");
         withDatabase(database, client -> {

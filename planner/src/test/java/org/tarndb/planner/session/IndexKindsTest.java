@@ -19,7 +19,7 @@ import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Indexes on expressions, of a part of the rows, that include columns, whose NULLs are not distinct: as statements. */
+/** Tests DDL and DML for expression, partial, covering and NULLS NOT DISTINCT indexes. */
 class IndexKindsTest {
     private final InMemory db = new InMemory();
     private final Client client = db.connect();
@@ -42,7 +42,7 @@ class IndexKindsTest {
         return def.shape();
     }
 
-    /** The number of entries of an index, which CHECK TABLE finds exact. */
+    /** Asserts that CHECK TABLE passes, and returns the number of entries in an index. */
     private long entries(String index) {
         List<List<@Nullable Object>> checks = client.rows("CHECK TABLE t");
         assertTrue(checks.stream().allMatch(row -> "OK".equals(row.get(0))), checks::toString);
@@ -58,8 +58,8 @@ class IndexKindsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ONLINE"})
-    void anExpression(String how) {
-        client.run("CREATE UNIQUE INDEX i ON t (LOWER(name), (n + 1) DESC)" + how);
+    void maintainsExpressionIndex(String mode) {
+        client.run("CREATE UNIQUE INDEX i ON t (LOWER(name), (n + 1) DESC)" + mode);
         assertEquals("LOWER(NAME)", shape("I").columns().get(0).expression());
         assertEquals("N + 1", shape("I").columns().get(1).expression());
         assertTrue(shape("I").columns().get(1).nullsFirst());
@@ -83,7 +83,7 @@ class IndexKindsTest {
                 "CREATE INDEX i ON t (id) WHERE n IN (SELECT v FROM u) ONLINE",
                 "ALTER TABLE t ADD CHECK (n IN (SELECT v FROM u))"
             })
-    void aSubQueryHasNoPlaceInAnIndex(String sql) {
+    void rejectsSubqueryInDefinition(String sql) {
         client.run("CREATE TABLE u (v INT)");
         TarnException e = client.fails(ErrorCode.INVALID_DEFINITION, sql);
         assertTrue(String.valueOf(e.getMessage()).contains("no sub-query"), e::getMessage);
@@ -103,15 +103,15 @@ class IndexKindsTest {
                 "REINDEX INDEX t_pkey ONLINE; is the primary key of table T",
                 "DROP INDEX t_pkey; is the primary key of table T"
             })
-    void whatHasNoIndexes(String sql, String message) {
+    void rejectsIndexDdlOnSystemViewsAndPrimaryKeys(String sql, String message) {
         TarnException e = client.fails(ErrorCode.WRONG_OBJECT_TYPE, sql);
         assertTrue(String.valueOf(e.getMessage()).contains(message), e::getMessage);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ONLINE"})
-    void aUniqueIndexOfAPart(String how) {
-        client.run("CREATE UNIQUE INDEX i ON t (name) WHERE status = 'open'" + how);
+    void enforcesPartialUniqueIndex(String mode) {
+        client.run("CREATE UNIQUE INDEX i ON t (name) WHERE status = 'open'" + mode);
         assertEquals("STATUS = 'open'", shape("I").predicate());
         assertEquals(2, entries("I"));
         client.run("INSERT INTO t VALUES (5, 'Ann', 'done', 1), (6, 'Ann', NULL, 1)");
@@ -126,8 +126,8 @@ class IndexKindsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ONLINE"})
-    void includedColumns(String how) {
-        client.run("CREATE INDEX i ON t (name) INCLUDE (n, name)" + how);
+    void maintainsIncludedColumns(String mode) {
+        client.run("CREATE INDEX i ON t (name) INCLUDE (n, name)" + mode);
         assertEquals(List.of(3, 1), shape("I").included());
         client.run("UPDATE t SET n = 77 WHERE id = 1");
         client.run("UPDATE t SET n = n + 1");
@@ -137,20 +137,20 @@ class IndexKindsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ONLINE"})
-    void nullsThatAreNotDistinct(String how) {
-        client.run("CREATE UNIQUE INDEX i ON t (name, status) NULLS NOT DISTINCT" + how);
+    void enforcesNullsNotDistinctIndex(String mode) {
+        client.run("CREATE UNIQUE INDEX i ON t (name, status) NULLS NOT DISTINCT" + mode);
         client.fails(ErrorCode.UNIQUE_VIOLATION, "INSERT INTO t VALUES (5, NULL, 'open', 1)");
         client.run("INSERT INTO t VALUES (5, NULL, NULL, 1)");
         client.fails(ErrorCode.UNIQUE_VIOLATION, "UPDATE t SET status = NULL WHERE id = 3");
         client.fails(ErrorCode.UNIQUE_VIOLATION, "UPDATE t SET name = NULL WHERE id = 4");
         client.run("UPDATE t SET status = CASE WHEN status IS NULL THEN 'open' END WHERE id IN (3, 5)");
         assertEquals(5, entries("I"));
-        client.fails(ErrorCode.UNIQUE_VIOLATION, "CREATE UNIQUE INDEX j ON t (status) NULLS NOT DISTINCT" + how);
-        client.run("CREATE UNIQUE INDEX k ON t (status) NULLS NOT DISTINCT WHERE id = 2" + how);
+        client.fails(ErrorCode.UNIQUE_VIOLATION, "CREATE UNIQUE INDEX j ON t (status) NULLS NOT DISTINCT" + mode);
+        client.run("CREATE UNIQUE INDEX k ON t (status) NULLS NOT DISTINCT WHERE id = 2" + mode);
     }
 
     @Test
-    void constraintsWhoseNullsAreNotDistinct() {
+    void enforcesNullsNotDistinctConstraint() {
         client.run("CREATE TABLE u (a INT UNIQUE NULLS NOT DISTINCT, b INT, UNIQUE NULLS NOT DISTINCT (a, b))");
         client.run("INSERT INTO u VALUES (NULL, NULL)");
         client.fails(ErrorCode.UNIQUE_VIOLATION, "INSERT INTO u VALUES (NULL, 1)");
@@ -194,16 +194,16 @@ class IndexKindsTest {
                 "CREATE INDEX i ON t (id) WHERE 10 / n > 1; DIVISION_BY_ZERO",
                 "CREATE INDEX i ON t (CAST(name AS INT)); INVALID_CAST"
             })
-    void refuses(String sql, ErrorCode code) {
-        for (String how : List.of("", " ONLINE")) {
-            TarnException e = client.fails(code, sql + how);
+    void rejectsInvalidDefinition(String sql, ErrorCode code) {
+        for (String mode : List.of("", " ONLINE")) {
+            TarnException e = client.fails(code, sql + mode);
             assertNotNull(e.getMessage());
             assertNull(db.database().confirmed().catalog().index(new TableName("PUBLIC", "I")));
         }
     }
 
     @Test
-    void aNameMayHaveTheSchemaOfTheTable() {
+    void acceptsSchemaQualifiedIndexName() {
         client.run("CREATE SCHEMA s");
         client.run("CREATE TABLE s.u (a INT)");
         client.run("CREATE INDEX s.i ON s.u (a)");
@@ -214,9 +214,9 @@ class IndexKindsTest {
         client.run("DROP INDEX \"ix\"");
     }
 
-    /** Names are kept with the quotes that they need, functions that only the query planner knows as they were written. */
+    /** Stored expressions have no table qualifiers and quote identifiers only where necessary. */
     @Test
-    void theTextIsCanonical() {
+    void normalizesExpressionText() {
         client.run("CREATE TABLE q (\"a b\" INT, \"C\" INT, \"select\" INT, \"d\" INT)");
         client.run("CREATE INDEX i ON q ((q.\"C\" + \"d\" * public.q.\"a b\"), (\"select\" % 2))"
                 + " WHERE q.\"C\" > 1 AND \"select\" IS NOT NULL");
@@ -228,7 +228,7 @@ class IndexKindsTest {
     }
 
     @Test
-    void aRowThatCannotBeComputedIsRefused() {
+    void rejectsRowWhoseExpressionFails() {
         client.run("UPDATE t SET n = 1 WHERE n = 0");
         client.run("CREATE INDEX i ON t (100 / n)");
         client.run("CREATE INDEX j ON t (id) WHERE CAST(status AS DATE) IS NULL OR n = 5 ONLINE NOWAIT");
@@ -243,7 +243,7 @@ class IndexKindsTest {
     }
 
     @Test
-    void aColumnIsRenamed() {
+    void renameColumnRewritesExpressions() {
         client.run("CREATE UNIQUE INDEX i ON t (LOWER(name)) INCLUDE (name) WHERE t.name <> 'x' AND status = 'open'");
         client.run("CREATE INDEX j ON t (n) WHERE status = 'open'");
         client.run("ALTER TABLE t RENAME COLUMN name TO \"Full name\"");
@@ -258,7 +258,7 @@ class IndexKindsTest {
     }
 
     @Test
-    void aColumnIsDropped() {
+    void dropColumnRequiresCascade() {
         client.run("CREATE INDEX i ON t (LOWER(name))");
         client.run("CREATE INDEX j ON t (id) WHERE status = 'open'");
         client.run("CREATE INDEX k ON t (id) INCLUDE (n)");
@@ -277,7 +277,7 @@ class IndexKindsTest {
     }
 
     @Test
-    void aTypeIsChanged() {
+    void alterTypeRebuildsIndexes() {
         client.run("CREATE INDEX i ON t (n * 2) INCLUDE (n)");
         client.run("CREATE INDEX j ON t (id) WHERE LOWER(name) = 'ann'");
         client.run("CREATE INDEX k ON t (status) INCLUDE (name)");
@@ -294,7 +294,7 @@ class IndexKindsTest {
     }
 
     @Test
-    void aTypeThatAnExpressionCannotHaveIsRefused() {
+    void rejectsTypeChangeThatBreaksExpression() {
         client.run("CREATE TABLE b (id INT, d DATE)");
         client.run("CREATE INDEX b1 ON b (REPEAT('x', id))");
         client.run("CREATE INDEX b2 ON b (EXTRACT(YEAR FROM d))");
@@ -305,7 +305,7 @@ class IndexKindsTest {
     }
 
     @Test
-    void theSchemaShowsThem() {
+    void informationSchemaDescribesIndexes() {
         client.run("CREATE UNIQUE INDEX i ON t (LOWER(name) DESC, n) INCLUDE (status) NULLS NOT DISTINCT WHERE id > 1");
         client.run("CREATE INDEX j ON t (n)");
         assertEquals(
@@ -320,7 +320,7 @@ class IndexKindsTest {
     }
 
     @Test
-    void anEarlierVersionIsReadWithItsExpressions() {
+    void timeTravelUsesHistoricalExpressions() {
         client.run("SET DATABASE RETENTION INTERVAL '1' HOUR");
         client.run("CREATE INDEX i ON t (LOWER(name)) INCLUDE (n) WHERE status = 'open'");
         client.run("UPDATE t SET n = 1 WHERE id = 1");

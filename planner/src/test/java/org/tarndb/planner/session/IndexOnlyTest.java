@@ -11,7 +11,7 @@ import org.tarndb.planner.api.Prepared;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.error.ErrorCode;
 
-/** Scans that read the entries of an index alone see what a statement sees, and count as reads of the rows. */
+/** Tests that index-only scans see the same rows as table scans and take part in SERIALIZABLE validation. */
 class IndexOnlyTest {
     private static final String COUNT = "SELECT count(*), min(id) FROM t WHERE a = 1";
 
@@ -43,7 +43,7 @@ class IndexOnlyTest {
     }
 
     @Test
-    void aTransactionSeesItsOwnRows() {
+    void seesOwnChanges() {
         a.run("BEGIN");
         a.run("INSERT INTO t VALUES (-1, 1, 0, 0, NULL)");
         a.run("UPDATE t SET a = 2 WHERE id IN (1, 5)");
@@ -57,7 +57,7 @@ class IndexOnlyTest {
     }
 
     @Test
-    void anEarlierVersionIsRead() {
+    void readsHistoricalVersion() {
         a.run("DELETE FROM t WHERE a = 1");
         a.run("SET DATABASE RETENTION INTERVAL '1' HOUR");
         long kept = db.database().confirmed().csn();
@@ -69,7 +69,7 @@ class IndexOnlyTest {
     }
 
     @Test
-    void valuesThatAKeyDoesNotKeepAreFetched() {
+    void fetchesRowWhenKeyEncodingIsLossy() {
         a.run("UPDATE t SET x = ?, z = TIMESTAMP WITH TIME ZONE '2024-01-01 12:00:00+05:00' WHERE id = 1", -0.0);
         assertEquals("[[-0.0, 2024-01-01T12:00+05:00]]", a.text("SELECT x, z FROM t WHERE a = 1 AND id = 1"));
         assertFalse(explain("SELECT x FROM t WHERE a = 1").contains("IndexOnlyScan"));
@@ -77,15 +77,15 @@ class IndexOnlyTest {
     }
 
     @Test
-    void rowsThatAreLockedOrChangedAreFetched() {
+    void fetchesRowsToLockOrModify() {
         assertTrue(explain("SELECT id FROM t WHERE a = 1 FOR UPDATE").contains("IndexScan T by I "));
         assertTrue(explain("DELETE FROM t WHERE a = 1").contains("IndexScan T by I "));
         assertEquals(5, a.run("UPDATE t SET a = 1 WHERE a = 1"));
     }
 
-    /** Write skew: each reads the rows with 1, and adds one. */
+    /** Write skew: both transactions count the rows with {@code a = 1} and then insert another. */
     @Test
-    void whatWasReadOfAnIndexAloneIsValidated() {
+    void detectsSerializationConflict() {
         for (Client client : new Client[] {a, b}) {
             client.run("BEGIN ISOLATION LEVEL SERIALIZABLE");
             assertEquals("[[5, 1]]", client.text(COUNT));
@@ -98,7 +98,7 @@ class IndexOnlyTest {
     }
 
     @Test
-    void rangesApartDoNotConflict() {
+    void disjointRangesDoNotConflict() {
         for (Client client : new Client[] {a, b}) {
             client.run("BEGIN ISOLATION LEVEL SERIALIZABLE");
         }
@@ -111,7 +111,7 @@ class IndexOnlyTest {
     }
 
     @Test
-    void preparedPlansNoticeThatTheIndexComesAndGoes() {
+    void replansWhenIndexIsCreatedOrDropped() {
         Prepared count = a.session().prepare(COUNT);
         for (int round = 0; round < 2; round++) {
             a.run("DROP INDEX i");

@@ -22,7 +22,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.type.SqlType;
 
-/** Rows between literals are counted by the ranges that a scan reads; which path is chosen with no rows. */
+/** Tests row count estimates for index ranges, and the choice of access path for empty tables. */
 class KeyEstimateTest {
     private final InMemory db = new InMemory();
     private final Client client = db.connect();
@@ -64,23 +64,25 @@ class KeyEstimateTest {
         return new Literal(SqlType.INTEGER, value);
     }
 
-    private static Sargable interval(@Nullable Literal lower, boolean from, @Nullable Literal upper, boolean to) {
-        return new Sargable(1, List.of(), List.of(new Sargable.Interval(lower, from, upper, to)), true);
+    private static Sargable interval(
+            @Nullable Literal lower, boolean lowerInclusive, @Nullable Literal upper, boolean upperInclusive) {
+        return new Sargable(
+                1, List.of(), List.of(new Sargable.Interval(lower, lowerInclusive, upper, upperInclusive)), true);
     }
 
     @Test
-    void anIntervalCountsNoNulls() {
+    void rangeExcludesNulls() {
         for (long bound = -1; bound <= 10; bound++) {
             for (boolean inclusive : new boolean[] {true, false}) {
-                long at = bound;
+                long limit = bound;
                 assertCounted(
                         values.stream()
-                                .filter(v -> v != null && (v > at || (inclusive && v == at)))
+                                .filter(v -> v != null && (v > limit || (inclusive && v == limit)))
                                 .count(),
                         interval(literal(bound), inclusive, null, true));
                 assertCounted(
                         values.stream()
-                                .filter(v -> v != null && (v < at || (inclusive && v == at)))
+                                .filter(v -> v != null && (v < limit || (inclusive && v == limit)))
                                 .count(),
                         interval(null, true, literal(bound), inclusive));
             }
@@ -92,14 +94,14 @@ class KeyEstimateTest {
     }
 
     @Test
-    void literalsOfOtherTypesAreCountedAsTheyAreScanned() {
+    void countsWithBoundsOfAnotherType() {
         Literal half = new Literal(SqlType.decimal(3, 1), new BigDecimal("4.5"));
         assertCounted(values.stream().filter(v -> v != null && v > 4.5).count(), interval(half, true, null, true));
         assertCounted(0, new Sargable(1, List.of(new Sargable.Point(half, false)), List.of(), true));
     }
 
     @Test
-    void pointsAreCounted() {
+    void countsPointLookups() {
         assertCounted(
                 values.stream().filter(v -> v == null).count(),
                 new Sargable(1, List.of(new Sargable.Point(Literal.ofNull(SqlType.INTEGER), true)), List.of(), true));
@@ -112,9 +114,9 @@ class KeyEstimateTest {
                         true));
     }
 
-    /** All paths of an empty table cost the same. */
+    /** On an empty table every access path has the same cost, so this tests the tie-breaking. */
     @Test
-    void anEmptyTableIsReadByKeyOrIndex() {
+    void prefersIndexOnEmptyTable() {
         client.run("CREATE TABLE e (id INT PRIMARY KEY, v INT, w INT)");
         client.run("CREATE INDEX e_v ON e (v)");
         client.run("CREATE INDEX e_vw ON e (v, w)");

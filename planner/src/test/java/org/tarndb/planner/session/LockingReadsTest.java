@@ -15,7 +15,7 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.testkit.Call;
 
-/** SELECT ... FOR UPDATE and FOR SHARE: what is locked, for how long, who waits, and what is refused. */
+/** Tests SELECT ... FOR UPDATE and FOR SHARE. */
 class LockingReadsTest {
     private final Concurrent db = new Concurrent();
     private final Concurrent.Connection a = db.connect();
@@ -41,20 +41,20 @@ class LockingReadsTest {
         }
     }
 
-    /** Which jobs nobody has locked. */
-    private String free() {
+    /** Returns the IDs of the jobs that are not locked. */
+    private String unlockedJobs() {
         return c.run("SELECT id FROM job ORDER BY id FOR UPDATE SKIP LOCKED");
     }
 
     // Locks and waits.
 
     @Test
-    void aLockedRowIsNotChangedUntilTheTransactionEnds() {
+    void lockBlocksWritersUntilCommit() {
         begin(a);
         assertEquals("[[1, new, 1]]", a.run("SELECT * FROM job WHERE id = 1 FOR UPDATE"));
-        assertEquals("[[2], [3], [4]]", free());
+        assertEquals("[[2], [3], [4]]", unlockedJobs());
         Call<String> update = b.waits("UPDATE job SET state = 'b' WHERE id = 1");
-        assertEquals("[[new]]", c.run("SELECT state FROM job WHERE id = 1"), "who only reads does not wait");
+        assertEquals("[[new]]", c.run("SELECT state FROM job WHERE id = 1"), "plain reads must not block");
         a.run("UPDATE job SET state = 'a' WHERE id = 1");
         a.run("COMMIT");
         db.scheduler.runUntilIdle();
@@ -63,7 +63,7 @@ class LockingReadsTest {
     }
 
     @Test
-    void sharersWaitForNoSharerAndWritersForAll() {
+    void sharedLocksBlockOnlyWriters() {
         begin(a, b);
         a.run("SELECT * FROM job WHERE id = 1 FOR SHARE");
         b.run("SELECT * FROM job WHERE id = 1 FOR SHARE");
@@ -77,7 +77,7 @@ class LockingReadsTest {
     }
 
     @Test
-    void aSharedLockIsStrengthened() {
+    void upgradesSharedLock() {
         begin(a, b);
         a.run("SELECT * FROM job WHERE id = 1 FOR SHARE");
         a.run("SELECT * FROM job WHERE id = 1 FOR UPDATE");
@@ -98,7 +98,7 @@ class LockingReadsTest {
     }
 
     @Test
-    void waitIsLimited() {
+    void waitClauseTimesOut() {
         begin(a);
         a.run("UPDATE job SET owner = 9 WHERE id = 1");
         Call<String> number = b.waits("SELECT * FROM job WHERE id = 1 FOR UPDATE WAIT 3");
@@ -116,7 +116,7 @@ class LockingReadsTest {
     }
 
     @Test
-    void aWaitIsCancelled() {
+    void cancelEndsWait() {
         begin(a, b);
         a.run("SELECT * FROM job WHERE id = 1 FOR UPDATE");
         Call<String> waiting = b.waits("SELECT * FROM job FOR UPDATE");
@@ -127,7 +127,7 @@ class LockingReadsTest {
     }
 
     @Test
-    void aDeadlockNamesBothStatements() {
+    void deadlockErrorNamesBothStatements() {
         begin(a, b);
         a.run("SELECT * FROM job WHERE id = 1 FOR UPDATE");
         b.run("SELECT * FROM job WHERE id = 2 FOR UPDATE");
@@ -141,13 +141,13 @@ class LockingReadsTest {
     }
 
     @Test
-    void inAutoCommitModeTheLocksEndWithTheStatement() {
+    void autoCommitReleasesLocksAfterStatement() {
         assertEquals("[[1], [2], [3]]", a.run("SELECT id FROM job WHERE state = 'new' FOR UPDATE"));
-        assertEquals("[[1], [2], [3], [4]]", free());
+        assertEquals("[[1], [2], [3], [4]]", unlockedJobs());
     }
 
     @Test
-    void aReadOnlyTransactionLocksNothing() {
+    void rejectsLockingInReadOnlyTransaction() {
         a.run("BEGIN READ ONLY");
         a.fails(ErrorCode.READ_ONLY_TRANSACTION, "SELECT * FROM job FOR SHARE");
     }
@@ -161,10 +161,10 @@ class LockingReadsTest {
         assertEquals("[[2], [5]]", a.run("SELECT id FROM job WHERE state = 'mine' ORDER BY id FOR UPDATE"));
     }
 
-    // What is read.
+    // Visibility of concurrent changes.
 
     @Test
-    void readCommittedReadsTheRowAgainThatChanged() {
+    void readCommittedRereadsChangedRows() {
         begin(a);
         a.run("UPDATE job SET state = 'done' WHERE id = 1");
         a.run("UPDATE job SET owner = 5 WHERE id = 2");
@@ -176,7 +176,7 @@ class LockingReadsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"REPEATABLE READ", "SERIALIZABLE"})
-    void aSnapshotRefusesTheRowThatChanged(String level) {
+    void snapshotIsolationRejectsChangedRow(String level) {
         a.run("BEGIN ISOLATION LEVEL " + level);
         a.run("SELECT * FROM person");
         b.run("UPDATE job SET owner = 5 WHERE id = 2");
@@ -191,11 +191,11 @@ class LockingReadsTest {
             "SELECT id FROM job WHERE state = 'new' ORDER BY id FETCH FIRST 1 ROW ONLY FOR UPDATE SKIP LOCKED";
 
     @Test
-    void eachWorkerGetsAJobOfItsOwnAndLocksNoOther() {
+    void skipLockedAssignsDistinctJobs() {
         begin(a, b);
         assertEquals("[[1]]", a.run(NEXT));
         assertEquals("[[2]]", b.run(NEXT));
-        assertEquals("[[3], [4]]", free());
+        assertEquals("[[3], [4]]", unlockedJobs());
         a.run("UPDATE job SET state = 'done' WHERE id = 1");
         a.run("COMMIT");
         b.run("ROLLBACK");
@@ -203,20 +203,20 @@ class LockingReadsTest {
     }
 
     @Test
-    void offsetCountsLockedRows() {
+    void locksRowsSkippedByOffset() {
         begin(a, b);
         a.run(NEXT);
         assertEquals(
                 "[[3]]",
                 b.run("SELECT id FROM job ORDER BY id OFFSET 1 ROW FETCH FIRST ? ROW ONLY FOR UPDATE SKIP LOCKED", 1));
-        assertEquals("[[4]]", free());
+        assertEquals("[[4]]", unlockedJobs());
     }
 
     @Test
-    void aSortedQueryLocksOnlyWhatItGives() {
+    void sortedQueryLocksOnlyReturnedRows() {
         begin(a);
         assertEquals("[[4]]", a.run("SELECT id FROM job ORDER BY state, id FETCH FIRST 1 ROW ONLY FOR UPDATE"));
-        assertEquals("[[1], [2], [3]]", free());
+        assertEquals("[[1], [2], [3]]", unlockedJobs());
         assertEquals("[]", a.run("SELECT id FROM job FETCH FIRST 0 ROWS ONLY FOR UPDATE"));
     }
 
@@ -225,10 +225,10 @@ class LockingReadsTest {
     private static final String JOIN = "FROM job j JOIN person p ON p.id = j.owner WHERE j.id = 2 ";
 
     @Test
-    void ofNamesTheTablesOfAJoin() {
+    void ofClauseSelectsTablesToLock() {
         begin(a);
         assertEquals("[[2, new, 2, 2, Bob]]", a.run("SELECT * " + JOIN + "FOR UPDATE OF j"));
-        assertEquals("[[1], [3], [4]]", free());
+        assertEquals("[[1], [3], [4]]", unlockedJobs());
         assertEquals("[[2]]", b.run("SELECT id FROM person WHERE id = 2 FOR UPDATE NOWAIT"));
         assertEquals("[[Bob]]", a.run("SELECT name " + JOIN + "FOR UPDATE OF j FOR SHARE OF p"));
         b.fails(ErrorCode.LOCK_NOT_AVAILABLE, "SELECT id FROM person WHERE id = 2 FOR UPDATE NOWAIT");
@@ -236,15 +236,15 @@ class LockingReadsTest {
     }
 
     @Test
-    void withoutOfAllTablesAreLocked() {
+    void locksAllJoinedTablesByDefault() {
         begin(a);
         a.run("SELECT name " + JOIN + "FOR UPDATE");
         b.fails(ErrorCode.LOCK_NOT_AVAILABLE, "SELECT id FROM person WHERE id = 2 FOR SHARE NOWAIT");
-        assertEquals("[[1], [3], [4]]", free());
+        assertEquals("[[1], [3], [4]]", unlockedJobs());
     }
 
     @Test
-    void anOuterJoinLocksTheRowsThereAre() {
+    void outerJoinToleratesMissingRows() {
         a.run("INSERT INTO job VALUES (6, 'new', 77)");
         begin(a);
         assertEquals(
@@ -265,7 +265,7 @@ class LockingReadsTest {
                 "SELECT id + 1 AS n FROM person WHERE id = 1; [[2]]; N",
                 "SELECT name FROM person WHERE id IN (SELECT owner FROM job WHERE state = 'done'); [[Bob]]; NAME",
             })
-    void resultsAreThoseOfTheQueryWithoutLocks(String sql, String rows, String labels) {
+    void returnsSameResultAsPlainQuery(String sql, String rows, String labels) {
         assertEquals(rows, a.run(sql));
         assertEquals(rows, a.run(sql + " FOR UPDATE"));
         assertEquals(rows, a.run(sql + " FOR UPDATE"), "again");
@@ -286,7 +286,7 @@ class LockingReadsTest {
     }
 
     @Test
-    void aPlanFollowsTheSchema() {
+    void replansAfterSchemaChange() {
         String sql = "SELECT * FROM person WHERE id = 1 FOR UPDATE";
         assertEquals("[[1, Ann]]", a.run(sql));
         a.run("DROP TABLE person");
@@ -325,14 +325,14 @@ class LockingReadsTest {
                 "SELECT nothing FROM job FOR UPDATE; 42703",
                 "SELECT * FROM information_schema.tables FOR UPDATE; 42809",
             })
-    void isRefused(String sql, String sqlState) {
+    void rejectsInvalidLockingClause(String sql, String sqlState) {
         Call<String> call = a.start(sql);
         var error = call.failure(org.tarndb.storage.error.TarnException.class);
         assertEquals(sqlState, error.code().sqlState(), error::toString);
     }
 
     @Test
-    void aSubQueryBesideTheLockedTableIsNotLocked() {
+    void doesNotLockSubqueryRows() {
         begin(a);
         assertEquals(
                 "[[1, Ann]]",

@@ -29,18 +29,18 @@ import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.VersionReadView;
 
 /**
- * Published tables in memory, found by {@link java.util.ServiceLoader} in this module's tests. All instances share the
- * tables; a test has URIs of its own. It records what is asked of it, and fails where a test says so.
+ * An in-memory fake of the table snapshot provider, registered through {@link java.util.ServiceLoader}. It records
+ * calls and can inject failures. All instances share their tables, so each test must use its own URIs.
  */
 public final class MemorySnapshots implements SnapshotProvider {
     private static final Map<String, MemoryTable> TABLES = new ConcurrentHashMap<>();
 
-    /** The table at a URI, published or not. */
+    /** Returns the table at a URI, creating an empty entry if necessary. */
     static MemoryTable at(String uri) {
         return TABLES.computeIfAbsent(uri, MemoryTable::new);
     }
 
-    private static MemoryTable reach(SnapshotLocation location) {
+    private static MemoryTable access(SnapshotLocation location) {
         MemoryTable table = at(location.uri());
         table.options = location.options();
         table.throwFailure();
@@ -49,7 +49,7 @@ public final class MemorySnapshots implements SnapshotProvider {
 
     @Override
     public List<PublishedTable> publish(PublishRequest request) {
-        reach(request.to()).requireNotOlder(request.version().csn());
+        access(request.to()).requireNotOlder(request.version().csn());
         List<PublishedTable> published = new ArrayList<>();
         for (TableDef def : request.tables()) {
             String uri = request.to().uri();
@@ -88,20 +88,20 @@ public final class MemorySnapshots implements SnapshotProvider {
     @Override
     public void checkExpirable(SnapshotLocation location) {
         if (!at(location.uri()).isExpirable) {
-            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "versions stay at " + location);
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot expire snapshots at " + location);
         }
     }
 
     @Override
     public List<SnapshotInfo> list(SnapshotCall call, SnapshotLocation location) {
-        MemoryTable table = reach(location);
+        MemoryTable table = access(location);
         table.find(new VersionChoice.Latest());
         return table.versions.stream().map(MemoryTable.Version::info).toList();
     }
 
     @Override
     public SnapshotTable open(SnapshotCall call, SnapshotLocation location, VersionChoice version) {
-        MemoryTable table = reach(location);
+        MemoryTable table = access(location);
         call.cancellation().throwIfCancelled();
         table.cancellation = call.cancellation();
         table.opened.add(version);
@@ -110,7 +110,7 @@ public final class MemorySnapshots implements SnapshotProvider {
 
     @Override
     public void tag(SnapshotCall call, SnapshotLocation location, String tag, VersionChoice version) {
-        MemoryTable table = reach(location);
+        MemoryTable table = access(location);
         MemoryTable.Version tagged = table.find(version);
         untag(call, location, tag, true);
         table.retag(tagged, tag, true);
@@ -118,7 +118,7 @@ public final class MemorySnapshots implements SnapshotProvider {
 
     @Override
     public void untag(SnapshotCall call, SnapshotLocation location, String tag, boolean ifExists) {
-        MemoryTable table = reach(location);
+        MemoryTable table = access(location);
         for (MemoryTable.Version version : table.versions) {
             if (version.info().tags().contains(tag)) {
                 table.retag(version, tag, false);
@@ -133,29 +133,29 @@ public final class MemorySnapshots implements SnapshotProvider {
     @Override
     public ExpiredSnapshots expire(
             SnapshotCall call, SnapshotLocation location, RetentionPolicy policy, @Nullable Duration orphansOlderThan) {
-        MemoryTable table = reach(location);
+        MemoryTable table = access(location);
         table.find(new VersionChoice.Latest());
         table.policy = policy;
         table.orphansOlderThan = orphansOlderThan;
         int before = table.versions.size();
         int old = Math.max(0, before - policy.versions());
         table.versions.subList(0, old).removeIf(version -> version.info().tags().isEmpty());
-        int gone = before - table.versions.size();
-        return new ExpiredSnapshots(gone, gone, 100L * gone, 7);
+        int expired = before - table.versions.size();
+        return new ExpiredSnapshots(expired, expired, 100L * expired, 7);
     }
 
     @Override
     public void settle(SnapshotCall call, SnapshotLocation to, List<TableDef> tables) {
-        reach(to);
+        access(to);
     }
 
     @Override
     public void forget(SnapshotCall call, SnapshotLocation to, List<TableDef> tables) {
-        MemoryTable table = reach(to);
-        tables.forEach(each -> table.forgotten.add(each.name().name()));
+        MemoryTable table = access(to);
+        tables.forEach(def -> table.forgotten.add(def.name().name()));
     }
 
-    static TarnException notFound(String what) {
-        return new TarnException(ErrorCode.SNAPSHOT_NOT_FOUND, "nothing is published at " + what);
+    static TarnException notFound(String location) {
+        return new TarnException(ErrorCode.SNAPSHOT_NOT_FOUND, "nothing is published at " + location);
     }
 }

@@ -20,12 +20,12 @@ import org.tarndb.txn.snapshot.SnapshotScan;
 import org.tarndb.txn.snapshot.SnapshotTable;
 import org.tarndb.txn.snapshot.VersionChoice;
 
-/** One table of {@link MemorySnapshots}, what was asked of it, and how it is to behave. For one thread. */
+/** One table of {@link MemorySnapshots}: its versions, recorded calls and injected behavior. Not thread-safe. */
 final class MemoryTable {
     /** A published version. */
     record Version(SnapshotInfo info, List<SnapshotColumn> columns, List<@Nullable Object[]> rows) {}
 
-    /** What one scan was asked for. */
+    /** The arguments of one scan. */
     record Request(List<Integer> columns, List<ColumnRange> ranges) {}
 
     final List<Version> versions = new ArrayList<>();
@@ -38,23 +38,23 @@ final class MemoryTable {
 
     @Nullable
     Duration orphansOlderThan;
-    /** Of the last execution. */
+    /** The cancellation of the last statement that opened the table. */
     Cancellation cancellation = Cancellation.never();
 
     boolean isExpirable = true;
-    /** Thrown by each call while it is there. */
+    /** If set, every call throws this error. */
     @Nullable
     TarnException failure;
-    /** Run before it is published. */
+    /** A hook that runs before each publish. */
     Runnable onPublish = () -> {};
-    /** Of the newest version that was published, here or by others. */
+    /** The CSN of the newest published version. Tests set it to simulate a concurrent publisher. */
     long publishedCsn;
-    /** Run before each row that is read or published. */
+    /** A hook that runs before each row is read or published. */
     Runnable onRow = () -> {};
-    /** Whether rows outside the ranges are given, as a provider may. */
+    /** Whether scans also return rows outside the requested ranges, which the provider contract allows. */
     boolean ignoresRanges;
 
-    /** Tables whose rows were to be deleted. */
+    /** The tables whose manifest rows the engine asked to delete. */
     final List<String> forgotten = new CopyOnWriteArrayList<>();
 
     int openTables;
@@ -116,12 +116,12 @@ final class MemoryTable {
     Version find(VersionChoice choice) {
         for (int i = versions.size() - 1; i >= 0; i--) {
             SnapshotInfo info = versions.get(i).info;
-            boolean meant = choice instanceof VersionChoice.Latest
+            boolean matches = choice instanceof VersionChoice.Latest
                     || (choice instanceof VersionChoice.Number number && number.version() == info.version())
-                    || (choice instanceof VersionChoice.At at
-                            && !info.published().isAfter(at.time()))
+                    || (choice instanceof VersionChoice.At position
+                            && !info.published().isAfter(position.time()))
                     || (choice instanceof VersionChoice.Tag tag && info.tags().contains(tag.name()));
-            if (meant) {
+            if (matches) {
                 return versions.get(i);
             }
         }
@@ -164,7 +164,7 @@ final class MemoryTable {
         @Override
         public SnapshotScan scan(List<Integer> columns, List<ColumnRange> ranges) {
             if (closed) {
-                throw new IllegalStateException("a closed table is read");
+                throw new IllegalStateException("table is closed");
             }
             throwFailure();
             requests.add(new Request(columns, ranges));
@@ -184,7 +184,7 @@ final class MemoryTable {
         private final Version version;
         private final List<Integer> columns;
         private final List<ColumnRange> ranges;
-        private int at = -1;
+        private int position = -1;
         private boolean closed;
 
         Scan(Version version, List<Integer> columns, List<ColumnRange> ranges) {
@@ -199,19 +199,19 @@ final class MemoryTable {
             do {
                 onRow.run();
                 throwFailure();
-                at++;
-            } while (at < version.rows.size() && !ignoresRanges && !isWanted(version.rows.get(at)));
+                position++;
+            } while (position < version.rows.size() && !ignoresRanges && !isInRange(version.rows.get(position)));
             rowsRead++;
-            return at < version.rows.size();
+            return position < version.rows.size();
         }
 
-        private boolean isWanted(@Nullable Object[] row) {
+        private boolean isInRange(@Nullable Object[] row) {
             return ranges.stream().allMatch(range -> contains(range, row[range.column()]));
         }
 
         @Override
         public @Nullable Object value(int column) {
-            return version.rows.get(at)[columns.get(column)];
+            return version.rows.get(position)[columns.get(column)];
         }
 
         @Override

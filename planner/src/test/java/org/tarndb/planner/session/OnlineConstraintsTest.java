@@ -18,7 +18,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.txn.indexbuild.BuildPhase;
 
-/** Constraints that are added ONLINE, REINDEX, and other changes of a table while it has a build. */
+/** Tests ADD CONSTRAINT ... ONLINE, REINDEX, and DDL on a table while one of its indexes is being built. */
 class OnlineConstraintsTest {
     private static final String ADD_UNIQUE = "ALTER TABLE t ADD CONSTRAINT c UNIQUE (v) ONLINE";
     private static final String ADD_KEY = "ALTER TABLE t ADD CONSTRAINT c FOREIGN KEY (v) REFERENCES p ONLINE";
@@ -45,18 +45,18 @@ class OnlineConstraintsTest {
         scheduler.close();
     }
 
-    private void letBuild() {
+    private void runBuild() {
         scheduler.background("build").unhold();
         scheduler.runUntilIdle();
     }
 
-    private Call<Long> begin(String sql) {
+    private Call<Long> startBlocked(String sql) {
         Call<Long> call = other.call(() -> otherClient.run(sql));
         assertTrue(call.isBlocked(), () -> sql + " waits: " + call.failure());
         return call;
     }
 
-    private void assertExact(String... tables) {
+    private void assertConsistent(String... tables) {
         for (String table : tables) {
             List<List<@Nullable Object>> checks = client.rows("CHECK TABLE " + table);
             assertTrue(checks.stream().allMatch(row -> "OK".equals(row.get(0))), checks::toString);
@@ -77,47 +77,47 @@ class OnlineConstraintsTest {
     @CsvSource(
             delimiter = ';',
             value = {ADD_UNIQUE + "; UNIQUE", ADD_KEY + "; FOREIGN KEY"})
-    void theConstraintIsThereWhenItIsPublic(String add, String type) {
-        Call<Long> adding = begin(add);
+    void constraintAppearsAfterActivation(String add, String type) {
+        Call<Long> adding = startBlocked(add);
         assertEquals("[[T_PKEY, PRIMARY KEY]]", constraints());
         client.run("INSERT INTO t VALUES (4, 30, 4, 'd')");
         client.fails(ErrorCode.DUPLICATE_OBJECT, add);
         client.fails(ErrorCode.DUPLICATE_OBJECT, "ALTER TABLE t ADD CONSTRAINT c CHECK (v > 0)");
-        letBuild();
+        runBuild();
         adding.result();
         assertEquals("[[C, " + type + "], [T_PKEY, PRIMARY KEY]]", constraints());
-        assertExact("t");
+        assertConsistent("t");
     }
 
     @Test
-    void uniqueIsReferredToFromItsPublicationOn() {
-        Call<Long> adding = begin(ADD_UNIQUE);
+    void uniqueConstraintIsReferenceableAfterActivation() {
+        Call<Long> adding = startBlocked(ADD_UNIQUE);
         client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "CREATE TABLE r (v INT REFERENCES t (v))");
-        letBuild();
+        runBuild();
         adding.result();
         client.run("CREATE TABLE r (v INT REFERENCES t (v))");
         client.fails(ErrorCode.UNIQUE_VIOLATION, "INSERT INTO t VALUES (4, 10, 4, 'd')");
     }
 
     @Test
-    void nullsNotDistinct() {
-        Call<Long> adding = begin("ALTER TABLE t ADD CONSTRAINT c UNIQUE NULLS NOT DISTINCT (v) ONLINE");
-        letBuild();
+    void supportsNullsNotDistinct() {
+        Call<Long> adding = startBlocked("ALTER TABLE t ADD CONSTRAINT c UNIQUE NULLS NOT DISTINCT (v) ONLINE");
+        runBuild();
         adding.result();
         TarnException e = client.fails(ErrorCode.UNIQUE_VIOLATION, "INSERT INTO t VALUES (4, NULL, 4, 'd')");
         assertTrue(String.valueOf(e.getMessage()).contains("C"), e.getMessage());
     }
 
     @Test
-    void aDuplicateAndAnOrphanFailThem() {
+    void failsOnDuplicateOrOrphan() {
         client.run("INSERT INTO t VALUES (4, 20, 4, 'd'), (5, 99, 5, 'e')");
-        Call<Long> unique = begin(ADD_UNIQUE);
-        letBuild();
+        Call<Long> unique = startBlocked(ADD_UNIQUE);
+        runBuild();
         TarnException duplicate = unique.failure(TarnException.class);
         assertEquals(ErrorCode.UNIQUE_VIOLATION, duplicate.code());
         assertTrue(String.valueOf(duplicate.getMessage()).contains("(V) = (20)"), duplicate.getMessage());
-        Call<Long> key = begin(ADD_KEY);
-        letBuild();
+        Call<Long> key = startBlocked(ADD_KEY);
+        runBuild();
         TarnException orphan = key.failure(TarnException.class);
         assertEquals(ErrorCode.FOREIGN_KEY_VIOLATION, orphan.code());
         String message = String.valueOf(orphan.getMessage());
@@ -127,7 +127,7 @@ class OnlineConstraintsTest {
     }
 
     @Test
-    void aPrimaryKeyAndACheckAreNotAddedOnline() {
+    void rejectsOnlinePrimaryKeyAndCheck() {
         client.run("CREATE TABLE k (a INT NOT NULL)");
         TarnException key = client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "ALTER TABLE k ADD PRIMARY KEY (a) ONLINE");
         assertTrue(String.valueOf(key.getMessage()).contains("UNIQUE ... ONLINE"), key.getMessage());
@@ -136,24 +136,24 @@ class OnlineConstraintsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {ADD_UNIQUE, ADD_KEY, "REINDEX INDEX i ONLINE", "REINDEX TABLE t ONLINE"})
-    void whoCancelsTheStatementCancelsTheBuild(String sql) {
+    void cancelingStatementCancelsBuild(String sql) {
         client.run("CREATE INDEX i ON t (w)");
-        Call<Long> adding = begin(sql);
+        Call<Long> adding = startBlocked(sql);
         otherClient.cancel();
         other.proceed();
-        assertTrue(adding.isBlocked(), "until nothing is left");
-        letBuild();
+        assertTrue(adding.isBlocked(), "should wait for the build to clean up");
+        runBuild();
         scheduler.runUntilIdle();
         assertEquals(
                 ErrorCode.QUERY_CANCELED, adding.failure(TarnException.class).code());
         assertEquals(BuildPhase.CANCELED, phase());
         assertEquals("[[T_PKEY, PRIMARY KEY]]", constraints());
-        assertExact("t");
+        assertConsistent("t");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {ADD_UNIQUE, ADD_KEY, "REINDEX INDEX i ONLINE", "REINDEX TABLE t ONLINE"})
-    void theyRunInNoTransaction(String sql) {
+    void rejectsOnlineBuildInTransaction(String sql) {
         client.run("CREATE INDEX i ON t (w)");
         client.run("BEGIN");
         client.run("INSERT INTO p VALUES (40, 140)");
@@ -166,14 +166,13 @@ class OnlineConstraintsTest {
     void dropConstraintCancelsTheBuild(String add) {
         client.run(add + " NOWAIT");
         Call<Long> drop = other.call(() -> otherClient.run("ALTER TABLE t DROP CONSTRAINT c"));
-        letBuild();
+        runBuild();
         drop.result();
         assertEquals(BuildPhase.CANCELED, phase());
         client.fails(ErrorCode.UNDEFINED_OBJECT, "ALTER TABLE t DROP CONSTRAINT c");
         client.run("INSERT INTO t VALUES (4, 20, 4, 'd'), (5, 99, 5, 'e')");
     }
 
-    /** In a transaction the drop is one of its changes. */
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
@@ -185,7 +184,7 @@ class OnlineConstraintsTest {
                 ADD_UNIQUE + "; ALTER TABLE t DROP COLUMN v CASCADE",
                 ADD_UNIQUE + "; DROP TABLE t"
             })
-    void dropsInATransactionEndTheBuildWithItsCommit(String build, String drop) {
+    void transactionalDropCancelsBuildAtCommit(String build, String drop) {
         client.run(build + " NOWAIT");
         client.run("BEGIN");
         client.run(drop);
@@ -193,15 +192,15 @@ class OnlineConstraintsTest {
         client.run("BEGIN");
         client.run(drop);
         client.run("COMMIT");
-        letBuild();
+        runBuild();
         assertEquals(BuildPhase.CANCELED, phase());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {ADD_UNIQUE, ADD_KEY, "CREATE INDEX c ON t (v) ONLINE", "REINDEX INDEX i ONLINE"})
-    void otherChangesGoThroughAndTheBuildIsExact(String build) {
+    void allowsMetadataOnlyDdlDuringBuild(String build) {
         client.run("CREATE INDEX i ON t (v)");
-        Call<Long> building = begin(build);
+        Call<Long> building = startBlocked(build);
         client.run("BEGIN");
         client.run("ALTER TABLE t ADD COLUMN rolled_back INT DEFAULT 7");
         client.run("ROLLBACK");
@@ -214,42 +213,42 @@ class OnlineConstraintsTest {
         client.run("INSERT INTO t (id, vv) VALUES (4, 30)");
         client.run("ALTER TABLE t RENAME TO tt");
         client.run("UPDATE tt SET vv = 30 WHERE id = 3 AND FALSE");
-        letBuild();
+        runBuild();
         building.result();
         assertEquals(BuildPhase.DONE, phase());
-        assertExact("tt");
+        assertConsistent("tt");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {ADD_UNIQUE, ADD_KEY, "CREATE INDEX c ON t (v) ONLINE", "REINDEX INDEX i ONLINE"})
-    void rewritesAreRefusedUntilItIsDone(String build) {
+    void rejectsTableRewriteDuringBuild(String build) {
         client.run("CREATE INDEX i ON t (w)");
-        Call<Long> building = begin(build);
+        Call<Long> building = startBlocked(build);
         client.fails(ErrorCode.OBJECT_IN_USE, "ALTER TABLE t ALTER COLUMN w TYPE SMALLINT");
         client.fails(ErrorCode.OBJECT_IN_USE, "ALTER TABLE t DROP CONSTRAINT t_pkey");
-        letBuild();
+        runBuild();
         building.result();
         client.run("ALTER TABLE t DROP CONSTRAINT t_pkey");
-        assertExact("t");
+        assertConsistent("t");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {ADD_UNIQUE, ADD_KEY, "CREATE INDEX c ON t (v) ONLINE", "REINDEX INDEX i ONLINE"})
-    void truncateDeletesTheRowsAndTheBuildGoesOn(String build) {
+    void buildSurvivesTruncate(String build) {
         client.run("CREATE INDEX i ON t (w)");
-        Call<Long> building = begin(build);
+        Call<Long> building = startBlocked(build);
         client.run("TRUNCATE t");
         client.run("INSERT INTO t VALUES (7, 10, 1, 'a')");
-        letBuild();
+        runBuild();
         building.result();
         assertEquals(BuildPhase.DONE, phase());
-        assertExact("t");
+        assertConsistent("t");
     }
 
     @Test
-    void indexesAndConstraintsAreRenamedAlsoWhileTheyAreBuilt() {
+    void allowsRenamesDuringBuild() {
         client.run("CREATE INDEX i ON t (w)");
-        Call<Long> adding = begin(ADD_UNIQUE);
+        Call<Long> adding = startBlocked(ADD_UNIQUE);
         client.run("ALTER INDEX i RENAME TO j");
         client.run("ALTER TABLE t RENAME CONSTRAINT c TO d");
         client.run("ALTER TABLE t RENAME CONSTRAINT t_pkey TO pk");
@@ -263,14 +262,14 @@ class OnlineConstraintsTest {
         client.run("BEGIN");
         client.run("ALTER INDEX d RENAME TO e");
         client.run("ROLLBACK");
-        letBuild();
+        runBuild();
         adding.result();
         assertEquals("[[D, UNIQUE], [PK, PRIMARY KEY]]", constraints());
         client.run("ALTER INDEX d RENAME TO e");
         assertEquals("[[E, UNIQUE], [PK, PRIMARY KEY]]", constraints());
         client.run("ALTER TABLE t ADD CONSTRAINT f FOREIGN KEY (w) REFERENCES p NOT DEFERRABLE ONLINE NOWAIT");
-        Call<Long> cancel = begin("ALTER INDEX f CANCEL BUILD");
-        letBuild();
+        Call<Long> cancel = startBlocked("ALTER INDEX f CANCEL BUILD");
+        runBuild();
         cancel.result();
         client.run("UPDATE t SET w = NULL");
         client.run("ALTER TABLE t ADD CONSTRAINT f FOREIGN KEY (w) REFERENCES p");
@@ -280,15 +279,15 @@ class OnlineConstraintsTest {
         assertTrue(String.valueOf(e.getMessage()).contains("foreign key G"), e.getMessage());
     }
 
-    /** Their names are of two kinds: an index and a foreign key may have the same. */
+    /** Indexes and foreign keys have separate namespaces, so they can share a name. */
     @Test
-    void anIndexIsMeantBeforeAForeignKeyOfItsName() {
+    void alterIndexPrefersIndexOverForeignKey() {
         scheduler.holdStarted(name -> false);
-        String slowly = " ONLINE NOWAIT WITH (max_rows_per_second = 1)";
+        String throttled = " ONLINE NOWAIT WITH (max_rows_per_second = 1)";
         String builds = "SELECT kind, phase FROM information_schema.tarn_index_builds ORDER BY kind";
         client.run("CREATE INDEX i ON t (v)");
-        client.run("ALTER TABLE t ADD CONSTRAINT f FOREIGN KEY (v) REFERENCES p NOT DEFERRABLE" + slowly);
-        client.run("CREATE INDEX f ON t (w)" + slowly);
+        client.run("ALTER TABLE t ADD CONSTRAINT f FOREIGN KEY (v) REFERENCES p NOT DEFERRABLE" + throttled);
+        client.run("CREATE INDEX f ON t (w)" + throttled);
         scheduler.runUntilIdle();
         client.run("ALTER INDEX f PAUSE BUILD");
         assertEquals("[[FOREIGN KEY, VALIDATING], [INDEX, PAUSED]]", client.text(builds));
@@ -296,18 +295,18 @@ class OnlineConstraintsTest {
         assertEquals("[[FOREIGN KEY, VALIDATING], [INDEX, CANCELED]]", client.text(builds));
         client.run("ALTER INDEX f PAUSE BUILD");
         assertEquals("[[FOREIGN KEY, PAUSED], [INDEX, CANCELED]]", client.text(builds));
-        client.run("REINDEX INDEX i" + slowly);
+        client.run("REINDEX INDEX i" + throttled);
         client.run("ALTER INDEX f CANCEL BUILD");
         scheduler.runUntilIdle();
         assertEquals("[[FOREIGN KEY, CANCELED], [INDEX, CANCELED], [REINDEX, SCANNING]]", client.text(builds));
     }
 
-    /** Only a key that is new can be one that was not missing before: a row without a partner may go on and move. */
+    /** Only new references are checked. An existing orphan row may be updated or reinserted with the same reference. */
     @Test
-    void whileAKeyIsValidatedADeferredCheckLetsOldRowsMove() {
+    void deferredCheckToleratesExistingOrphansDuringValidation() {
         client.run("CREATE INDEX i ON t (v)");
         client.run("INSERT INTO t VALUES (4, 77, 4, 'd'), (5, 78, 5, 'e')");
-        Call<Long> adding = begin("ALTER TABLE t ADD CONSTRAINT f FOREIGN KEY (v) REFERENCES p"
+        Call<Long> adding = startBlocked("ALTER TABLE t ADD CONSTRAINT f FOREIGN KEY (v) REFERENCES p"
                 + " DEFERRABLE INITIALLY DEFERRED ONLINE");
         client.run("UPDATE t SET id = 40 WHERE id = 4");
         client.run("UPDATE t SET w = 50 WHERE id = 5");
@@ -319,30 +318,31 @@ class OnlineConstraintsTest {
         client.fails(ErrorCode.FOREIGN_KEY_VIOLATION, "INSERT INTO t VALUES (6, 77, 6, 'f')");
         assertEquals("[[40, 77], [50, 78]]", client.text("SELECT id, v FROM t WHERE v > 70 ORDER BY id"));
         client.run("UPDATE t SET v = 10 WHERE v > 70");
-        letBuild();
+        runBuild();
         adding.result();
         assertEquals(BuildPhase.DONE, phase());
         client.fails(ErrorCode.FOREIGN_KEY_VIOLATION, "UPDATE t SET id = 41, v = 79 WHERE id = 40");
     }
 
     @Test
-    void whatIsNotBeingBuiltIsCalledWhatItIs() {
+    void errorNamesKindOfObjectWithoutBuild() {
         client.run("CREATE INDEX i ON t (v)");
         client.run("ALTER TABLE t ADD CONSTRAINT c UNIQUE (w)");
         client.run("ALTER TABLE t ADD CONSTRAINT f FOREIGN KEY (v) REFERENCES p");
-        for (String[] each : new String[][] {{"i", "index"}, {"c", "constraint"}, {"f", "foreign key"}}) {
-            TarnException e = client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "ALTER INDEX " + each[0] + " CANCEL BUILD");
-            assertTrue(String.valueOf(e.getMessage()).startsWith("the " + each[1] + " "), e.getMessage());
+        for (String[] nameAndKind : new String[][] {{"i", "index"}, {"c", "constraint"}, {"f", "foreign key"}}) {
+            TarnException e =
+                    client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "ALTER INDEX " + nameAndKind[0] + " CANCEL BUILD");
+            assertTrue(String.valueOf(e.getMessage()).startsWith("the " + nameAndKind[1] + " "), e.getMessage());
         }
         TarnException e = client.fails(ErrorCode.WRONG_OBJECT_TYPE, "ALTER INDEX t_pkey PAUSE BUILD");
         assertTrue(String.valueOf(e.getMessage()).contains("is the primary key of table"), e.getMessage());
     }
 
     @Test
-    void reindexOfATableRebuildsAllItsIndexesSideBySide() {
+    void reindexTableRebuildsIndexesConcurrently() {
         client.run("CREATE INDEX i ON t (v)");
         client.run("CREATE UNIQUE INDEX j ON t (w DESC)");
-        Call<Long> all = begin("REINDEX TABLE t ONLINE WITH (max_rows_per_second = 1000000)");
+        Call<Long> all = startBlocked("REINDEX TABLE t ONLINE WITH (max_rows_per_second = 1000000)");
         assertEquals(2, db.database().builds().statuses().size());
         client.fails(ErrorCode.OBJECT_IN_USE, "REINDEX INDEX i ONLINE");
         client.run("INSERT INTO t VALUES (4, 30, 4, 'd')");
@@ -356,17 +356,17 @@ class OnlineConstraintsTest {
         }
         scheduler.runUntilIdle();
         all.result();
-        assertExact("t");
+        assertConsistent("t");
         assertEquals("[[4]]", client.text("SELECT id FROM t WHERE v = 30"));
         client.run("REINDEX INDEX i");
         client.run("REINDEX TABLE t");
         client.fails(ErrorCode.UNDEFINED_OBJECT, "REINDEX INDEX nothing");
         client.fails(ErrorCode.UNDEFINED_TABLE, "REINDEX TABLE nothing ONLINE");
-        assertExact("t");
+        assertConsistent("t");
     }
 
     @Test
-    void reindexInATransactionSeesAndKeepsItsRows() {
+    void reindexInTransactionIncludesOwnChanges() {
         client.run("CREATE UNIQUE INDEX i ON t (v)");
         client.run("BEGIN");
         client.run("INSERT INTO t VALUES (4, 30, 4, 'd')");
@@ -375,12 +375,11 @@ class OnlineConstraintsTest {
         assertEquals("[[4]]", client.text("SELECT id FROM t WHERE v = 31"));
         client.run("COMMIT");
         assertEquals("[[4]]", client.text("SELECT id FROM t WHERE v = 31"));
-        assertExact("t");
+        assertConsistent("t");
     }
 
-    /** A replacement, a constraint, a foreign key and an index of one table at once. */
     @Test
-    void buildsOfAllKindsRunSideBySide() {
+    void runsDifferentBuildKindsConcurrently() {
         client.run("CREATE INDEX i ON t (w)");
         client.run("REINDEX INDEX i ONLINE NOWAIT");
         client.run(ADD_UNIQUE + " NOWAIT");
@@ -395,16 +394,16 @@ class OnlineConstraintsTest {
             assertEquals(BuildPhase.DONE, status.phase(), () -> status.indexName() + ": " + status.error());
         }
         assertEquals("[[C, UNIQUE], [F, FOREIGN KEY], [T_PKEY, PRIMARY KEY]]", constraints());
-        assertExact("t");
+        assertConsistent("t");
     }
 
     @Test
-    void theParentIsKeptWhileAForeignKeyIsBuilt() {
+    void protectsReferencedTableDuringBuild() {
         client.run(ADD_KEY + " NOWAIT");
         client.fails(ErrorCode.DEPENDENT_OBJECTS, "DROP TABLE p");
         client.fails(ErrorCode.DEPENDENT_OBJECTS, "ALTER TABLE p DROP CONSTRAINT p_pkey");
         client.fails(ErrorCode.DEPENDENT_OBJECTS, "ALTER TABLE p DROP COLUMN id");
-        letBuild();
+        runBuild();
         assertEquals(BuildPhase.DONE, phase());
         client.fails(ErrorCode.DEPENDENT_OBJECTS, "TRUNCATE p");
     }

@@ -26,7 +26,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.txn.indexbuild.BuildPhase;
 
-/** CREATE INDEX ... ONLINE as a statement: who waits, and what ends the wait and the build. */
+/** Tests when CREATE INDEX ... ONLINE waits, and which events end the wait or the build. */
 class OnlineIndexTest {
     private static final TableName INDEX = new TableName("PUBLIC", "I");
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
@@ -55,62 +55,62 @@ class OnlineIndexTest {
         return db.database().confirmed().catalog().index(INDEX);
     }
 
-    private void letBuild() {
+    private void runBuild() {
         scheduler.background("build").unhold();
         scheduler.runUntilIdle();
     }
 
-    private void assertExact() {
+    private void assertConsistent() {
         List<List<@Nullable Object>> checks = client.rows("CHECK TABLE t");
         assertTrue(checks.stream().allMatch(row -> "OK".equals(row.get(0))), checks::toString);
     }
 
     @Test
-    void theStatementReturnsWhenTheIndexIsPublic() {
+    void waitsUntilIndexIsActive() {
         Call<Long> create = other.call(() -> otherClient.run("CREATE INDEX i ON t (v) ONLINE"));
         assertTrue(create.isBlocked());
-        assertFalse(assertIndex().isPublic());
+        assertFalse(requireIndex().isPublic());
         client.run("INSERT INTO t VALUES (4, 40)");
-        letBuild();
+        runBuild();
         create.result();
-        assertTrue(assertIndex().isPublic());
+        assertTrue(requireIndex().isPublic());
         client.run("INSERT INTO t VALUES (5, 50)");
         assertEquals(5L, client.rows("CHECK TABLE t").get(1).get(2));
-        assertExact();
+        assertConsistent();
     }
 
-    private IndexDef assertIndex() {
+    private IndexDef requireIndex() {
         IndexDef index = index();
         assertNotNull(index);
         return index;
     }
 
     @Test
-    void nowaitReturnsAtOnceAndIfNotExistsWaits() {
+    void nowaitReturnsImmediatelyAndIfNotExistsWaits() {
         client.run("CREATE INDEX i ON t (v) ONLINE NOWAIT");
-        assertFalse(assertIndex().isPublic());
+        assertFalse(requireIndex().isPublic());
         client.fails(ErrorCode.DUPLICATE_OBJECT, "CREATE INDEX i ON t (v) ONLINE");
         client.fails(ErrorCode.DUPLICATE_OBJECT, "CREATE INDEX i ON t (v)");
         Call<Long> again = other.call(() -> otherClient.run("CREATE INDEX IF NOT EXISTS i ON t (v) ONLINE"));
         assertTrue(again.isBlocked());
-        letBuild();
+        runBuild();
         again.result();
-        assertTrue(assertIndex().isPublic());
+        assertTrue(requireIndex().isPublic());
     }
 
     @Test
-    void whoCancelsTheStatementCancelsTheBuild() {
+    void cancelingStatementCancelsBuild() {
         Call<Long> create = other.call(() -> otherClient.run("CREATE INDEX i ON t (v) ONLINE"));
         otherClient.cancel();
         other.proceed();
-        assertTrue(create.isBlocked(), "until nothing is left");
-        letBuild();
+        assertTrue(create.isBlocked(), "should wait for the build to clean up");
+        runBuild();
         scheduler.runUntilIdle();
         assertEquals(
                 ErrorCode.QUERY_CANCELED, create.failure(TarnException.class).code());
         assertNull(index());
         assertPhase(BuildPhase.CANCELED);
-        assertExact();
+        assertConsistent();
     }
 
     private void assertPhase(BuildPhase phase) {
@@ -119,7 +119,7 @@ class OnlineIndexTest {
     }
 
     @Test
-    void aTimeOutCancelsTheBuild() {
+    void timeoutCancelsBuild() {
         Call<Result> create = other.call(() -> otherClient
                 .session()
                 .execute(
@@ -129,7 +129,7 @@ class OnlineIndexTest {
         assertTrue(create.isBlocked());
         scheduler.advance(3 * SECOND);
         scheduler.runUntilIdle();
-        letBuild();
+        runBuild();
         scheduler.runUntilIdle();
         assertEquals(
                 ErrorCode.QUERY_TIMEOUT, create.failure(TarnException.class).code());
@@ -137,41 +137,41 @@ class OnlineIndexTest {
     }
 
     @Test
-    void anInterruptedThreadLeavesTheBuildAlone() {
+    void buildSurvivesInterrupt() {
         Call<Long> create = other.call(() -> otherClient.run("CREATE INDEX i ON t (v) ONLINE"));
         other.interrupt();
         other.proceed();
         assertEquals(ErrorCode.INTERRUPTED, create.failure(TarnException.class).code());
-        letBuild();
-        assertTrue(assertIndex().isPublic());
+        runBuild();
+        assertTrue(requireIndex().isPublic());
     }
 
     @Test
-    void aStoppedSessionLeavesTheBuildAlone() {
+    void buildSurvivesSessionStop() {
         Call<Long> create = other.call(() -> otherClient.run("CREATE INDEX i ON t (v) ONLINE"));
         otherClient.session().stop();
         other.proceed();
         assertEquals(
                 ErrorCode.CONNECTION_CLOSED, create.failure(TarnException.class).code());
-        letBuild();
-        assertTrue(assertIndex().isPublic());
+        runBuild();
+        assertTrue(requireIndex().isPublic());
     }
 
     @Test
-    void aStoppedEngineLeavesTheBuildAlone() {
+    void buildSurvivesEngineClose() {
         Call<Long> create = other.call(() -> otherClient.run("CREATE INDEX i ON t (v) ONLINE"));
         db.engine().close();
         other.proceed();
         assertEquals(
                 ErrorCode.DATABASE_CLOSED, create.failure(TarnException.class).code());
-        letBuild();
-        assertTrue(assertIndex().isPublic());
+        runBuild();
+        assertTrue(requireIndex().isPublic());
     }
 
     @Test
-    void aDuplicateFailsTheBuildAndNamesTheKey() {
+    void reportsDuplicateKey() {
         Call<Long> create = other.call(() -> otherClient.run("CREATE UNIQUE INDEX i ON t (v) ONLINE"));
-        letBuild();
+        runBuild();
         TarnException e = create.failure(TarnException.class);
         assertEquals(ErrorCode.UNIQUE_VIOLATION, e.code());
         assertTrue(String.valueOf(e.getMessage()).contains("20"), e.getMessage());
@@ -179,12 +179,12 @@ class OnlineIndexTest {
     }
 
     @Test
-    void aCommitThatFailsStillSwitchesAutoCommit() {
+    void enablesAutoCommitEvenIfCommitFails() {
         client.run("DELETE FROM t WHERE id = 3");
         client.session().setAutoCommit(false);
         client.run("INSERT INTO t VALUES (4, 40)");
         otherClient.run("CREATE UNIQUE INDEX i ON t (v) ONLINE NOWAIT");
-        letBuild();
+        runBuild();
         otherClient.run("INSERT INTO t VALUES (5, 40)");
         TarnException e =
                 assertThrows(TarnException.class, () -> client.session().setAutoCommit(true));
@@ -195,7 +195,7 @@ class OnlineIndexTest {
     }
 
     @Test
-    void itRunsInNoTransaction() {
+    void rejectsOnlineBuildInTransaction() {
         client.run("BEGIN");
         client.run("INSERT INTO t VALUES (4, 40)");
         client.fails(ErrorCode.ACTIVE_TRANSACTION, "CREATE INDEX i ON t (v) ONLINE");
@@ -203,15 +203,15 @@ class OnlineIndexTest {
         assertNull(index());
         client.session().setAutoCommit(false);
         client.run("CREATE INDEX i ON t (v) ONLINE NOWAIT");
-        letBuild();
-        assertTrue(assertIndex().isPublic());
+        runBuild();
+        assertTrue(requireIndex().isPublic());
     }
 
     @Test
     void dropIndexCancelsTheBuild() {
         client.run("CREATE INDEX i ON t (v) ONLINE NOWAIT");
         Call<Long> drop = other.call(() -> otherClient.run("DROP INDEX i"));
-        letBuild();
+        runBuild();
         drop.result();
         assertNull(index());
         client.fails(ErrorCode.UNDEFINED_OBJECT, "DROP INDEX i");
@@ -219,19 +219,19 @@ class OnlineIndexTest {
     }
 
     @Test
-    void pauseResumeCancel() {
+    void pausesResumesAndCancelsBuild() {
         client.run("CREATE INDEX i ON t (v) ONLINE NOWAIT");
         client.run("ALTER INDEX i PAUSE BUILD");
-        letBuild();
-        assertFalse(assertIndex().isPublic());
+        runBuild();
+        assertFalse(requireIndex().isPublic());
         client.run("ALTER INDEX i RESUME BUILD");
         scheduler.runUntilIdle();
-        assertTrue(assertIndex().isPublic());
+        assertTrue(requireIndex().isPublic());
         client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "ALTER INDEX i PAUSE BUILD");
         client.run("CREATE INDEX j ON t (v) ONLINE NOWAIT");
         Call<Long> cancel = other.call(() -> otherClient.run("ALTER INDEX j CANCEL BUILD"));
-        assertTrue(cancel.isBlocked(), "until nothing is left");
-        letBuild();
+        assertTrue(cancel.isBlocked(), "should wait for the build to clean up");
+        runBuild();
         cancel.result();
         assertPhase(BuildPhase.CANCELED);
         assertNull(db.database().confirmed().catalog().index(new TableName("PUBLIC", "J")));
@@ -239,10 +239,10 @@ class OnlineIndexTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"DROP TABLE t", "ALTER TABLE t DROP COLUMN v CASCADE"})
-    void theStatementEndsWithThePausedBuildWhoseIndexIsDropped(String drop) {
+    void dropEndsStatementWaitingForPausedBuild(String drop) {
         Call<Long> create = other.call(() -> otherClient.run("CREATE INDEX i ON t (v) ONLINE"));
         client.run("ALTER INDEX i PAUSE BUILD");
-        letBuild();
+        runBuild();
         client.run(drop);
         scheduler.runUntilIdle();
         assertEquals(
@@ -251,6 +251,6 @@ class OnlineIndexTest {
         client.run("CREATE TABLE other (v INT)");
         client.run("CREATE INDEX i ON other (v)");
         client.run("DROP INDEX i");
-        assertNull(index(), "the index, not the build that is over, was dropped");
+        assertNull(index(), "DROP INDEX must target the new index, not the finished build");
     }
 }

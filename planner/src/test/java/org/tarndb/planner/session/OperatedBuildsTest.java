@@ -20,7 +20,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 
-/** The statements that steer an online build, and the view that shows it. */
+/** Tests the statements that control an online build and the view that monitors it. */
 class OperatedBuildsTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final String VIEW = " FROM information_schema.tarn_index_builds";
@@ -41,7 +41,7 @@ class OperatedBuildsTest {
         scheduler.close();
     }
 
-    private void pass(long nanos) {
+    private void advance(long nanos) {
         scheduler.advance(nanos);
         scheduler.runUntilIdle();
     }
@@ -56,17 +56,17 @@ class OperatedBuildsTest {
     }
 
     @Test
-    void theLimitIsChangedWhileItRuns() {
+    void changesRateLimitDuringBuild() {
         start(" WITH (max_rows_per_second = 1, memory = '2MB')");
         assertEquals(
                 "[[PUBLIC, T, I, INDEX, NO, SCANNING, 1, 4, 1, 2097152, RATE LIMIT, null]]",
                 view("table_schema, table_name, index_name, kind, is_unique, phase, rows_done, rows_total,"
                         + " max_rows_per_second, memory_bytes, wait_reason, waits_for"));
         client.run("ALTER INDEX i SET (MAX_ROWS_PER_SECOND = 2)");
-        pass(SECOND / 2);
+        advance(SECOND / 2);
         assertEquals("[[2, 2]]", view("rows_done, max_rows_per_second"));
         client.run("ALTER INDEX public.\"I\" SET (max_rows_per_second = DEFAULT)");
-        pass(SECOND);
+        advance(SECOND);
         assertEquals("[[DONE, 4, null, null]]", view("phase, rows_done, wait_reason, estimated_end"));
         assertEquals(
                 "[[true, true]]",
@@ -74,17 +74,17 @@ class OperatedBuildsTest {
     }
 
     @Test
-    void pauseAndResumeWhileItReads() {
+    void pausesAndResumesDuringScan() {
         start(" WITH (max_rows_per_second = 1)");
         client.run("ALTER INDEX i PAUSE BUILD");
         client.run("ALTER INDEX i PAUSE BUILD");
-        pass(100 * SECOND);
+        advance(100 * SECOND);
         assertEquals("[[PAUSED, 1, RESUME]]", view("phase, rows_done, wait_reason"));
         client.run("ALTER INDEX i SET (max_rows_per_second = 1000000)");
-        pass(SECOND);
+        advance(SECOND);
         assertEquals("[[PAUSED, 1, RESUME]]", view("phase, rows_done, wait_reason"));
         client.run("ALTER INDEX PUBLIC.i RESUME BUILD");
-        pass(SECOND);
+        advance(SECOND);
         assertEquals("[[DONE]]", view("phase"));
         client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "ALTER INDEX i RESUME BUILD");
         client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "ALTER INDEX i SET (memory = '1MB')");
@@ -93,7 +93,7 @@ class OperatedBuildsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void cancelWhileItReads(boolean paused) {
+    void cancelsDuringScan(boolean paused) {
         start(" WITH (max_rows_per_second = 1)");
         if (paused) {
             client.run("ALTER INDEX i PAUSE BUILD");
@@ -106,7 +106,7 @@ class OperatedBuildsTest {
     }
 
     @Test
-    void theErrorIsShownWithItsKey() {
+    void showsErrorWithDuplicateKey() {
         client.run("INSERT INTO t VALUES (5, 40)");
         client.run("CREATE UNIQUE INDEX i ON t (v) ONLINE NOWAIT");
         scheduler.runUntilIdle();
@@ -116,7 +116,7 @@ class OperatedBuildsTest {
     }
 
     @Test
-    void historyTellsOfTheTableAsItWas() {
+    void finishedBuildsKeepTheirRowCounts() {
         start(" WITH (max_rows_per_second = 1)");
         client.run("ALTER INDEX i CANCEL BUILD");
         scheduler.runUntilIdle();
@@ -148,26 +148,25 @@ class OperatedBuildsTest {
                 "ONLINE WITH (memory = '1MB', memory = '2MB'); 42611; 1:54",
                 "WITH (max_rows_per_second = 5); 42611; 1:31",
             })
-    void anOptionThatIsNoneIsRefusedAtItsPlace(String rest, String state, String position) {
-        String sql = "CREATE INDEX i ON t (v) " + rest;
+    void rejectsInvalidOptionWithPosition(String clause, String state, String position) {
+        String sql = "CREATE INDEX i ON t (v) " + clause;
         TarnException e = assertThrows(TarnException.class, () -> client.run(sql));
         assertEquals(state, e.code().sqlState(), e::toString);
         String message = e.getMessage();
         assertNotNull(message);
-        assertTrue(message.contains("(at " + position + ")"), message);
+        assertTrue(message.contains("(line " + position.replace(":", ", column ") + ")"), message);
         assertEquals("[]", view("id"));
     }
 
     @Test
-    void memoryIsForAnyIndex() {
+    void acceptsMemoryOptionForOfflineAndOnlineBuilds() {
         client.run("CREATE INDEX i ON t (v) WITH (memory = '64 MB')");
         client.run("CREATE INDEX j ON t (v) WITH (memory = DEFAULT) ONLINE");
         assertEquals("[[J, null]]", view("index_name, memory_bytes"));
     }
 
-    /** The ALTER is prepared when the index is registered: its fate is waited for, and the table looked at again. */
     @Test
-    void aTableThatIsAlteredMeanwhileIsLookedAtAgain() {
+    void toleratesConcurrentAlterTable() {
         Client other = db.connect();
         for (String alter : List.of("ADD COLUMN w INT", "RENAME COLUMN w TO x", "DROP COLUMN x")) {
             Call<Long> altering = scheduler.actor("alter").submit(() -> other.run("ALTER TABLE t " + alter));

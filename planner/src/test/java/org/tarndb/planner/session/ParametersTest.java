@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.tarndb.planner.api.Prepared;
 import org.tarndb.storage.error.ErrorCode;
 
-/** Parameters that are given with another type than where they stand has. */
+/** Tests parameter values whose type differs from the inferred parameter type. */
 class ParametersTest {
     private final InMemory db = new InMemory();
     private final Client client = db.connect();
@@ -28,7 +28,7 @@ class ParametersTest {
     }
 
     @Test
-    void aComparisonIsByValue() {
+    void equalityUsesExactValue() {
         Prepared byId = client.session().prepare("SELECT id FROM t WHERE id = ?");
         assertEquals("[[5]]", run(byId, 5));
         assertEquals("[[5]]", run(byId, new BigDecimal("5.00")));
@@ -52,7 +52,7 @@ class ParametersTest {
     }
 
     @Test
-    void soIsAnInterval() {
+    void rangeUsesExactValue() {
         assertEquals("[[6]]", client.text("SELECT id FROM t WHERE id >= ?", new BigDecimal("5.5")));
         assertEquals("[[5]]", client.text("SELECT id FROM t WHERE id < ?", new BigDecimal("5.5")));
         assertEquals("[[5], [6]]", client.text("SELECT id FROM t WHERE id < ?", 5_000_000_000L));
@@ -60,7 +60,7 @@ class ParametersTest {
     }
 
     @Test
-    void limitsOfTheColumnDoNotCutTheParameter() {
+    void doesNotTruncateToColumnLimits() {
         assertEquals("[]", client.text("SELECT id FROM t WHERE name = ?", "abcd"));
         assertEquals("[[5]]", client.text("SELECT id FROM t WHERE name = ?", "abc"));
         assertEquals("[]", client.text("SELECT id FROM t WHERE price = ?", new BigDecimal("1.254")));
@@ -69,7 +69,7 @@ class ParametersTest {
     }
 
     @Test
-    void explainHasTheParametersOfItsStatement() {
+    void explainAcceptsOptionalParameters() {
         Prepared explain = client.session().prepare("EXPLAIN SELECT id FROM t WHERE price = ? AND name > ?");
         assertEquals(2, explain.parameterTypes().size());
         String unset = client.text("EXPLAIN SELECT id FROM t WHERE price = ? AND name > ?");
@@ -81,7 +81,7 @@ class ParametersTest {
     }
 
     @Test
-    void whatIsStoredIsAssigned() {
+    void appliesAssignmentCastWhenStoring() {
         client.run("INSERT INTO t VALUES (?, ?, ?, ?)", new BigDecimal("7.5"), "abe", 1.239, "8");
         assertEquals("[[abe, 1.24, 8]]", client.text("SELECT name, price, small FROM t WHERE id = 8"));
         client.fails(ErrorCode.STRING_TOO_LONG, "INSERT INTO t (id, name) VALUES (?, ?)", 9, "toolong");

@@ -34,7 +34,7 @@ class PlanCacheTest {
     }
 
     @Test
-    void findsByTypesOfParameters() {
+    void findsByParameterTypes() {
         PlanCache cache = new PlanCache(4);
         ParsedStatement plain = cache.add(statement("PUBLIC", "SELECT * FROM t WHERE a = ?"));
         List<@Nullable SqlType> types = Arrays.asList(null, SqlType.DOUBLE);
@@ -44,9 +44,9 @@ class PlanCacheTest {
         assertNull(cache.get("PUBLIC", plain.sql(), Arrays.asList(null, SqlType.BIGINT)));
     }
 
-    /** A client that prepares, runs and closes each time does not make the statement be planned each time. */
+    /** Preparing the same statement repeatedly must not replan it, even when its parameters need explicit types. */
     @Test
-    void parametersOfOtherTypesArePlannedForOnce() {
+    void sharesPlansForExplicitParameterTypes() {
         try (InMemory db = new InMemory();
                 Client first = db.connect();
                 Client second = db.connect()) {
@@ -67,7 +67,7 @@ class PlanCacheTest {
     }
 
     @Test
-    void theFirstOfTwoThatAddStays() {
+    void keepsFirstEntryForKey() {
         PlanCache cache = new PlanCache(4);
         ParsedStatement first = cache.add(statement("PUBLIC", "COMMIT"));
         assertSame(first, cache.add(statement("PUBLIC", "COMMIT")));
@@ -88,7 +88,7 @@ class PlanCacheTest {
     }
 
     @Test
-    void keepsWhatIsUsedAllTheTime() {
+    void retainsFrequentlyUsedEntry() {
         PlanCache cache = new PlanCache(8);
         ParsedStatement hot = cache.add(statement("PUBLIC", "COMMIT"));
         for (int i = 0; i < 100; i++) {
@@ -98,7 +98,7 @@ class PlanCacheTest {
     }
 
     @Test
-    void doesNotKeepHugeTexts() {
+    void skipsVeryLongStatements() {
         PlanCache cache = new PlanCache(8);
         String sql = "COMMIT" + " ".repeat(70_000);
         cache.add(statement("PUBLIC", sql));

@@ -9,13 +9,13 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Prepared;
 import org.tarndb.planner.api.Session;
 
-/** Plans are chosen by the sizes of tables, and chosen again when these have changed a lot. */
+/** Tests replanning after large changes in table size. */
 class PlanSizesTest {
     private static final String JOIN =
             "SELECT COUNT(*) FROM a JOIN b ON a.id = b.a_id WHERE a.id BETWEEN 5 AND 7 GROUP BY a.id";
 
     @Test
-    void statementPreparedOnEmptyTablesIsPlannedAgainWhenTheyAreFull() {
+    void replansWhenTablesGrowOrShrink() {
         try (InMemory memory = new InMemory();
                 Session session = memory.engine().openSession()) {
             run(session, "CREATE TABLE a (id BIGINT PRIMARY KEY)");
@@ -27,7 +27,7 @@ class PlanSizesTest {
 
             fill(session, "a", 20, "%d");
             assertEquals(0, count(session, join));
-            assertSame(onEmpty, join.planned(), "any plan will do for twenty rows");
+            assertSame(onEmpty, join.planned(), "small tables must not trigger replanning");
 
             fill(session, "b", 4000, "%d, MOD(%d, 20)");
             assertEquals(3, count(session, join));

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.testkit.Call;
 
-/** Read-only transactions neither wait nor fail, whatever others do meanwhile. */
+/** Tests that read-only transactions never block or fail because of concurrent activity. */
 class ReadOnlyTransactionsTest {
     private static final String ALL = "SELECT * FROM t ORDER BY id";
     private static final String ROWS = "[[1, 10], [2, 20]]";
@@ -37,11 +37,11 @@ class ReadOnlyTransactionsTest {
 
     private void begin(String level) {
         reader.run("BEGIN ISOLATION LEVEL " + level + " READ ONLY");
-        check();
+        assertOriginalRows();
     }
 
-    /** By scan, by key, by index and by count; none of them waits. */
-    private void check() {
+    /** Reads by scan, primary key, index and count, asserting that no read blocks. */
+    private void assertOriginalRows() {
         assertEquals(ROWS, reader.run(ALL));
         assertEquals("[[20]]", reader.run("SELECT v FROM t WHERE id = 2"));
         assertEquals("[[1]]", reader.run("SELECT id FROM t WHERE v = 10"));
@@ -54,15 +54,15 @@ class ReadOnlyTransactionsTest {
 
     @ParameterizedTest
     @MethodSource("levels")
-    void besideRowsThatAreLockedAndChanged(String level) {
+    void readsDuringRowLocksAndUpdates(String level) {
         begin(level);
         writer.run("BEGIN");
         writer.run("SELECT * FROM t FOR UPDATE");
         writer.run("UPDATE t SET v = v + 1");
         writer.run("DELETE FROM t WHERE id = 1");
-        check();
+        assertOriginalRows();
         Call<String> waiting = other.waits("UPDATE t SET v = 0");
-        check();
+        assertOriginalRows();
         writer.run("COMMIT");
         db.scheduler.runUntilIdle();
         waiting.result();
@@ -72,46 +72,46 @@ class ReadOnlyTransactionsTest {
 
     @ParameterizedTest
     @MethodSource("levels")
-    void besideChangesOfTheSchema(String level) {
+    void readsDuringSchemaChanges(String level) {
         begin(level);
         writer.run("BEGIN");
         writer.run("CREATE INDEX i ON t (v, id)");
-        check();
+        assertOriginalRows();
         writer.run("DROP INDEX t_v");
-        check();
+        assertOriginalRows();
         writer.run("COMMIT");
-        check();
+        assertOriginalRows();
         writer.run("BEGIN");
         writer.run("DROP TABLE t");
-        check();
+        assertOriginalRows();
         writer.run("ROLLBACK");
         reader.run("COMMIT");
     }
 
     @ParameterizedTest
     @MethodSource("levels")
-    void aSnapshotOutlivesItsTable(String level) {
+    void readSnapshotSurvivesDropTable(String level) {
         begin(level);
         writer.run("DROP TABLE t");
         if (isSnapshot(level)) {
-            check();
+            assertOriginalRows();
         }
         reader.run("COMMIT");
     }
 
     @ParameterizedTest
     @MethodSource("levels")
-    void besideAnOnlineBuild(String level) {
+    void readsDuringOnlineBuild(String level) {
         begin(level);
         writer.run("BEGIN");
         writer.run("UPDATE t SET v = v + 1");
         Call<String> build = other.start("CREATE UNIQUE INDEX i ON t (v) ONLINE");
-        check();
+        assertOriginalRows();
         writer.run("ROLLBACK");
-        check();
+        assertOriginalRows();
         db.scheduler.runUntilIdle();
         build.result();
-        check();
+        assertOriginalRows();
         reader.run("COMMIT");
     }
 }

@@ -20,12 +20,12 @@ import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
 
 /**
- * A transaction that repairs the rows of a table, then makes what they were in the way of: it is the rows as the
- * transaction leaves them that count, when it is made, in the transaction, after it and after a restart.
+ * Tests a transaction that first repairs invalid rows and then creates an index or constraint that those rows violated.
+ * Validation must use the transaction's own changes, also during recovery.
  */
 class RepairedRowsTest {
-    /** What the rows 1 (sound) and 2 (bad) are of, and what can't be made over them. */
-    private enum Made {
+    /** A DDL statement, two rows of which the second violates it, and the expected error. */
+    private enum Definition {
         EXPRESSION("CREATE INDEX m ON t (100 / n)", "(1, 5), (2, 0)", ErrorCode.DIVISION_BY_ZERO),
         UNIQUE_EXPRESSION("CREATE UNIQUE INDEX m ON t (100 / n)", "(1, 5), (2, 0)", ErrorCode.DIVISION_BY_ZERO),
         COVERING("CREATE INDEX m ON t (100 / n) INCLUDE (n)", "(1, 5), (2, 0)", ErrorCode.DIVISION_BY_ZERO),
@@ -46,14 +46,14 @@ class RepairedRowsTest {
         final String rows;
         final ErrorCode error;
 
-        Made(String ddl, String rows, ErrorCode error) {
+        Definition(String ddl, String rows, ErrorCode error) {
             this.ddl = ddl;
             this.rows = rows;
             this.error = error;
         }
     }
 
-    /** Each leaves sound rows. */
+    /** A way to remove the violation. */
     private enum Repair {
         DELETE("DELETE FROM t WHERE id = 2"),
         UPDATE("UPDATE t SET n = 2 WHERE id = 2"),
@@ -69,16 +69,16 @@ class RepairedRowsTest {
     }
 
     static Stream<Arguments> all() {
-        return Arrays.stream(Made.values())
-                .flatMap(made -> Arrays.stream(Repair.values()).map(repair -> Arguments.of(made, repair)));
+        return Arrays.stream(Definition.values())
+                .flatMap(definition -> Arrays.stream(Repair.values()).map(repair -> Arguments.of(definition, repair)));
     }
 
-    private static void create(Client client, Made made) {
+    private static void create(Client client, Definition definition) {
         client.run("CREATE TABLE t (id INT PRIMARY KEY, n INT)");
-        client.run("INSERT INTO t VALUES " + made.rows);
+        client.run("INSERT INTO t VALUES " + definition.rows);
     }
 
-    /** Rows by all paths, and indexes that CHECK TABLE finds exact. */
+    /** Asserts that CHECK TABLE passes, and returns the rows read through several access paths. */
     private static String state(Client client) {
         List<List<@Nullable Object>> checks = client.rows("CHECK TABLE t");
         assertTrue(checks.stream().allMatch(row -> "OK".equals(row.get(0))), checks::toString);
@@ -89,77 +89,77 @@ class RepairedRowsTest {
 
     @ParameterizedTest
     @MethodSource("all")
-    void whatIsMadeFitsTheRowsAsTheyAreThen(Made made, Repair repair) {
+    void validatesAgainstRepairedRows(Definition definition, Repair repair) {
         try (InMemory db = new InMemory();
                 Client client = db.connect()) {
-            create(client, made);
+            create(client, definition);
             client.run("BEGIN");
             client.run("SAVEPOINT before");
-            client.fails(made.error, made.ddl);
+            client.fails(definition.error, definition.ddl);
             client.run("ROLLBACK TO SAVEPOINT before");
             repair.statements.forEach(client::run);
             String rows = client.text("SELECT * FROM t ORDER BY id");
-            client.run(made.ddl);
+            client.run(definition.ddl);
             assertEquals(rows, client.text("SELECT * FROM t ORDER BY id"));
-            String bad = made.rows.substring(made.rows.lastIndexOf(',') + 1, made.rows.length() - 1);
-            client.fails(made.error, "INSERT INTO t VALUES (7, " + bad + "), (8, 5)");
+            String bad = definition.rows.substring(definition.rows.lastIndexOf(',') + 1, definition.rows.length() - 1);
+            client.fails(definition.error, "INSERT INTO t VALUES (7, " + bad + "), (8, 5)");
             client.run("INSERT INTO t VALUES (4, 4)");
             String state = client.text("SELECT * FROM t ORDER BY id");
             client.run("COMMIT");
             assertTrue(state(client).startsWith(state));
-            client.fails(made.error, "INSERT INTO t VALUES (7, " + bad + "), (8, 5)");
+            client.fails(definition.error, "INSERT INTO t VALUES (7, " + bad + "), (8, 5)");
         }
     }
 
     @ParameterizedTest
-    @EnumSource(Made.class)
-    void aRowThatIsBadAgainIsRefused(Made made) {
+    @EnumSource(Definition.class)
+    void rejectsRowThatBecomesInvalidAgain(Definition definition) {
         try (InMemory db = new InMemory();
                 Client client = db.connect()) {
-            create(client, made);
+            create(client, definition);
             client.run("BEGIN");
             client.run("UPDATE t SET n = 2 WHERE id = 2");
-            String bad = made.rows.substring(made.rows.lastIndexOf(',') + 1, made.rows.length() - 1);
+            String bad = definition.rows.substring(definition.rows.lastIndexOf(',') + 1, definition.rows.length() - 1);
             client.run("UPDATE t SET n =" + bad + " WHERE id = 2");
-            client.fails(made.error, made.ddl);
+            client.fails(definition.error, definition.ddl);
             client.run("ROLLBACK");
-            client.fails(made.error, made.ddl);
+            client.fails(definition.error, definition.ddl);
         }
     }
 
-    /** The journal has the rows' changes and the index, without its entries: they are made when it is read. */
+    /** The journal stores the index definition but not its entries, so recovery has to rebuild them. */
     @Test
-    void readFromTheJournal() {
-        for (Made made : Made.values()) {
+    void recoversFromJournal() {
+        for (Definition definition : Definition.values()) {
             for (Repair repair : List.of(Repair.DELETE, Repair.MOVE)) {
                 SimulatedFileSystem files = new SimulatedFileSystem();
                 String[] before = new String[1];
                 withDatabase(files, client -> {
-                    create(client, made);
+                    create(client, definition);
                     client.run("BEGIN");
                     repair.statements.forEach(client::run);
-                    client.run(made.ddl);
+                    client.run(definition.ddl);
                     client.run("COMMIT");
                     before[0] = state(client);
                 });
-                withDatabase(files, client -> assertEquals(before[0], state(client), made + " after " + repair));
+                withDatabase(files, client -> assertEquals(before[0], state(client), definition + " after " + repair));
             }
         }
     }
 
-    private static void withDatabase(SimulatedFileSystem files, Consumer<Client> use) {
+    private static void withDatabase(SimulatedFileSystem files, Consumer<Client> action) {
         try (Database database = Database.open(Path.of("/db"), files.env(1), DatabaseOptions.defaults());
                 SqlEngine engine = new SqlEngine(database, () -> {});
                 Client client = new Client(engine)) {
-            use.accept(client);
+            action.accept(client);
         }
     }
 
     @Test
-    void anIndexMadeAnewOverARepairedDuplicate() {
+    void reindexesAfterRepair() {
         try (InMemory db = new InMemory();
                 Client client = db.connect()) {
-            create(client, Made.EXPRESSION);
+            create(client, Definition.EXPRESSION);
             client.run("BEGIN");
             client.run("DELETE FROM t WHERE id = 2");
             client.run("CREATE INDEX m ON t (100 / n)");

@@ -3,9 +3,9 @@ package org.tarndb.planner.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.testing.GcFinalization;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import org.junit.jupiter.api.AfterEach;
@@ -17,9 +17,8 @@ import org.tarndb.planner.api.Prepared;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.version.DatabaseVersion;
 
-/** Rows that have been read or closed, and idle prepared statements, keep no version of the database alive. */
+/** Tests that exhausted or closed results and idle prepared statements do not retain old database versions. */
 class RowsReleaseTest {
-    private static final int COLLECTIONS = 50;
 
     private final InMemory db = new InMemory();
     private final Client client = db.connect();
@@ -39,16 +38,9 @@ class RowsReleaseTest {
         return new WeakReference<>(db.database().confirmedVersion());
     }
 
-    private void moveOn() {
+    private void commitNewVersion() {
         client.run("INSERT INTO t VALUES (3, 30)");
         assertEquals(3L, client.value("SELECT COUNT(*) FROM t"));
-    }
-
-    private static void assertCollected(WeakReference<?> reference) {
-        for (int i = 0; i < COLLECTIONS && reference.get() != null; i++) {
-            System.gc();
-        }
-        assertNull(reference.get());
     }
 
     @ParameterizedTest
@@ -61,7 +53,7 @@ class RowsReleaseTest {
                 "SELECT x.v, y.v FROM t x JOIN t y ON x.id <> y.id ORDER BY 1",
                 "SELECT table_name FROM information_schema.tables"
             })
-    void rowsLetGoOfWhatTheyRead(String sql) {
+    void finishedRowsReleaseVersion(String sql) {
         Prepared prepared = client.session().prepare(sql);
         WeakReference<DatabaseVersion> version = currentVersion();
         Rows read = open(prepared);
@@ -71,8 +63,8 @@ class RowsReleaseTest {
         Rows closed = open(prepared);
         closed.next();
         closed.close();
-        moveOn();
-        assertCollected(version);
+        commitNewVersion();
+        GcFinalization.awaitClear(version);
         assertFalse(read.next());
         assertFalse(closed.next());
         Reference.reachabilityFence(prepared);
@@ -80,11 +72,11 @@ class RowsReleaseTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"SELECT * FROM t"})
-    void rowsThatAreOpenKeepIt(String sql) {
+    void openRowsRetainVersion(String sql) {
         WeakReference<DatabaseVersion> version = currentVersion();
         Rows open = open(client.session().prepare(sql));
-        moveOn();
-        System.gc();
+        commitNewVersion();
+        GcFinalization.awaitFullGc();
         assertNotNull(version.get());
         assertTrue(open.next());
         open.close();

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.storage.error.ErrorCode;
 
-/** What statements read at SERIALIZABLE, seen by what they conflict with. */
+/** Tests the read sets of SERIALIZABLE statements by checking which concurrent changes conflict with them. */
 class SerializableReadsTest {
     private final Concurrent db = new Concurrent();
     private final Concurrent.Connection a = db.connect();
@@ -32,7 +32,7 @@ class SerializableReadsTest {
         db.close();
     }
 
-    /** The first statement reads, the second is another transaction's; whether the first one can then commit a change. */
+    /** Each case lists a read, a concurrent change, and the outcome of the reader's commit. */
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
@@ -51,13 +51,13 @@ class SerializableReadsTest {
                 "SELECT COUNT(*) FROM item; INSERT INTO item VALUES (1, 1, 'y'); fails",
                 "SELECT COUNT(*) FROM item; INSERT INTO note VALUES (77); commits",
                 "SELECT MAX(id) FROM item WHERE kind = 5; INSERT INTO item VALUES (1, 6, 'y'); commits",
-                // Pages: what comes behind the page was not read, what comes into it was.
+                // FETCH FIRST reads only up to the last returned row.
                 "SELECT id FROM item ORDER BY id FETCH FIRST 5 ROWS ONLY; INSERT INTO item VALUES (15, 1, 'y'); fails",
                 "SELECT id FROM item ORDER BY id FETCH FIRST 5 ROWS ONLY; INSERT INTO item VALUES (41, 1, 'y'); commits",
                 "SELECT id FROM item ORDER BY id DESC FETCH FIRST 1 ROW ONLY; INSERT INTO item VALUES (9999, 1, 'y'); fails",
                 "SELECT id FROM item ORDER BY id DESC FETCH FIRST 1 ROW ONLY; DELETE FROM item WHERE id = 3980; commits",
                 "SELECT id FROM item WHERE kind > 10 ORDER BY kind FETCH FIRST 4 ROWS ONLY; DELETE FROM item WHERE id = 3980; commits",
-                // What a change reads to find its rows.
+                // DML and locking queries read the ranges that they search.
                 "UPDATE item SET name = 'z' WHERE kind = 5; INSERT INTO item VALUES (1, 5, 'y'); fails",
                 "UPDATE item SET name = 'z' WHERE id = 50; UPDATE item SET name = 'y' WHERE id = 60; commits",
                 "DELETE FROM item WHERE kind = 9999; INSERT INTO item VALUES (1, 9999, 'y'); fails",
@@ -66,7 +66,7 @@ class SerializableReadsTest {
                 // Planning and preparing read nothing.
                 "EXPLAIN SELECT * FROM item i JOIN item j ON i.kind = j.id; INSERT INTO item VALUES (1, 1, 'y'); commits",
             })
-    void conflictsWithWhatItReadAndNothingElse(String read, String change, String outcome) {
+    void conflictsOnlyWithChangesToReadData(String read, String change, String outcome) {
         a.run("BEGIN ISOLATION LEVEL SERIALIZABLE");
         a.run(read);
         a.run("INSERT INTO note VALUES (1)");
@@ -78,9 +78,9 @@ class SerializableReadsTest {
         }
     }
 
-    /** The remedy below SERIALIZABLE that docs/transactions.md names. */
+    /** Explicit locks are the documented way to prevent write skew below SERIALIZABLE. */
     @Test
-    void lockingWhatADecisionRestsOnPreventsWriteSkew() {
+    void forUpdatePreventsWriteSkew() {
         for (Concurrent.Connection connection : new Concurrent.Connection[] {a, b}) {
             connection.run("BEGIN ISOLATION LEVEL REPEATABLE READ");
             connection.run("SELECT * FROM note");

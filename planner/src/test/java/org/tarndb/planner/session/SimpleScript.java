@@ -1,6 +1,6 @@
 package org.tarndb.planner.session;
 
-/** What an application with simple statements does; run where no class of Calcite can be loaded. */
+/** A workload of simple statements, which {@link WithoutCalciteTest} runs with Calcite hidden. */
 public final class SimpleScript implements Runnable {
     @Override
     public void run() {

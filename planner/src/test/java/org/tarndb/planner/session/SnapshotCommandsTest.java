@@ -29,7 +29,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.snapshot.RetentionPolicy;
 
-/** PUBLISH TABLE, SHOW and EXPIRE SNAPSHOTS, tags. */
+/** Tests PUBLISH TABLE, SHOW SNAPSHOTS, EXPIRE SNAPSHOTS and the tag statements. */
 class SnapshotCommandsTest {
     private final InMemory db = new InMemory();
     private final Client client = db.connect();
@@ -48,7 +48,7 @@ class SnapshotCommandsTest {
         db.close();
     }
 
-    private static void assertSays(String part, TarnException e) {
+    private static void assertMessageContains(String part, TarnException e) {
         assertTrue(String.valueOf(e.getMessage()).contains(part), e.getMessage());
     }
 
@@ -71,9 +71,9 @@ class SnapshotCommandsTest {
                 MemorySnapshots.at(uri).versions.get(2).info().csn());
     }
 
-    /** Other statements publish what is committed between the beginning of this one and its claim. */
+    /** Simulates other sessions publishing newer versions after this statement has chosen its version. */
     @Test
-    void publishesWhatIsNewerWhereOthersHaveMeanwhile() {
+    void retriesWithNewerVersionAfterConflict() {
         MemoryTable table = MemorySnapshots.at(uri);
         try (Client other = db.connect()) {
             Iterator<Integer> ids = List.of(3, 4, 5).iterator();
@@ -86,7 +86,7 @@ class SnapshotCommandsTest {
             assertEquals("[[T, " + uri + ", 1, 1, 5, 50]]", publish());
         }
         assertEquals(table.publishedCsn, table.versions.get(0).info().csn());
-        assertEquals("[[DONE, null]]", runs(), "one statement is one run");
+        assertEquals("[[DONE, null]]", runs(), "retries must be reported as one run");
     }
 
     private String runs() {
@@ -94,14 +94,14 @@ class SnapshotCommandsTest {
     }
 
     @Test
-    void aDatabaseThatIsOlderThanWhatIsPublishedIsRefused() {
+    void rejectsDatabaseOlderThanPublishedVersion() {
         MemoryTable table = MemorySnapshots.at(uri);
         AtomicInteger attempts = new AtomicInteger();
         table.onPublish = attempts::incrementAndGet;
         table.publishedCsn = db.database().confirmedVersion().csn() + 1;
         TarnException e = client.fails(ErrorCode.PUBLICATION_OUTDATED, "PUBLISH TABLE t TO '" + uri + "'");
         assertEquals("40001", e.code().sqlState());
-        assertEquals(1, attempts.get(), "it has no newer version");
+        assertEquals(1, attempts.get(), "must not retry without a newer version");
         try (Client other = db.connect()) {
             table.onPublish = () -> {
                 attempts.incrementAndGet();
@@ -110,7 +110,7 @@ class SnapshotCommandsTest {
             };
             client.fails(ErrorCode.PUBLICATION_OUTDATED, "PUBLISH TABLE t TO '" + uri + "'");
         }
-        assertEquals(21, attempts.get(), "it ends, though there is always a newer one");
+        assertEquals(21, attempts.get(), "retries must be bounded");
         assertEquals("[[FAILED, 40001], [FAILED, 40001]]", runs(), "one for each statement");
     }
 
@@ -124,7 +124,7 @@ class SnapshotCommandsTest {
     }
 
     @Test
-    void namesTheColumnsOfItsRows() {
+    void describesResultColumns() {
         Prepared publish = client.session().prepare("PUBLISH TABLE t TO '" + uri + "'");
         assertEquals(StatementKind.QUERY, publish.kind());
         assertEquals(
@@ -133,13 +133,13 @@ class SnapshotCommandsTest {
     }
 
     @Test
-    void refusesATransactionsOwnChanges() {
+    void rejectsUncommittedChanges() {
         client.run("BEGIN");
-        publish(); // a transaction that has changed nothing leaves nothing out
+        publish(); // Allowed, because the transaction has no uncommitted changes.
         client.run("INSERT INTO t VALUES (3, 'three')");
         TarnException e = client.fails(ErrorCode.ACTIVE_TRANSACTION, "PUBLISH TABLE t TO '" + uri + "'");
         assertEquals("25001", e.code().sqlState());
-        assertSays("commit or roll back first", e);
+        assertMessageContains("commit or roll back first", e);
         client.run("ROLLBACK");
         client.run("BEGIN");
         client.run("CREATE TABLE u (a INT)");
@@ -149,23 +149,23 @@ class SnapshotCommandsTest {
     }
 
     @Test
-    void publishesWhatIsNoTableOfUsersNever() {
+    void rejectsInvalidTableList() {
         TarnException e =
                 client.fails(ErrorCode.WRONG_OBJECT_TYPE, "PUBLISH TABLE information_schema.tables TO '" + uri + "'");
-        assertSays("INFORMATION_SCHEMA", e);
+        assertMessageContains("INFORMATION_SCHEMA", e);
         client.fails(ErrorCode.UNDEFINED_TABLE, "PUBLISH TABLE t, missing TO '" + uri + "'");
         client.fails(ErrorCode.UNDEFINED_SCHEMA, "PUBLISH TABLE s.t TO '" + uri + "'");
         client.run("CREATE SCHEMA s");
         client.run("CREATE TABLE s.t (a INT)");
         e = client.fails(ErrorCode.INVALID_PARAMETER_VALUE, "PUBLISH TABLE t, s.t TO '" + uri + "'");
-        assertSays("T and S.T", e);
+        assertMessageContains("T and S.T", e);
         e = client.fails(ErrorCode.INVALID_PARAMETER_VALUE, "PUBLISH TABLE t, t TO '" + uri + "'");
-        assertSays("twice", e);
+        assertMessageContains("twice", e);
         assertTrue(MemorySnapshots.at(uri).versions.isEmpty());
     }
 
     @Test
-    void givesOptionsAsText() {
+    void passesOptionsAsText() {
         client.run("PUBLISH TABLE t TO '" + uri + "' WITH (Manifest_Store = JDBC, target_file_size = '64MB', n = 5,"
                 + " compress = TRUE, \"Quoted\" = \"Word\", r = DEFAULT)");
         assertEquals(
@@ -184,7 +184,7 @@ class SnapshotCommandsTest {
     }
 
     @Test
-    void takesOptionsFromTheLocation() {
+    void readsOptionsFromUri() {
         client.run("PUBLISH TABLE t TO '" + uri + "?Region=eu-west-1&key=a%26b+c%3D' WITH (path_style = TRUE)");
         assertEquals(
                 Map.of("region", "eu-west-1", "key", "a&b+c=", "path_style", "true"), MemorySnapshots.at(uri).options);
@@ -193,7 +193,7 @@ class SnapshotCommandsTest {
     }
 
     @Test
-    void refusesWhatIsNoLocation() {
+    void rejectsInvalidLocation() {
         client.fails(ErrorCode.INVALID_PARAMETER_VALUE, "SHOW SNAPSHOTS FROM ' '");
         client.fails(ErrorCode.INVALID_PARAMETER_VALUE, "SHOW SNAPSHOTS FROM '?a=b'");
         TarnException e = client.fails(ErrorCode.INVALID_PARAMETER_VALUE, "SHOW SNAPSHOTS FROM 'x?secret=%zz'");
@@ -240,7 +240,7 @@ class SnapshotCommandsTest {
         client.run("DROP TAG first ON '" + uri + "'");
         client.run("DROP TAG IF EXISTS first ON '" + uri + "'");
         TarnException e = client.fails(ErrorCode.UNDEFINED_OBJECT, "DROP TAG first ON '" + uri + "'");
-        assertSays("'first'", e);
+        assertMessageContains("'first'", e);
         client.fails(ErrorCode.SNAPSHOT_NOT_FOUND, "CREATE TAG x ON '" + uri + "' VERSION 9");
         client.fails(ErrorCode.INVALID_PARAMETER_VALUE, "CREATE TAG x ON '" + uri + "' VERSION 0");
         client.fails(ErrorCode.INVALID_PARAMETER_VALUE, "CREATE TAG x ON '" + uri + "' VERSION 1.5");
@@ -285,7 +285,7 @@ class SnapshotCommandsTest {
     }
 
     @Test
-    void takesAnIntervalAsParameter() {
+    void acceptsIntervalParameter() {
         publish();
         Prepared expire = client.session().prepare("EXPIRE SNAPSHOTS FROM '" + uri + "' RETAIN ? VERSIONS AND ?");
         assertEquals(List.of(SqlType.BIGINT, SqlType.INTERVAL_DAY_TIME), expire.parameterTypes());
@@ -298,7 +298,7 @@ class SnapshotCommandsTest {
     }
 
     @Test
-    void takesTheAgeOfOrphans() {
+    void acceptsOrphanAge() {
         publish();
         assertEquals(Duration.ofDays(3), orphanAge("orphans_older_than = DEFAULT"));
         assertEquals(Duration.ofHours(5), orphanAge("Orphans_Older_Than = INTERVAL '5' HOUR, region = 'x'"));
@@ -316,27 +316,27 @@ class SnapshotCommandsTest {
     }
 
     @Test
-    void refusesOtherRetentions() {
+    void rejectsInvalidRetention() {
         publish();
         String expire = "EXPIRE SNAPSHOTS FROM '" + uri + "' RETAIN ";
         TarnException e = client.fails(ErrorCode.INVALID_PARAMETER_VALUE, expire + "INTERVAL '1' MONTH");
-        assertSays("days", e);
+        assertMessageContains("days", e);
         client.fails(ErrorCode.INVALID_PARAMETER_VALUE, expire + "INTERVAL '1-6' YEAR TO MONTH");
         client.fails(ErrorCode.INVALID_PARAMETER_VALUE, expire + "INTERVAL '-1' DAY");
         client.fails(ErrorCode.INVALID_DATETIME, expire + "INTERVAL 'soon' DAY");
         client.fails(ErrorCode.INVALID_PARAMETER_VALUE, expire + "0 VERSIONS");
         e = client.fails(ErrorCode.INVALID_PARAMETER_VALUE, expire + "5");
-        assertSays("RETAIN 10 VERSIONS", e);
+        assertMessageContains("RETAIN 10 VERSIONS", e);
         client.fails(ErrorCode.INVALID_PARAMETER_VALUE, expire + "? VERSIONS", 0);
         client.fails(ErrorCode.INVALID_PARAMETER_VALUE, expire + "?", (Object) null);
         assertNull(MemorySnapshots.at(uri).policy);
     }
 
     @Test
-    void givesTheErrorsOfTheProvider() {
+    void propagatesProviderErrors() {
         client.fails(ErrorCode.SNAPSHOT_NOT_FOUND, "SHOW SNAPSHOTS FROM '" + uri + "'");
         client.fails(ErrorCode.SNAPSHOT_NOT_FOUND, "EXPIRE SNAPSHOTS FROM '" + uri + "' RETAIN 1 VERSIONS");
-        MemorySnapshots.at(uri).failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "the store is away");
+        MemorySnapshots.at(uri).failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "store is unavailable");
         for (String statement : List.of(
                 "PUBLISH TABLE t TO '%s'",
                 "SHOW SNAPSHOTS FROM '%s'",
@@ -348,14 +348,14 @@ class SnapshotCommandsTest {
     }
 
     @Test
-    void publishingCanBeCancelled() {
+    void cancelsPublishing() {
         MemorySnapshots.at(uri).onRow = client::cancel;
         client.fails(ErrorCode.QUERY_CANCELED, "PUBLISH TABLE t TO '" + uri + "'");
         assertTrue(MemorySnapshots.at(uri).versions.isEmpty());
     }
 
     @Test
-    void showsHowFarItIs() {
+    void reportsProgress() {
         String columns =
                 "publication_name, table_schema, table_name, location, phase, rows_done, rows_total, bytes_written";
         List<String> seen = new ArrayList<>();
@@ -378,7 +378,7 @@ class SnapshotCommandsTest {
     }
 
     @Test
-    void explainShowsTheCommandInWordsOfSql() {
+    void explainShowsCommandName() {
         for (String command : List.of(
                 "PUBLISH TABLE| t TO '" + uri + "?key=secret'",
                 "SHOW SNAPSHOTS| FROM '" + uri + "'",
@@ -400,8 +400,8 @@ class SnapshotCommandsTest {
                 "COMMIT|",
                 "ROLLBACK TO SAVEPOINT| s",
                 "CHECKPOINT|")) {
-            String words = command.substring(0, command.indexOf('|'));
-            assertEquals("[[" + words + "]]", client.text("EXPLAIN " + command.replace("|", "")));
+            String commandName = command.substring(0, command.indexOf('|'));
+            assertEquals("[[" + commandName + "]]", client.text("EXPLAIN " + command.replace("|", "")));
         }
         assertTrue(MemorySnapshots.at(uri).versions.isEmpty());
     }

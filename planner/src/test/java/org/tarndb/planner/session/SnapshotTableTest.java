@@ -28,7 +28,7 @@ import org.tarndb.txn.snapshot.ColumnRange;
 import org.tarndb.txn.snapshot.SnapshotColumn;
 import org.tarndb.txn.snapshot.VersionChoice;
 
-/** {@code SELECT ... FROM snapshot(...)}. */
+/** Tests {@code SELECT ... FROM snapshot(...)}. */
 class SnapshotTableTest {
     private static final List<SnapshotColumn> COLUMNS = List.of(
             new SnapshotColumn("ID", SqlType.INTEGER, false),
@@ -84,14 +84,14 @@ class SnapshotTableTest {
         return table.requests.get(table.requests.size() - 1);
     }
 
-    private static void assertSays(String part, TarnException e) {
+    private static void assertMessageContains(String part, TarnException e) {
         assertTrue(String.valueOf(e.getMessage()).contains(part), e.getMessage());
     }
 
-    // --- in FROM
+    // Use in the FROM clause
 
     @Test
-    void isATableInFrom() {
+    void worksAsTableReference() {
         client.run("CREATE TABLE t (id INT PRIMARY KEY, v VARCHAR(10))");
         client.run("INSERT INTO t VALUES (1, 'a'), (3, 'c'), (4, 'd')");
         assertEquals(
@@ -128,7 +128,7 @@ class SnapshotTableTest {
     }
 
     @Test
-    void changesRowsOfTables() {
+    void worksAsDmlSource() {
         client.run("CREATE TABLE r AS SELECT * FROM " + snapshot);
         assertEquals("[[1, one, 10], [2, null, 20], [3, three, null]]", client.text("SELECT * FROM r ORDER BY id"));
         client.run("CREATE TABLE i (id INT PRIMARY KEY, name VARCHAR(10))");
@@ -145,7 +145,7 @@ class SnapshotTableTest {
     }
 
     @Test
-    void isReadBesideEarlierVersionsOfTables() {
+    void joinsWithHistoricalTable() {
         client.run("SET DATABASE RETENTION INTERVAL '1' HOUR");
         client.run("CREATE TABLE t (id INT PRIMARY KEY)");
         client.run("INSERT INTO t VALUES (1), (2)");
@@ -159,7 +159,7 @@ class SnapshotTableTest {
     }
 
     @Test
-    void isNotLockedAndLetsOthersBe() {
+    void allowsLockingOnlyOtherTables() {
         client.run("CREATE TABLE t (id INT PRIMARY KEY)");
         client.run("INSERT INTO t VALUES (1), (2)");
         assertEquals(
@@ -172,11 +172,11 @@ class SnapshotTableTest {
         TarnException e = client.fails(
                 ErrorCode.FEATURE_NOT_SUPPORTED,
                 "SELECT t.id FROM t JOIN " + snapshot + " s ON s.id = t.id FOR UPDATE OF s");
-        assertSays("function in FROM", e);
+        assertMessageContains("function in FROM", e);
     }
 
     @Test
-    void namesItsColumnsAndNoTable() {
+    void resultColumnsHaveNoSourceTable() {
         Prepared prepared = client.session().prepare("SELECT s.*, s.id AS x FROM " + snapshot + " s");
         assertEquals(
                 List.of(
@@ -188,10 +188,10 @@ class SnapshotTableTest {
         assertNothingIsOpen();
     }
 
-    // --- what is asked of the provider
+    // Projection and filter pushdown
 
     @Test
-    void asksForTheColumnsItUses() {
+    void pushesDownProjection() {
         client.run("SELECT n FROM " + snapshot);
         assertEquals(List.of(2), lastRequest().columns());
         client.run("SELECT name FROM " + snapshot + " WHERE n + 1 > 5");
@@ -214,7 +214,7 @@ class SnapshotTableTest {
     }
 
     @Test
-    void asksForRangesOfColumns() {
+    void pushesDownRanges() {
         assertEquals(List.of(id(2L, true, 2L, true)), ranges("id = 2"));
         assertEquals(List.of(id(null, true, 2L, true)), ranges("id <= 2"));
         assertEquals(List.of(id(null, true, 1L, true)), ranges("id < 2"));
@@ -239,7 +239,7 @@ class SnapshotTableTest {
     }
 
     @Test
-    void readsNothingWhereNoRowCanBe() {
+    void skipsScanForEmptyRange() {
         int before = table.requests.size();
         assertEquals("[]", client.text("SELECT id FROM " + snapshot + " WHERE id = ?", (Object) null));
         assertEquals("[]", client.text("SELECT id FROM " + snapshot + " WHERE id > ? AND id < ?", 3, 3));
@@ -247,9 +247,8 @@ class SnapshotTableTest {
         assertEquals(before, table.requests.size());
     }
 
-    /** Each outer row has its own range. */
     @Test
-    void asksForRangesOfOuterRows() {
+    void supportsCorrelatedRanges() {
         client.run("CREATE TABLE t (id INT PRIMARY KEY)");
         client.run("INSERT INTO t VALUES (1), (3)");
         String sql = "SELECT t.id, (SELECT MAX(s.name) FROM " + snapshot + " s WHERE s.id <= t.id AND s.id > t.id - 1)"
@@ -259,14 +258,14 @@ class SnapshotTableTest {
     }
 
     @Test
-    void checksConditionsAgain() {
+    void rechecksPushedDownFilters() {
         table.ignoresRanges = true;
         assertEquals("[[2]]", client.text("SELECT id FROM " + snapshot + " WHERE id = 2"));
         assertEquals("[[1], [3]]", client.text("SELECT id FROM " + snapshot + " WHERE id IN (1, 3) ORDER BY id"));
     }
 
     @Test
-    void readsFewRowsForFew() {
+    void limitStopsScanEarly() {
         addMany(5000);
         assertEquals("[[0]]", client.text("SELECT id FROM " + snapshot + " LIMIT 1"));
         assertTrue(table.rowsRead <= 64, table.rowsRead + " rows were read");
@@ -274,14 +273,14 @@ class SnapshotTableTest {
     }
 
     @Test
-    void explainShowsWhatIsRead() {
+    void explainShowsPushdown() {
         assertEquals(
                 List.of(
                         "Filter (($0 = 'x') AND ($1 >= 1))  rows=0",
-                        "  SnapshotScan memory:table/explainShowsWhatIsRead version 1 (NAME, ID)"
+                        "  SnapshotScan memory:table/explainShowsPushdown version 1 (NAME, ID)"
                                 + " range ID in [1, ), NAME = 'x'  rows=3"),
                 client
-                        .rows("EXPLAIN SELECT name, id FROM snapshot('memory:table/explainShowsWhatIsRead?key=secret')"
+                        .rows("EXPLAIN SELECT name, id FROM snapshot('memory:table/explainShowsPushdown?key=secret')"
                                 + " WHERE name = 'x' AND id >= 1")
                         .stream()
                         .map(line -> String.valueOf(line.get(0)))
@@ -289,14 +288,14 @@ class SnapshotTableTest {
         assertEquals(Map.of("key", "secret"), table.options);
     }
 
-    // --- versions
+    // Version selection
 
     private String idsOf(String version) {
         return client.text("SELECT id FROM " + snapshot.replace(")", ", " + version + ")") + " ORDER BY id");
     }
 
     @Test
-    void readsTheVersionThatIsMeant() {
+    void selectsVersionByNumberTagOrTime() {
         add(row(4, "four", 4L));
         add(row(5, "five", 5L));
         table.retag(table.versions.get(1), "monday", true);
@@ -310,9 +309,9 @@ class SnapshotTableTest {
         assertEquals(new VersionChoice.Tag("monday"), table.opened.get(table.opened.size() - 7));
     }
 
-    /** One text, one plan cache, two time zones. */
+    /** Runs the same SQL in two time zones, so that a wrongly cached plan would be detected. */
     @Test
-    void aTimeWithoutZoneIsTheSessions() {
+    void interpretsTimestampInSessionZone() {
         add(row(4, "four", 4L));
         client.run("SET TIME ZONE '+00:00'");
         assertEquals("[[4]]", idsOf("TIMESTAMP '2024-01-01 01:30:00'"));
@@ -321,7 +320,7 @@ class SnapshotTableTest {
     }
 
     @Test
-    void aPreparedStatementReadsTheLatestVersion() {
+    void preparedStatementReadsLatestVersion() {
         Prepared prepared = client.session().prepare("SELECT * FROM " + snapshot + " WHERE id > ? ORDER BY id");
         assertEquals("[[2, null, 20], [3, three, null]]", run(prepared, 1));
         add(row(7, "seven", 7L));
@@ -329,15 +328,15 @@ class SnapshotTableTest {
         table.add(Instant.EPOCH, List.of(COLUMNS.get(0)), List.<@Nullable Object[]>of(new Object[] {8L}), 1);
         assertEquals("[[8]]", run(prepared, 1));
         assertEquals("[[8]]", client.text("SELECT * FROM " + snapshot + " WHERE id > ? ORDER BY id", 1));
-        table.versions.clear(); // dropped and made anew, with the same number
+        table.versions.clear(); // Simulates dropping and recreating the table.
         table.add(Instant.EPOCH, COLUMNS.subList(0, 2), List.<@Nullable Object[]>of(new Object[] {9L, "nine"}), 1);
         assertEquals("[[9, nine]]", run(prepared, 1));
         assertNothingIsOpen();
     }
 
-    /** Its versions are numbered from 1 again. */
+    /** The recreated table reuses version number 1. */
     @Test
-    void aPreparedStatementSeesThatTheTableWasMadeAnew() {
+    void preparedStatementDetectsRecreatedTable() {
         Prepared prepared = client.session().prepare("SELECT * FROM " + snapshot);
         table.versions.clear();
         table.add(Instant.EPOCH, COLUMNS.subList(1, 2), List.<@Nullable Object[]>of(new Object[] {"new"}), 1);
@@ -356,7 +355,7 @@ class SnapshotTableTest {
     }
 
     @Test
-    void aStatementReadsOneVersion() {
+    void statementReadsSingleVersion() {
         List<Long> published = new ArrayList<>();
         table.onRow = () -> {
             published.add(1L);
@@ -370,7 +369,7 @@ class SnapshotTableTest {
     }
 
     @Test
-    void rowsStayOfTheirVersionWhileTheyAreRead() {
+    void openResultKeepsItsVersion() {
         Result result = client.execute("SELECT id FROM " + snapshot);
         add(row(9, "nine", 9L));
         Rows rows = result.rows();
@@ -380,10 +379,10 @@ class SnapshotTableTest {
         assertEquals("[[1], [2], [3]]", Client.readAll(rows).toString());
     }
 
-    // --- errors, cancels, closing
+    // Errors, cancellation and cleanup
 
     @Test
-    void refusesOtherArguments() {
+    void rejectsInvalidArguments() {
         for (String arguments : List.of(
                 "",
                 "1",
@@ -401,23 +400,23 @@ class SnapshotTableTest {
             client.fails(ErrorCode.INVALID_PARAMETER_VALUE, "SELECT * FROM snapshot(" + arguments + ")");
         }
         TarnException e = client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "SELECT * FROM snapshot(?)", "x");
-        assertSays("when the statement is planned", e);
+        assertMessageContains("when the statement is planned", e);
         client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "SELECT * FROM snapshot('x', ?)", 1);
         client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "SELECT * FROM " + snapshot + " WITH ORDINALITY");
         client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "SELECT * FROM other('x')");
         client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "SELECT * FROM s.snapshot('x')");
         e = client.fails(ErrorCode.UNDEFINED_COLUMN, "SELECT missing FROM " + snapshot);
-        assertSays("MISSING", e);
+        assertMessageContains("MISSING", e);
         e = client.fails(ErrorCode.UNDEFINED_COLUMN, "SELECT s.missing FROM " + snapshot + " s");
         assertEquals(-1, String.valueOf(e.getMessage()).indexOf('\u0000'), e.getMessage());
     }
 
     @Test
-    void givesTheErrorsOfTheProvider() {
+    void propagatesProviderErrors() {
         client.fails(ErrorCode.SNAPSHOT_NOT_FOUND, "SELECT * FROM snapshot('memory:table/nowhere')");
         client.fails(ErrorCode.SNAPSHOT_NOT_FOUND, "SELECT * FROM " + snapshot.replace(")", ", 'missing')"));
         Prepared prepared = client.session().prepare("SELECT * FROM " + snapshot);
-        table.failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "the store is away");
+        table.failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "store is unavailable");
         client.fails(ErrorCode.OBJECT_STORE_FAILED, "SELECT * FROM " + snapshot);
         client.fails(ErrorCode.OBJECT_STORE_FAILED, "CREATE TABLE r AS SELECT * FROM " + snapshot);
         assertEquals(
@@ -428,7 +427,7 @@ class SnapshotTableTest {
     }
 
     @Test
-    void closesAfterAnErrorInTheMiddle() {
+    void closesAfterReadError() {
         addMany(100);
         table.onRow = () -> {
             if (table.rowsRead > 40) {
@@ -471,7 +470,7 @@ class SnapshotTableTest {
     }
 
     @Test
-    void canBeCancelledBetweenBatches() {
+    void cancelsBetweenBatches() {
         addMany(5000);
         table.onRow = () -> {
             if (table.rowsRead == 100) {
@@ -484,18 +483,18 @@ class SnapshotTableTest {
     }
 
     @Test
-    void countsAgainstTheMemoryOfAQuery() {
+    void countsAgainstQueryMemoryLimit() {
         String large = "x".repeat((int) (MemoryBudget.DEFAULT_BYTES / 2));
         List<SnapshotColumn> columns =
                 List.of(COLUMNS.get(0), COLUMNS.get(1), new SnapshotColumn("B", SqlType.VARCHAR, true));
         table.add(Instant.EPOCH, columns, List.<@Nullable Object[]>of(new @Nullable Object[] {1L, large, large}), 1);
         TarnException e = client.fails(ErrorCode.OUT_OF_MEMORY, "SELECT name, b FROM " + snapshot);
-        assertSays("a scan of a published table", e);
+        assertMessageContains("a scan of a published table", e);
         assertNothingIsOpen();
         assertEquals("[[1]]", client.text("SELECT id FROM " + snapshot));
     }
 
-    /** What large values a batch has is given back before the next one. */
+    /** The memory charged for a batch must be released before the next batch is read. */
     @Test
     void holdsOneBatchAtATime() {
         String large = "x".repeat(4 << 20);
@@ -509,10 +508,10 @@ class SnapshotTableTest {
     }
 
     @Test
-    void aNullWhereNoneMayBeIsCorruption() {
+    void reportsNullInRequiredColumnAsCorruption() {
         table.add(Instant.EPOCH, COLUMNS, List.<@Nullable Object[]>of(new @Nullable Object[] {null, "x", 1L}), 1);
         TarnException e = client.fails(ErrorCode.SNAPSHOT_CORRUPTED, "SELECT id FROM " + snapshot);
-        assertSays("column ID", e);
+        assertMessageContains("column ID", e);
         assertEquals("[[x]]", client.text("SELECT name FROM " + snapshot));
     }
 
@@ -522,25 +521,25 @@ class SnapshotTableTest {
         client.run("SET STATEMENT_TIMEOUT = 1");
         table.onRow = () -> {
             if (table.rowsRead == 100) {
-                awaitCancelled();
+                awaitCanceled();
             }
         };
         client.fails(ErrorCode.QUERY_TIMEOUT, "SELECT SUM(n) FROM " + snapshot);
         assertNothingIsOpen();
     }
 
-    private void awaitCancelled() {
-        CountDownLatch cancelled = new CountDownLatch(1);
-        table.cancellation.onCancel(cancelled::countDown);
+    private void awaitCanceled() {
+        CountDownLatch canceled = new CountDownLatch(1);
+        table.cancellation.onCancel(canceled::countDown);
         try {
-            assertTrue(cancelled.await(30, TimeUnit.SECONDS), "the time-out did not come");
+            assertTrue(canceled.await(30, TimeUnit.SECONDS), "statement did not time out");
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
     }
 
     @Test
-    void aFailedPlanLeavesNothingOpen() {
+    void closesAfterPlanningError() {
         client.fails(ErrorCode.UNDEFINED_TABLE, "SELECT * FROM " + snapshot + " s JOIN missing ON TRUE");
         assertNothingIsOpen();
     }

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.tarndb.planner.api.ResultColumn;
 
-/** Published values of all types are what they were, and conditions on them select what they select of the table. */
+/** Tests that table snapshots preserve values of every type, and that filters match the same rows as on the table. */
 class SnapshotTypesTest {
     private static final String URI = "memory:types";
     private static final InMemory DB = new InMemory();
     private static final Client CLIENT = DB.connect();
 
-    /** A column's type, and literals of it in ascending order. */
+    /** A column with sample literals in ascending order. */
     private record Column(String name, String type, List<String> literals) {}
 
     private static final List<Column> COLUMNS = List.of(
@@ -82,9 +82,9 @@ class SnapshotTypesTest {
         return from.get(random.nextInt(from.size()));
     }
 
-    /** Binary values, which have no text here, are compared by EXCEPT. */
+    /** Byte arrays have no useful string form, so they are compared with EXCEPT. */
     @Test
-    void valuesAndTypesAreKept() {
+    void preservesValuesAndTypes() {
         String table = CLIENT.text("SELECT * FROM t ORDER BY id").replaceAll("\\[B@\\w+", "bytes");
         String snapshot =
                 CLIENT.text("SELECT * FROM snapshot('" + URI + "') ORDER BY id").replaceAll("\\[B@\\w+", "bytes");
@@ -104,9 +104,9 @@ class SnapshotTypesTest {
                 .toList();
     }
 
-    /** The provider leaves out all that is outside the ranges it is given: one that is too narrow loses rows. */
+    /** The fake provider omits every row outside the pushed-down ranges, so a range that is too narrow loses rows. */
     @Test
-    void conditionsSelectTheRowsTheySelectOfTheTable() {
+    void filtersMatchSourceTable() {
         long seed = 20240229;
         Random random = new Random(seed);
         for (int i = 0; i < 60; i++) {

@@ -24,13 +24,13 @@ class StatementTimerTest {
         return new Env(system.files(), scheduler, scheduler, scheduler, system.entropy());
     }
 
-    /** Lets virtual time pass. */
+    /** Advances the simulated clock. */
     private static void sleep(DeterministicScheduler scheduler, long nanos) throws InterruptedException {
         scheduler.await(new Signal(), scheduler.nanoTime() + nanos);
     }
 
     @Test
-    void cancelsInTheOrderOfDeadlines() throws InterruptedException {
+    void cancelsInDeadlineOrder() throws InterruptedException {
         try (DeterministicScheduler scheduler = new DeterministicScheduler(1);
                 StatementTimer timer = new StatementTimer(env(scheduler), "test")) {
             Cancellation late = new Cancellation();
@@ -48,13 +48,12 @@ class StatementTimerTest {
         }
     }
 
-    /** A machine may have no thread to give for a moment. */
     @Test
-    void aThreadThatCannotStartIsStartedLater() throws InterruptedException {
+    void retriesStartingTimerThread() throws InterruptedException {
         try (DeterministicScheduler scheduler = new DeterministicScheduler(3)) {
-            AtomicInteger refusals = new AtomicInteger(2);
+            AtomicInteger remainingFailures = new AtomicInteger(2);
             Threads threads = (name, body) -> {
-                if (refusals.getAndDecrement() > 0) {
+                if (remainingFailures.getAndDecrement() > 0) {
                     throw new OutOfMemoryError("unable to create native thread");
                 }
                 return scheduler.start(name, body);
@@ -62,20 +61,20 @@ class StatementTimerTest {
             Env system = Env.system();
             Env env = new Env(system.files(), scheduler, scheduler, threads, system.entropy());
             try (StatementTimer timer = new StatementTimer(env, "test")) {
-                Cancellation refused = new Cancellation();
-                assertThrows(OutOfMemoryError.class, () -> timer.schedule(refused, SECOND));
-                assertThrows(OutOfMemoryError.class, () -> timer.schedule(refused, SECOND));
+                Cancellation unscheduled = new Cancellation();
+                assertThrows(OutOfMemoryError.class, () -> timer.schedule(unscheduled, SECOND));
+                assertThrows(OutOfMemoryError.class, () -> timer.schedule(unscheduled, SECOND));
                 Cancellation statement = new Cancellation();
                 timer.schedule(statement, SECOND);
                 sleep(scheduler, 2 * SECOND);
                 assertTrue(statement.isCancelled());
-                assertFalse(refused.isCancelled(), "that statement did not begin");
+                assertFalse(unscheduled.isCancelled(), "that statement did not begin");
             }
         }
     }
 
     @Test
-    void leavesAloneWhatIsOver() throws InterruptedException {
+    void doesNotCancelFinishedStatement() throws InterruptedException {
         try (DeterministicScheduler scheduler = new DeterministicScheduler(2);
                 StatementTimer timer = new StatementTimer(env(scheduler), "test")) {
             Cancellation statement = new Cancellation();

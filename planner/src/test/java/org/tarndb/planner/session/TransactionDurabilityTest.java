@@ -13,18 +13,18 @@ import org.tarndb.storage.journal.SyncPolicy;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
 
-/** The transaction mode DURABILITY: what a commit waits for, and what a power cut leaves. */
+/** Tests the DURABILITY transaction mode: when commits are forced, and which commits survive a power failure. */
 class TransactionDurabilityTest {
     private static final Path DIRECTORY = Path.of("/db").toAbsolutePath();
 
     /** A database on simulated files. */
-    private static final class OnFiles implements AutoCloseable {
+    private static final class SimulatedDatabase implements AutoCloseable {
         final SimulatedFileSystem files;
         final Database database;
         final SqlEngine engine;
         final Client client;
 
-        OnFiles(SimulatedFileSystem files, SyncPolicy policy) {
+        SimulatedDatabase(SimulatedFileSystem files, SyncPolicy policy) {
             this.files = files;
             this.database = Database.open(
                     DIRECTORY, files.env(1), DatabaseOptions.defaults().withSync(policy));
@@ -32,8 +32,8 @@ class TransactionDurabilityTest {
             this.client = new Client(engine);
         }
 
-        static OnFiles create(SyncPolicy policy) {
-            OnFiles db = new OnFiles(new SimulatedFileSystem(), policy);
+        static SimulatedDatabase create(SyncPolicy policy) {
+            SimulatedDatabase db = new SimulatedDatabase(new SimulatedFileSystem(), policy);
             db.client.run("SET TRANSACTION DURABILITY SYNC");
             db.client.run("CREATE TABLE t (id INT PRIMARY KEY)");
             return db;
@@ -55,32 +55,32 @@ class TransactionDurabilityTest {
         }
     }
 
-    private static List<List<@Nullable Object>> found(SimulatedFileSystem files) {
-        try (OnFiles db = new OnFiles(files, SyncPolicy.SYNC)) {
+    private static List<List<@Nullable Object>> recoverRows(SimulatedFileSystem files) {
+        try (SimulatedDatabase db = new SimulatedDatabase(files, SyncPolicy.SYNC)) {
             return db.client.rows("SELECT id FROM t ORDER BY id");
         }
     }
 
     @Test
-    void aSyncCommitMakesEarlierOffCommitsDurableToo() {
+    void syncCommitMakesEarlierCommitsDurable() {
         for (long seed = 0; seed < 10; seed++) {
-            try (OnFiles db = OnFiles.create(SyncPolicy.OFF)) {
+            try (SimulatedDatabase db = SimulatedDatabase.create(SyncPolicy.OFF)) {
                 db.insert(1);
                 db.insert(2);
                 db.client.run("START TRANSACTION READ WRITE, DURABILITY SYNC");
                 db.insert(3);
                 db.client.run("COMMIT");
                 db.insert(4);
-                int rows = found(db.files.crash(seed)).size();
+                int rows = recoverRows(db.files.crash(seed)).size();
                 assertTrue(rows == 3 || rows == 4, "seed " + seed + ": " + rows + " rows");
-                assertEquals(4, found(db.files.kill()).size());
+                assertEquals(4, recoverRows(db.files.kill()).size());
             }
         }
     }
 
     @Test
-    void anOffCommitOfASyncDatabaseForcesNothing() {
-        try (OnFiles db = OnFiles.create(SyncPolicy.SYNC)) {
+    void offCommitSkipsForce() {
+        try (SimulatedDatabase db = SimulatedDatabase.create(SyncPolicy.SYNC)) {
             db.insert(1);
             long forces = db.forces();
             db.client.run("SET TRANSACTION DURABILITY OFF");
@@ -90,18 +90,18 @@ class TransactionDurabilityTest {
             db.insert(3);
             db.client.run("COMMIT");
             assertEquals(forces, db.forces());
-            assertEquals(3, found(db.files.kill()).size());
+            assertEquals(3, recoverRows(db.files.kill()).size());
             db.insert(4);
             assertEquals(forces + 1, db.forces(), "the mode was for one transaction");
             for (long seed = 0; seed < 5; seed++) {
-                assertEquals(4, found(db.files.crash(seed)).size());
+                assertEquals(4, recoverRows(db.files.crash(seed)).size());
             }
         }
     }
 
     @Test
-    void aSessionsDurabilityIsForAllItsTransactions() {
-        try (OnFiles db = OnFiles.create(SyncPolicy.SYNC)) {
+    void sessionDurabilityAppliesToEveryTransaction() {
+        try (SimulatedDatabase db = SimulatedDatabase.create(SyncPolicy.SYNC)) {
             assertEquals("[[DEFAULT]]", db.client.text("SHOW TRANSACTION_DURABILITY"));
             db.client.run("SET SESSION CHARACTERISTICS AS TRANSACTION DURABILITY OFF");
             assertEquals("[[OFF]]", db.client.text("SHOW TRANSACTION_DURABILITY"));
@@ -116,15 +116,15 @@ class TransactionDurabilityTest {
             db.client.run("SET TRANSACTION_DURABILITY = DEFAULT");
             db.insert(4);
             for (long seed = 0; seed < 5; seed++) {
-                assertEquals(4, found(db.files.crash(seed)).size());
+                assertEquals(4, recoverRows(db.files.crash(seed)).size());
             }
             db.client.fails(ErrorCode.INVALID_PARAMETER_VALUE, "SET TRANSACTION_DURABILITY = 'sometimes'");
         }
     }
 
     @Test
-    void aTransactionThatHasBegunKeepsItsMode() {
-        try (OnFiles db = OnFiles.create(SyncPolicy.SYNC)) {
+    void rejectsChangeAfterFirstStatement() {
+        try (SimulatedDatabase db = SimulatedDatabase.create(SyncPolicy.SYNC)) {
             db.client.run("BEGIN");
             db.client.run("SET TRANSACTION DURABILITY OFF");
             db.insert(1);

@@ -15,7 +15,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.IsolationLevel;
 
-/** Transactions as a session drives them, by SQL and by calls. */
+/** Tests transaction control through SQL statements and through the session API. */
 class TransactionsTest {
     private final InMemory db = new InMemory();
     private final Client a = db.connect();
@@ -32,30 +32,30 @@ class TransactionsTest {
         db.close();
     }
 
-    private String all(Client client) {
+    private String allRows(Client client) {
         return client.text("SELECT * FROM t");
     }
 
     @Test
-    void inAutoCommitEachStatementIsConfirmed() {
+    void autoCommitCommitsEachStatement() {
         a.run("INSERT INTO t VALUES (3, 30)");
-        assertEquals("[[1, 10], [2, 20], [3, 30]]", all(b));
+        assertEquals("[[1, 10], [2, 20], [3, 30]]", allRows(b));
         assertFalse(a.session().inTransaction());
     }
 
     @Test
-    void withoutAutoCommitTheFirstStatementBegins() {
+    void firstStatementStartsTransaction() {
         a.session().setAutoCommit(false);
         assertFalse(a.session().inTransaction());
         a.run("INSERT INTO t VALUES (3, 30)");
         assertTrue(a.session().inTransaction());
-        assertEquals("[[1, 10], [2, 20]]", all(b));
-        assertEquals("[[1, 10], [2, 20], [3, 30]]", all(a));
+        assertEquals("[[1, 10], [2, 20]]", allRows(b));
+        assertEquals("[[1, 10], [2, 20], [3, 30]]", allRows(a));
         a.session().commit();
-        assertEquals("[[1, 10], [2, 20], [3, 30]]", all(b));
+        assertEquals("[[1, 10], [2, 20], [3, 30]]", allRows(b));
         a.run("DELETE FROM t WHERE id = 3");
         a.session().rollback();
-        assertEquals("[[1, 10], [2, 20], [3, 30]]", all(b));
+        assertEquals("[[1, 10], [2, 20], [3, 30]]", allRows(b));
     }
 
     @Test
@@ -63,24 +63,24 @@ class TransactionsTest {
         a.session().setAutoCommit(false);
         a.run("INSERT INTO t VALUES (3, 30)");
         a.session().setAutoCommit(true);
-        assertEquals("[[1, 10], [2, 20], [3, 30]]", all(b));
+        assertEquals("[[1, 10], [2, 20], [3, 30]]", allRows(b));
     }
 
     @Test
-    void sqlAndCallsDriveTheSameTransaction() {
+    void sqlAndApiShareTransaction() {
         a.run("BEGIN");
         a.run("INSERT INTO t VALUES (3, 30)");
         a.session().rollback();
-        assertEquals("[[1, 10], [2, 20]]", all(a));
+        assertEquals("[[1, 10], [2, 20]]", allRows(a));
         a.session().setAutoCommit(false);
         a.run("INSERT INTO t VALUES (3, 30)");
         a.run("COMMIT");
         assertFalse(a.session().inTransaction());
-        assertEquals("[[1, 10], [2, 20], [3, 30]]", all(b));
+        assertEquals("[[1, 10], [2, 20], [3, 30]]", allRows(b));
     }
 
     @Test
-    void beginInsideATransactionIsRefused() {
+    void rejectsNestedBegin() {
         a.run("BEGIN");
         a.fails(ErrorCode.ACTIVE_TRANSACTION, "BEGIN");
         a.run("ROLLBACK");
@@ -88,14 +88,14 @@ class TransactionsTest {
     }
 
     @Test
-    void anErrorUndoesItsStatementOnly() {
+    void errorUndoesOnlyItsStatement() {
         a.run("BEGIN");
         a.run("INSERT INTO t VALUES (3, 30)");
         a.fails(ErrorCode.UNIQUE_VIOLATION, "INSERT INTO t VALUES (4, 40), (1, 0)");
         a.fails(ErrorCode.DIVISION_BY_ZERO, "INSERT INTO t VALUES (5, 50), (6, 1 / 0)");
-        assertEquals("[[1, 10], [2, 20], [3, 30]]", all(a));
+        assertEquals("[[1, 10], [2, 20], [3, 30]]", allRows(a));
         a.run("COMMIT");
-        assertEquals("[[1, 10], [2, 20], [3, 30]]", all(b));
+        assertEquals("[[1, 10], [2, 20], [3, 30]]", allRows(b));
     }
 
     @Test
@@ -107,27 +107,27 @@ class TransactionsTest {
         a.run("SAVEPOINT two");
         a.run("INSERT INTO t VALUES (5, 50)");
         a.run("ROLLBACK TO SAVEPOINT two");
-        assertEquals("[[1, 10], [2, 20], [3, 30], [4, 40]]", all(a));
+        assertEquals("[[1, 10], [2, 20], [3, 30], [4, 40]]", allRows(a));
         a.run("ROLLBACK TO SAVEPOINT one");
         a.fails(ErrorCode.INVALID_SAVEPOINT, "ROLLBACK TO SAVEPOINT two");
         a.run("INSERT INTO t VALUES (6, 60)");
         a.run("ROLLBACK TO one");
-        assertEquals("[[1, 10], [2, 20], [3, 30]]", all(a));
+        assertEquals("[[1, 10], [2, 20], [3, 30]]", allRows(a));
         a.run("RELEASE SAVEPOINT one");
         a.fails(ErrorCode.INVALID_SAVEPOINT, "ROLLBACK TO SAVEPOINT one");
         a.run("COMMIT");
-        assertEquals("[[1, 10], [2, 20], [3, 30]]", all(b));
+        assertEquals("[[1, 10], [2, 20], [3, 30]]", allRows(b));
     }
 
     @Test
-    void aSavepointOfTheSameNameReplacesTheOlder() {
+    void savepointReplacesOneWithSameName() {
         a.run("BEGIN");
         a.run("SAVEPOINT s");
         a.run("INSERT INTO t VALUES (3, 30)");
         a.run("SAVEPOINT s");
         a.run("INSERT INTO t VALUES (4, 40)");
         a.run("ROLLBACK TO s");
-        assertEquals("[[1, 10], [2, 20], [3, 30]]", all(a));
+        assertEquals("[[1, 10], [2, 20], [3, 30]]", allRows(a));
         a.run("RELEASE s");
         a.fails(ErrorCode.INVALID_SAVEPOINT, "RELEASE s");
     }
@@ -144,56 +144,56 @@ class TransactionsTest {
     }
 
     @Test
-    void readCommittedSeesWhatIsConfirmedMeanwhile() {
+    void readCommittedSeesConcurrentCommits() {
         a.run("BEGIN");
-        assertEquals("[[1, 10], [2, 20]]", all(a));
+        assertEquals("[[1, 10], [2, 20]]", allRows(a));
         b.run("INSERT INTO t VALUES (3, 30)");
-        assertEquals("[[1, 10], [2, 20], [3, 30]]", all(a));
+        assertEquals("[[1, 10], [2, 20], [3, 30]]", allRows(a));
     }
 
     @Test
     void repeatableReadSeesOneSnapshot() {
         a.run("BEGIN ISOLATION LEVEL REPEATABLE READ");
-        assertEquals("[[1, 10], [2, 20]]", all(a));
+        assertEquals("[[1, 10], [2, 20]]", allRows(a));
         b.run("INSERT INTO t VALUES (3, 30)");
         b.run("UPDATE t SET v = 11 WHERE id = 1");
-        assertEquals("[[1, 10], [2, 20]]", all(a));
+        assertEquals("[[1, 10], [2, 20]]", allRows(a));
         a.run("COMMIT");
-        assertEquals("[[1, 11], [2, 20], [3, 30]]", all(a));
+        assertEquals("[[1, 11], [2, 20], [3, 30]]", allRows(a));
         assertEquals(IsolationLevel.READ_COMMITTED, a.session().isolation());
     }
 
     @Test
-    void aSerializationFailureEndsTheTransaction() {
+    void serializationFailureEndsTransaction() {
         a.session().setIsolation(IsolationLevel.REPEATABLE_READ);
         a.session().setAutoCommit(false);
         a.run("INSERT INTO t VALUES (3, 30)");
         b.run("UPDATE t SET v = 11 WHERE id = 1");
         a.fails(ErrorCode.SERIALIZATION_FAILURE, "UPDATE t SET v = 12 WHERE id = 1");
         assertFalse(a.session().inTransaction());
-        assertEquals("[[1, 11], [2, 20]]", all(a));
+        assertEquals("[[1, 11], [2, 20]]", allRows(a));
         a.run("UPDATE t SET v = 12 WHERE id = 1");
         a.session().commit();
-        assertEquals("[[1, 12], [2, 20]]", all(b));
+        assertEquals("[[1, 12], [2, 20]]", allRows(b));
     }
 
     @Test
-    void aBlockWhoseTransactionEndedRefusesStatementsUntilItEnds() {
+    void abortedBlockRejectsStatements() {
         a.run("BEGIN ISOLATION LEVEL REPEATABLE READ");
-        all(a);
+        allRows(a);
         b.run("UPDATE t SET v = 11 WHERE id = 1");
         a.fails(ErrorCode.SERIALIZATION_FAILURE, "UPDATE t SET v = 12 WHERE id = 1");
         a.fails(ErrorCode.TRANSACTION_ABORTED, "INSERT INTO t VALUES (3, 30)");
         a.fails(ErrorCode.TRANSACTION_ABORTED, "SELECT * FROM t");
         a.fails(ErrorCode.TRANSACTION_ABORTED, "COMMIT");
         a.run("INSERT INTO t VALUES (3, 30)");
-        assertEquals("[[1, 11], [2, 20], [3, 30]]", all(b));
+        assertEquals("[[1, 11], [2, 20], [3, 30]]", allRows(b));
     }
 
     @Test
-    void aReadOnlyTransactionRefusesChanges() {
+    void readOnlyTransactionRejectsWrites() {
         a.run("BEGIN READ ONLY");
-        all(a);
+        allRows(a);
         a.fails(ErrorCode.READ_ONLY_TRANSACTION, "INSERT INTO t VALUES (3, 30)");
         a.fails(ErrorCode.READ_ONLY_TRANSACTION, "DELETE FROM t WHERE id = 99");
         a.fails(ErrorCode.READ_ONLY_TRANSACTION, "CREATE TABLE u (a INT)");
@@ -208,7 +208,7 @@ class TransactionsTest {
     void modesAreSetBeforeTheFirstStatement() {
         a.run("BEGIN");
         a.run("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY");
-        all(a);
+        allRows(a);
         assertEquals(IsolationLevel.REPEATABLE_READ, a.session().isolation());
         assertTrue(a.session().readOnly());
         a.fails(ErrorCode.ACTIVE_TRANSACTION, "SET TRANSACTION READ WRITE");
@@ -237,8 +237,8 @@ class TransactionsTest {
         a.session().setAutoCommit(false);
         a.run("INSERT INTO t VALUES (3, 30)");
         a.close();
-        assertEquals("[[1, 10], [2, 20]]", all(b));
-        assertThrows(TarnException.class, () -> all(a));
+        assertEquals("[[1, 10], [2, 20]]", allRows(b));
+        assertThrows(TarnException.class, () -> allRows(a));
         b.run("INSERT INTO t VALUES (3, 31)");
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class WithoutCalciteTest {
-    /** Loads everything of its own but the JDK, and nothing of Calcite. */
+    /** An isolated class loader that fails on any attempt to load a Calcite class. */
     private static final class NoCalcite extends URLClassLoader {
         NoCalcite(URL[] urls) {
             super(urls, ClassLoader.getPlatformClassLoader());
@@ -26,7 +26,7 @@ class WithoutCalciteTest {
     }
 
     @Test
-    void simpleStatementsLoadNoClassOfCalcite() throws ReflectiveOperationException, IOException {
+    void simpleStatementsDoNotLoadCalcite() throws ReflectiveOperationException, IOException {
         try (NoCalcite loader = new NoCalcite(classPath())) {
             Class<?> script = loader.loadClass(SimpleScript.class.getName());
             ((Runnable) script.getConstructor().newInstance()).run();

@@ -14,7 +14,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.txn.snapshot.SnapshotProvider;
 
 class WithoutSnapshotsTest {
-    /** Loads everything of its own but the JDK, and finds no provider. */
+    /** An isolated class loader that hides the snapshot provider's service registration. */
     private static final class NoProvider extends URLClassLoader {
         NoProvider(URL[] urls) {
             super(urls, ClassLoader.getPlatformClassLoader());
@@ -28,7 +28,7 @@ class WithoutSnapshotsTest {
         }
     }
 
-    /** Run where there is no provider. */
+    /** The statements to run inside the isolated class loader. */
     public static final class Script implements Runnable {
         @Override
         public void run() {
@@ -53,7 +53,7 @@ class WithoutSnapshotsTest {
     }
 
     @Test
-    void saysWhatIsMissing() throws ReflectiveOperationException, IOException {
+    void errorNamesMissingExtension() throws ReflectiveOperationException, IOException {
         try (NoProvider loader = new NoProvider(classPath())) {
             ((Runnable) loader.loadClass(Script.class.getName())
                             .getConstructor()
