@@ -36,13 +36,13 @@ import org.tarndb.storage.error.ErrorCode;
 /** The getters by column number. */
 abstract class ColumnResultSet extends LabelledResultSet {
     protected final Rows rows;
-    private final RowShape shape;
+    private final ResultLayout shape;
     private final ColumnReader[] readers;
     private boolean wasNull;
 
     protected boolean onRow;
 
-    ColumnResultSet(Rows rows, RowShape shape) {
+    ColumnResultSet(Rows rows, ResultLayout shape) {
         this.rows = rows;
         this.shape = shape;
         this.readers = shape.readers();
@@ -66,7 +66,7 @@ abstract class ColumnResultSet extends LabelledResultSet {
         return readers[column - 1];
     }
 
-    protected final RowShape shape() {
+    protected final ResultLayout shape() {
         return shape;
     }
 

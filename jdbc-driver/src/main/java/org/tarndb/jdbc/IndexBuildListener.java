@@ -11,5 +11,5 @@ public interface IndexBuildListener {
      * <p>The listener may cancel the statement, which cancels the build. It must not execute statements on the same
      * connection. If it throws, the statement fails with SQLSTATE 38000 and the build continues.
      */
-    void progressed(IndexBuildProgress progress);
+    void onProgress(IndexBuildProgress progress);
 }

@@ -57,7 +57,7 @@ final class IndexBuildReports implements BuildListener {
 
     private static void tell(IndexBuildListener told, IndexBuildProgress progress) {
         try {
-            told.progressed(progress);
+            told.onProgress(progress);
         } catch (RuntimeException e) {
             throw new TarnException(
                     ErrorCode.LISTENER_FAILED,

@@ -52,7 +52,7 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
 
     @Override
     public final void setNull(int index, int sqlType) throws SQLException {
-        set(index, JdbcTypes.ofNumber(sqlType), null);
+        set(index, JdbcTypes.fromTypeCode(sqlType), null);
     }
 
     @Override
@@ -191,11 +191,11 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
     // Streams are read immediately, so that the statement can be executed more than once.
 
     private void setText(int index, @Nullable Reader reader, long length) throws SQLException {
-        set(index, SqlType.VARCHAR, reader == null ? null : Streams.text(reader, length));
+        set(index, SqlType.VARCHAR, reader == null ? null : Streams.readText(reader, length));
     }
 
     private void setBinary(int index, @Nullable InputStream stream, long length) throws SQLException {
-        set(index, SqlType.VARBINARY, stream == null ? null : Streams.bytes(stream, length));
+        set(index, SqlType.VARBINARY, stream == null ? null : Streams.readBytes(stream, length));
     }
 
     private void setAscii(int index, @Nullable InputStream stream, long length) throws SQLException {
@@ -204,7 +204,7 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
 
     @Override
     public final void setAsciiStream(int index, @Nullable InputStream stream) throws SQLException {
-        setAscii(index, stream, Streams.TO_THE_END);
+        setAscii(index, stream, Streams.UNKNOWN_LENGTH);
     }
 
     @Override
@@ -229,7 +229,7 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
 
     @Override
     public final void setBinaryStream(int index, @Nullable InputStream stream) throws SQLException {
-        setBinary(index, stream, Streams.TO_THE_END);
+        setBinary(index, stream, Streams.UNKNOWN_LENGTH);
     }
 
     @Override
@@ -244,7 +244,7 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
 
     @Override
     public final void setCharacterStream(int index, @Nullable Reader reader) throws SQLException {
-        setText(index, reader, Streams.TO_THE_END);
+        setText(index, reader, Streams.UNKNOWN_LENGTH);
     }
 
     @Override
@@ -259,7 +259,7 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
 
     @Override
     public final void setNCharacterStream(int index, @Nullable Reader reader) throws SQLException {
-        setText(index, reader, Streams.TO_THE_END);
+        setText(index, reader, Streams.UNKNOWN_LENGTH);
     }
 
     @Override
@@ -274,7 +274,7 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
 
     @Override
     public final void setClob(int index, @Nullable Reader reader) throws SQLException {
-        setText(index, reader, Streams.TO_THE_END);
+        setText(index, reader, Streams.UNKNOWN_LENGTH);
     }
 
     @Override
@@ -289,7 +289,7 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
 
     @Override
     public final void setNClob(int index, @Nullable Reader reader) throws SQLException {
-        setText(index, reader, Streams.TO_THE_END);
+        setText(index, reader, Streams.UNKNOWN_LENGTH);
     }
 
     @Override
@@ -304,7 +304,7 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
 
     @Override
     public final void setBlob(int index, @Nullable InputStream stream) throws SQLException {
-        setBinary(index, stream, Streams.TO_THE_END);
+        setBinary(index, stream, Streams.UNKNOWN_LENGTH);
     }
 
     @Override
@@ -312,7 +312,7 @@ abstract class ParameterSetters extends TarnStatement implements PreparedStateme
         setBinary(index, stream, checkLength(length));
     }
 
-    /** Rejects negative lengths, which could be mistaken for {@link Streams#TO_THE_END}. */
+    /** Rejects negative lengths, which could be mistaken for {@link Streams#UNKNOWN_LENGTH}. */
     private static long checkLength(long length) throws SQLException {
         return StatementOptions.requireNotNegative(length, "stream length");
     }

@@ -13,7 +13,7 @@ final class ScrollableResultSet extends TarnResultSet {
             TarnConnection connection,
             TarnStatement statement,
             BufferedRows rows,
-            RowShape shape,
+            ResultLayout shape,
             Cancellation cancellation) {
         super(connection, statement, rows, shape, 0, cancellation);
         this.buffer = rows;

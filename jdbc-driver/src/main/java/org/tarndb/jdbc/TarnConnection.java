@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.embed.ConnectionSettings;
 import org.tarndb.jdbc.embed.Lease;
 import org.tarndb.jdbc.error.SqlErrors;
-import org.tarndb.jdbc.escape.Escapes;
+import org.tarndb.jdbc.escape.EscapeTranslator;
 import org.tarndb.jdbc.metadata.CatalogRows;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.session.SqlEngine;
@@ -66,20 +66,20 @@ final class TarnConnection extends ConnectionOptions {
 
     // Session access for statements and result sets
 
-    /** Acquires the session lock. The caller must call {@link #exit()}. */
-    void enter() {
+    /** Acquires the session lock. The caller must call {@link #unlockSession()}. */
+    void lockSession() {
         lock.lock();
     }
 
     /** Acquires the session lock. If another thread holds it, cancels {@code statement} before waiting. */
-    void enterAfterCanceling(TarnStatement statement) {
+    void cancelAndLockSession(TarnStatement statement) {
         if (!lock.tryLock()) {
             statement.cancelExecution();
             lock.lock();
         }
     }
 
-    void exit() {
+    void unlockSession() {
         lock.unlock();
     }
 
@@ -105,20 +105,20 @@ final class TarnConnection extends ConnectionOptions {
     }
 
     /** Runs an operation under the session lock and translates engine errors to SQLExceptions. */
-    <T extends @Nullable Object> T inTurn(Work<T> work) throws SQLException {
-        enter();
+    <T extends @Nullable Object> T callLocked(Work<T> work) throws SQLException {
+        lockSession();
         try {
             requireOpen();
             return work.run();
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             throw SqlErrors.of(e);
         } finally {
-            exit();
+            unlockSession();
         }
     }
 
     private void runLocked(Runnable work) throws SQLException {
-        inTurn(() -> {
+        callLocked(() -> {
             work.run();
             return Boolean.TRUE;
         });
@@ -132,7 +132,7 @@ final class TarnConnection extends ConnectionOptions {
      *     error suppressed
      */
     <T> T inOneTransaction(Work<T> work) throws SQLException {
-        return inTurn(() -> {
+        return callLocked(() -> {
             session.setAutoCommit(false);
             T result;
             try {
@@ -158,7 +158,7 @@ final class TarnConnection extends ConnectionOptions {
 
     /** Returns whether auto-commit is on and no transaction block is open. */
     boolean commitsEachStatement() throws SQLException {
-        return inTurn(() -> session.autoCommit() && !session.inTransaction());
+        return callLocked(() -> session.autoCommit() && !session.inTransaction());
     }
 
     // Statements
@@ -173,12 +173,13 @@ final class TarnConnection extends ConnectionOptions {
     public PreparedStatement prepareStatement(String sql, int type, int concurrency, int holdability)
             throws SQLException {
         boolean scrollable = isScrollable(type, concurrency, holdability);
-        return inTurn(() -> new TarnPreparedStatement(this, scrollable, session.prepare(Escapes.process(sql))));
+        return callLocked(
+                () -> new TarnPreparedStatement(this, scrollable, session.prepare(EscapeTranslator.translate(sql))));
     }
 
     @Override
     public String nativeSQL(String sql) throws SQLException {
-        return inTurn(() -> Escapes.process(sql));
+        return callLocked(() -> EscapeTranslator.translate(sql));
     }
 
     @Override
@@ -191,7 +192,7 @@ final class TarnConnection extends ConnectionOptions {
 
     @Override
     public boolean getAutoCommit() throws SQLException {
-        return inTurn(session::autoCommit);
+        return callLocked(session::autoCommit);
     }
 
     @Override
@@ -221,13 +222,13 @@ final class TarnConnection extends ConnectionOptions {
     @Override
     public Savepoint setSavepoint() throws SQLException {
         requireTransaction("set a savepoint");
-        return inTurn(() -> new TarnSavepoint(this, session.setSavepoint(null)));
+        return callLocked(() -> new TarnSavepoint(this, session.setSavepoint(null)));
     }
 
     @Override
     public Savepoint setSavepoint(String name) throws SQLException {
         requireTransaction("set a savepoint");
-        return inTurn(() -> new TarnSavepoint(this, session.setSavepoint(name)));
+        return callLocked(() -> new TarnSavepoint(this, session.setSavepoint(name)));
     }
 
     @Override
@@ -245,7 +246,7 @@ final class TarnConnection extends ConnectionOptions {
 
     @Override
     public int getTransactionIsolation() throws SQLException {
-        return inTurn(() -> switch (session.isolation()) {
+        return callLocked(() -> switch (session.isolation()) {
             case READ_COMMITTED -> TRANSACTION_READ_COMMITTED;
             case REPEATABLE_READ -> TRANSACTION_REPEATABLE_READ;
             case SERIALIZABLE -> TRANSACTION_SERIALIZABLE;
@@ -267,7 +268,7 @@ final class TarnConnection extends ConnectionOptions {
 
     @Override
     public boolean isReadOnly() throws SQLException {
-        return inTurn(session::readOnly);
+        return callLocked(session::readOnly);
     }
 
     @Override
@@ -279,7 +280,7 @@ final class TarnConnection extends ConnectionOptions {
 
     @Override
     public String getSchema() throws SQLException {
-        return inTurn(session::schema);
+        return callLocked(session::schema);
     }
 
     /** Sets the schema by its stored name, which is lower case unless it was created with quotes. */

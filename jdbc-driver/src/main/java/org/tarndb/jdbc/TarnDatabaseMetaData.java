@@ -28,10 +28,10 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
     }
 
     private ResultSet result(Function<Session, Rows> rows) throws SQLException {
-        return connection.inTurn(() -> {
+        return connection.callLocked(() -> {
             Rows result = rows.apply(connection.session());
             return new TarnResultSet(
-                    connection, null, result, RowShape.of(result.columns(), null), 0, Cancellation.never());
+                    connection, null, result, ResultLayout.of(result.columns(), null), 0, Cancellation.never());
         });
     }
 

@@ -10,9 +10,9 @@ import java.util.Arrays;
 import java.util.Properties;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.jdbc.embed.ConnectionProperty;
 import org.tarndb.jdbc.embed.ConnectionSettings;
-import org.tarndb.jdbc.embed.OpenDatabases;
-import org.tarndb.jdbc.embed.Property;
+import org.tarndb.jdbc.embed.DatabaseRegistry;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.txn.quorum.Quorum;
 
@@ -48,7 +48,7 @@ public final class TarnDriver implements Driver {
             ConnectionSettings given =
                     ConnectionSettings.parse(url, properties == null ? new Properties() : properties);
             ConnectionSettings settings = quorum == null ? given : given.withQuorum(quorum);
-            return TarnConnection.open(settings, OpenDatabases.ofThisJvm().open(settings));
+            return TarnConnection.open(settings, DatabaseRegistry.ofThisJvm().open(settings));
         } catch (RuntimeException | OutOfMemoryError e) {
             throw SqlErrors.of(e);
         }
@@ -67,7 +67,7 @@ public final class TarnDriver implements Driver {
         try {
             ConnectionSettings settings =
                     ConnectionSettings.parse(url, properties == null ? new Properties() : properties);
-            return Arrays.stream(Property.values())
+            return Arrays.stream(ConnectionProperty.values())
                     .map(property -> describe(property, settings))
                     .toArray(DriverPropertyInfo[]::new);
         } catch (RuntimeException e) {
@@ -75,7 +75,7 @@ public final class TarnDriver implements Driver {
         }
     }
 
-    private static DriverPropertyInfo describe(Property property, ConnectionSettings settings) {
+    private static DriverPropertyInfo describe(ConnectionProperty property, ConnectionSettings settings) {
         DriverPropertyInfo info = new DriverPropertyInfo(property.key(), settings.value(property));
         info.description = property.description();
         info.required = false;

@@ -55,7 +55,7 @@ final class TarnParameterMetaData implements JdbcWrapper, ParameterMetaData {
 
     @Override
     public int getParameterType(int parameter) throws SQLException {
-        return JdbcTypes.number(type(parameter).kind());
+        return JdbcTypes.typeCode(type(parameter).kind());
     }
 
     @Override

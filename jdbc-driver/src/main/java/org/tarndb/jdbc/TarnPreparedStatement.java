@@ -10,20 +10,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.planner.api.Parameters;
-import org.tarndb.planner.api.Prepared;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
 
 /** A JDBC prepared statement. Every setter converts its argument to the engine's representation immediately. */
 final class TarnPreparedStatement extends ParameterSetters {
-    private final Prepared prepared;
+    private final PreparedSql prepared;
     private final List<Parameters> batch = new ArrayList<>();
 
     /** The current values. Copied before modification while an open result set may still read them. */
     private Parameters parameters;
 
-    TarnPreparedStatement(TarnConnection connection, boolean scrollable, Prepared prepared) {
+    TarnPreparedStatement(TarnConnection connection, boolean scrollable, PreparedSql prepared) {
         super(connection, scrollable);
         this.prepared = prepared;
         this.parameters = new Parameters(prepared.parameterTypes().size());
@@ -65,8 +65,8 @@ final class TarnPreparedStatement extends ParameterSetters {
     private void run() throws SQLException {
         requireOpen();
         requireAllSet();
-        begin();
-        runNext(prepared, parameters);
+        resetCancellation();
+        executePrepared(prepared, parameters);
     }
 
     @Override
@@ -135,10 +135,10 @@ final class TarnPreparedStatement extends ParameterSetters {
 
     private long[] runAll(List<Parameters> sets) throws SQLException {
         long[] counts = new long[sets.size()];
-        begin();
+        resetCancellation();
         for (int i = 0; i < counts.length; i++) {
             try {
-                runNext(prepared, sets.get(i));
+                executePrepared(prepared, sets.get(i));
                 counts[i] = getLargeUpdateCount();
             } catch (SQLException e) {
                 throw batchFailure(e, i, counts);

@@ -44,7 +44,7 @@ class TarnResultSet extends ColumnResultSet {
             TarnConnection connection,
             @Nullable TarnStatement statement,
             Rows rows,
-            RowShape shape,
+            ResultLayout shape,
             long maxRows,
             Cancellation cancellation) {
         super(rows, shape);
@@ -56,7 +56,7 @@ class TarnResultSet extends ColumnResultSet {
 
     @Override
     public boolean next() throws SQLException {
-        connection.enter();
+        connection.lockSession();
         try {
             requireOpen();
             onRow = !exhausted && advance();
@@ -68,7 +68,7 @@ class TarnResultSet extends ColumnResultSet {
             onRow = false;
             throw SqlErrors.of(e);
         } finally {
-            connection.exit();
+            connection.unlockSession();
         }
     }
 
@@ -98,7 +98,7 @@ class TarnResultSet extends ColumnResultSet {
 
     /** Closes the result set without notifying its statement. */
     final void release() throws SQLException {
-        connection.enter();
+        connection.lockSession();
         try {
             if (!closed) {
                 closed = true;
@@ -108,7 +108,7 @@ class TarnResultSet extends ColumnResultSet {
         } catch (RuntimeException e) {
             throw SqlErrors.of(e);
         } finally {
-            connection.exit();
+            connection.unlockSession();
         }
     }
 
@@ -158,7 +158,7 @@ class TarnResultSet extends ColumnResultSet {
     /** Prefetches the first row if necessary, because JDBC requires false for an empty result. */
     @Override
     public boolean isBeforeFirst() throws SQLException {
-        connection.enter();
+        connection.lockSession();
         try {
             requireOpen();
             if (position == 0 && !exhausted && !peeked) {
@@ -168,7 +168,7 @@ class TarnResultSet extends ColumnResultSet {
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             throw SqlErrors.of(e);
         } finally {
-            connection.exit();
+            connection.unlockSession();
         }
     }
 

@@ -67,7 +67,7 @@ final class TarnResultSetMetaData implements JdbcWrapper, ResultSetMetaData {
 
     @Override
     public int getColumnType(int column) throws SQLException {
-        return JdbcTypes.number(type(column).kind());
+        return JdbcTypes.typeCode(type(column).kind());
     }
 
     @Override

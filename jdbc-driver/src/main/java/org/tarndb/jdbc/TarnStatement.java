@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
-import org.tarndb.jdbc.escape.Escapes;
+import org.tarndb.jdbc.escape.EscapeTranslator;
 import org.tarndb.jdbc.metadata.CatalogRows;
 import org.tarndb.planner.api.Parameters;
-import org.tarndb.planner.api.Prepared;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.StatementKind;
@@ -29,7 +29,7 @@ class TarnStatement extends StatementOptions {
     private final List<String> batch = new ArrayList<>();
 
     private @Nullable TarnResultSet resultSet;
-    private @Nullable RowShape shape;
+    private @Nullable ResultLayout shape;
     private long updateCount = NO_UPDATE_COUNT;
     /** Result sets left open by {@link #KEEP_CURRENT_RESULT}. Modified only under the connection's session lock. */
     private final List<TarnResultSet> retainedResultSets = new ArrayList<>(0);
@@ -48,15 +48,15 @@ class TarnStatement extends StatementOptions {
     // Execution
 
     /** Discards any earlier cancel. Each execute method calls this first, so that no later cancel is lost. */
-    protected final void begin() {
+    protected final void resetCancellation() {
         if (cancellation.isCancelled()) {
             cancellation = connection.session().newCancellation();
         }
     }
 
     /** Closes the previous result set, executes a statement and stores its result. */
-    protected final void runNext(Prepared prepared, Parameters parameters) throws SQLException {
-        connection.enter();
+    protected final void executePrepared(PreparedSql prepared, Parameters parameters) throws SQLException {
+        connection.lockSession();
         try {
             requireOpen();
             closeResultSet();
@@ -69,7 +69,7 @@ class TarnStatement extends StatementOptions {
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             throw SqlErrors.of(e);
         } finally {
-            connection.exit();
+            connection.unlockSession();
         }
     }
 
@@ -77,7 +77,7 @@ class TarnStatement extends StatementOptions {
         Rows rows = result.rows();
         updateCount = result.updateCount();
         if (rows != null) {
-            RowShape columns = RowShape.of(rows.columns(), shape);
+            ResultLayout columns = ResultLayout.of(rows.columns(), shape);
             shape = columns;
             resultSet = isScrollable()
                     ? new ScrollableResultSet(connection, this, new BufferedRows(rows, maxRows()), columns, current)
@@ -85,26 +85,28 @@ class TarnStatement extends StatementOptions {
         }
     }
 
-    protected final Prepared prepare(String sql) throws SQLException {
-        connection.enter();
+    protected final PreparedSql prepare(String sql) throws SQLException {
+        connection.lockSession();
         try {
             requireOpen();
-            return connection.session().prepare(escapes() ? Escapes.process(sql) : sql, timeoutNanos(), cancellation);
+            return connection
+                    .session()
+                    .prepare(escapes() ? EscapeTranslator.translate(sql) : sql, timeoutNanos(), cancellation);
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             throw SqlErrors.of(e);
         } finally {
-            connection.exit();
+            connection.unlockSession();
         }
     }
 
-    protected static void requireQuery(Prepared prepared) throws SQLException {
+    protected static void requireQuery(PreparedSql prepared) throws SQLException {
         if (prepared.kind() != StatementKind.QUERY) {
             throw SqlErrors.of(new TarnException(ErrorCode.WRONG_STATEMENT_KIND, "statement does not return rows")
                     .withHint("Use execute() or executeUpdate()."));
         }
     }
 
-    protected static void requireNoQuery(Prepared prepared) throws SQLException {
+    protected static void requireNoQuery(PreparedSql prepared) throws SQLException {
         if (prepared.kind() == StatementKind.QUERY) {
             throw SqlErrors.of(new TarnException(ErrorCode.WRONG_STATEMENT_KIND, "statement returns rows")
                     .withHint("Use execute() or executeQuery()."));
@@ -113,26 +115,26 @@ class TarnStatement extends StatementOptions {
 
     @Override
     public ResultSet executeQuery(String sql) throws SQLException {
-        begin();
-        Prepared prepared = prepare(sql);
+        resetCancellation();
+        PreparedSql prepared = prepare(sql);
         requireQuery(prepared);
-        runNext(prepared, NO_PARAMETERS);
+        executePrepared(prepared, NO_PARAMETERS);
         return requireResultSet();
     }
 
     @Override
     public boolean execute(String sql) throws SQLException {
-        begin();
-        runNext(prepare(sql), NO_PARAMETERS);
+        resetCancellation();
+        executePrepared(prepare(sql), NO_PARAMETERS);
         return resultSet != null;
     }
 
     @Override
     public long executeLargeUpdate(String sql) throws SQLException {
-        begin();
-        Prepared prepared = prepare(sql);
+        resetCancellation();
+        PreparedSql prepared = prepare(sql);
         requireNoQuery(prepared);
-        runNext(prepared, NO_PARAMETERS);
+        executePrepared(prepared, NO_PARAMETERS);
         return updateCount;
     }
 
@@ -192,7 +194,8 @@ class TarnStatement extends StatementOptions {
     public final ResultSet getGeneratedKeys() throws SQLException {
         requireOpen();
         Rows none = CatalogRows.generatedKeys();
-        return new TarnResultSet(connection, null, none, RowShape.of(none.columns(), null), 0, Cancellation.never());
+        return new TarnResultSet(
+                connection, null, none, ResultLayout.of(none.columns(), null), 0, Cancellation.never());
     }
 
     // Results
@@ -254,7 +257,7 @@ class TarnStatement extends StatementOptions {
     @Override
     public final boolean getMoreResults(int current) throws SQLException {
         requireOpen();
-        connection.enter();
+        connection.lockSession();
         try {
             TarnResultSet open = resultSet;
             if (current == KEEP_CURRENT_RESULT && open != null) {
@@ -266,7 +269,7 @@ class TarnStatement extends StatementOptions {
                 closeRetainedResultSets();
             }
         } finally {
-            connection.exit();
+            connection.unlockSession();
         }
         return false;
     }
@@ -308,12 +311,12 @@ class TarnStatement extends StatementOptions {
         List<String> statements = List.copyOf(batch);
         batch.clear();
         long[] counts = new long[statements.size()];
-        begin();
+        resetCancellation();
         for (int i = 0; i < counts.length; i++) {
             try {
-                Prepared prepared = prepare(statements.get(i));
+                PreparedSql prepared = prepare(statements.get(i));
                 requireNoQuery(prepared);
-                runNext(prepared, NO_PARAMETERS);
+                executePrepared(prepared, NO_PARAMETERS);
                 counts[i] = updateCount;
             } catch (SQLException e) {
                 throw batchFailure(e, i, counts);
@@ -359,14 +362,14 @@ class TarnStatement extends StatementOptions {
             return;
         }
         closed = true;
-        connection.enterAfterCanceling(this);
+        connection.cancelAndLockSession(this);
         try {
             closeResultSet();
             closeRetainedResultSets();
         } catch (RuntimeException e) {
             throw SqlErrors.of(e);
         } finally {
-            connection.exit();
+            connection.unlockSession();
         }
     }
 
@@ -385,7 +388,7 @@ class TarnStatement extends StatementOptions {
     /** Drops the reference to a closed result set, so that an idle pooled statement retains no rows. */
     final void resultSetClosed(TarnResultSet completed) throws SQLException {
         boolean last;
-        connection.enter();
+        connection.lockSession();
         try {
             retainedResultSets.remove(completed);
             if (resultSet == completed) {
@@ -393,7 +396,7 @@ class TarnStatement extends StatementOptions {
             }
             last = !hasOpenRows();
         } finally {
-            connection.exit();
+            connection.unlockSession();
         }
         if (closeOnCompletion && last) {
             close();

@@ -17,7 +17,7 @@ class ArchitectureTest extends ArchitectureSuite {
                 "org.tarndb.jdbc",
                 "org.tarndb.jdbc.ConnectionOptions",
                 "org.tarndb.jdbc.TarnConnection",
-                "org.tarndb.jdbc.embed.OpenDatabases");
+                "org.tarndb.jdbc.embed.DatabaseRegistry");
     }
 
     @Test

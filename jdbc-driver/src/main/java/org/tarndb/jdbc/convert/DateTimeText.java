@@ -27,7 +27,7 @@ final class DateTimeText {
     private DateTimeText() {}
 
     /** Parses a timestamp, ignoring any offset. A date without a time means midnight. */
-    static LocalDateTime timestamp(String text) {
+    static LocalDateTime parseTimestamp(String text) {
         String iso = iso(text);
         if (iso.indexOf('T') < 0) {
             return LocalDate.parse(iso).atStartOfDay();
@@ -38,13 +38,13 @@ final class DateTimeText {
     }
 
     /** Parses a timestamp with an offset, which defaults to that of {@code zone}. */
-    static OffsetDateTime offset(String text, ZoneId zone) {
+    static OffsetDateTime parseOffsetTimestamp(String text, ZoneId zone) {
         String iso = iso(text);
         if (iso.indexOf('T') >= 0 && hasOffset(iso)) {
             TemporalAccessor parsed = WITH_OFFSET.parse(iso);
             return OffsetDateTime.from(parsed);
         }
-        return timestamp(text).atZone(zone).toOffsetDateTime();
+        return parseTimestamp(text).atZone(zone).toOffsetDateTime();
     }
 
     private static boolean hasOffset(String iso) {

@@ -192,16 +192,16 @@ public final class JavaValues {
             return new SqlValue(SqlType.VARCHAR, new String(chars));
         }
         if (value instanceof Clob clob) {
-            return new SqlValue(SqlType.VARCHAR, Streams.text(clob.getCharacterStream(), Streams.TO_THE_END));
+            return new SqlValue(SqlType.VARCHAR, Streams.readText(clob.getCharacterStream(), Streams.UNKNOWN_LENGTH));
         }
         if (value instanceof Blob blob) {
-            return new SqlValue(SqlType.VARBINARY, Streams.bytes(blob.getBinaryStream(), Streams.TO_THE_END));
+            return new SqlValue(SqlType.VARBINARY, Streams.readBytes(blob.getBinaryStream(), Streams.UNKNOWN_LENGTH));
         }
         if (value instanceof Reader reader) {
-            return new SqlValue(SqlType.VARCHAR, Streams.text(reader, Streams.TO_THE_END));
+            return new SqlValue(SqlType.VARCHAR, Streams.readText(reader, Streams.UNKNOWN_LENGTH));
         }
         if (value instanceof InputStream stream) {
-            return new SqlValue(SqlType.VARBINARY, Streams.bytes(stream, Streams.TO_THE_END));
+            return new SqlValue(SqlType.VARBINARY, Streams.readBytes(stream, Streams.UNKNOWN_LENGTH));
         }
         if (value instanceof URL) {
             return new SqlValue(SqlType.VARCHAR, value.toString());

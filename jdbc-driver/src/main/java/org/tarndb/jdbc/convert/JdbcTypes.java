@@ -12,7 +12,7 @@ public final class JdbcTypes {
     private JdbcTypes() {}
 
     /** Returns the {@link Types} code of a type. UUID and intervals map to OTHER. */
-    public static int number(TypeKind kind) {
+    public static int typeCode(TypeKind kind) {
         return switch (kind) {
             case BOOLEAN -> Types.BOOLEAN;
             case TINYINT -> Types.TINYINT;
@@ -63,7 +63,7 @@ public final class JdbcTypes {
      *
      * @throws SQLException if Tarn has no corresponding type
      */
-    public static SqlType ofNumber(int typeCode) throws SQLException {
+    public static SqlType fromTypeCode(int typeCode) throws SQLException {
         return switch (typeCode) {
             case Types.BIT, Types.BOOLEAN -> SqlType.BOOLEAN;
             case Types.TINYINT -> SqlType.TINYINT;

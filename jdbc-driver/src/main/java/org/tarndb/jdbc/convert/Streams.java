@@ -11,18 +11,19 @@ import org.tarndb.storage.type.SqlType;
 /** Helpers that read stream parameters into memory. A stream shorter than its declared length is an error. */
 public final class Streams {
     /** The length argument that means "read until the end of the stream". */
-    public static final long TO_THE_END = -1;
+    public static final long UNKNOWN_LENGTH = -1;
 
     private static final int BUFFER_SIZE = 8192;
 
     private Streams() {}
 
-    /** Reads {@code length} bytes, or the whole stream for {@link #TO_THE_END}. */
-    public static byte[] bytes(InputStream stream, long length) throws SQLException {
+    /** Reads {@code length} bytes, or the whole stream for {@link #UNKNOWN_LENGTH}. */
+    public static byte[] readBytes(InputStream stream, long length) throws SQLException {
         requireLength(length);
         try {
-            byte[] bytes =
-                    length == TO_THE_END ? stream.readNBytes(SqlType.MAX_LENGTH + 1) : stream.readNBytes((int) length);
+            byte[] bytes = length == UNKNOWN_LENGTH
+                    ? stream.readNBytes(SqlType.MAX_LENGTH + 1)
+                    : stream.readNBytes((int) length);
             requireComplete(bytes.length, length, "bytes");
             return bytes;
         } catch (IOException e) {
@@ -30,10 +31,10 @@ public final class Streams {
         }
     }
 
-    /** Reads {@code length} characters, or the whole stream for {@link #TO_THE_END}. */
-    public static String text(Reader reader, long length) throws SQLException {
+    /** Reads {@code length} characters, or the whole stream for {@link #UNKNOWN_LENGTH}. */
+    public static String readText(Reader reader, long length) throws SQLException {
         requireLength(length);
-        long limit = length == TO_THE_END ? SqlType.MAX_LENGTH + 1L : length;
+        long limit = length == UNKNOWN_LENGTH ? SqlType.MAX_LENGTH + 1L : length;
         StringBuilder text = new StringBuilder();
         char[] buffer = new char[BUFFER_SIZE];
         try {
@@ -52,7 +53,7 @@ public final class Streams {
     }
 
     private static void requireLength(long length) throws SQLException {
-        if (length < TO_THE_END || length > SqlType.MAX_LENGTH) {
+        if (length < UNKNOWN_LENGTH || length > SqlType.MAX_LENGTH) {
             throw SqlErrors.of(
                     ErrorCode.INVALID_PARAMETER_VALUE,
                     "stream length " + length + " is not between 0 and " + SqlType.MAX_LENGTH);
@@ -60,7 +61,7 @@ public final class Streams {
     }
 
     private static void requireComplete(int read, long length, String unit) throws SQLException {
-        if (length != TO_THE_END && read < length) {
+        if (length != UNKNOWN_LENGTH && read < length) {
             throw SqlErrors.of(
                     ErrorCode.INVALID_PARAMETER_VALUE, "stream ended after " + read + " of " + length + " " + unit);
         }

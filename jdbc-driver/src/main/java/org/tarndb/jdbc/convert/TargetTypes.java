@@ -21,7 +21,7 @@ public final class TargetTypes {
      * @param scale the scale to round a DECIMAL or NUMERIC to (half up), or {@link #NO_SCALE}
      */
     public static SqlValue convert(@Nullable Object value, int jdbcType, int scale) throws SQLException {
-        SqlType target = JdbcTypes.ofNumber(jdbcType);
+        SqlType target = JdbcTypes.fromTypeCode(jdbcType);
         if (value == null) {
             return new SqlValue(target, null);
         }

@@ -72,7 +72,7 @@ final class TextReader extends ColumnReader {
     public LocalDate readDate(Rows rows, int column) throws SQLException {
         String text = text(rows, column).strip();
         try {
-            return text.length() > 10 ? DateTimeText.timestamp(text).toLocalDate() : LocalDate.parse(text);
+            return text.length() > 10 ? DateTimeText.parseTimestamp(text).toLocalDate() : LocalDate.parse(text);
         } catch (DateTimeException e) {
             throw malformed(text, "a date, as in 2024-12-31", e);
         }
@@ -82,7 +82,7 @@ final class TextReader extends ColumnReader {
     public LocalTime readTime(Rows rows, int column) throws SQLException {
         String text = text(rows, column).strip();
         try {
-            return text.indexOf('-') > 0 ? DateTimeText.timestamp(text).toLocalTime() : LocalTime.parse(text);
+            return text.indexOf('-') > 0 ? DateTimeText.parseTimestamp(text).toLocalTime() : LocalTime.parse(text);
         } catch (DateTimeException e) {
             throw malformed(text, "a time, as in 23:59:59", e);
         }
@@ -92,7 +92,7 @@ final class TextReader extends ColumnReader {
     public LocalDateTime readTimestamp(Rows rows, int column) throws SQLException {
         String text = text(rows, column).strip();
         try {
-            return DateTimeText.timestamp(text);
+            return DateTimeText.parseTimestamp(text);
         } catch (DateTimeException e) {
             throw malformed(text, "a timestamp, as in 2024-12-31 23:59:59", e);
         }
@@ -102,7 +102,7 @@ final class TextReader extends ColumnReader {
     public OffsetDateTime readOffset(Rows rows, int column) throws SQLException {
         String text = text(rows, column).strip();
         try {
-            return DateTimeText.offset(text, ZoneId.systemDefault());
+            return DateTimeText.parseOffsetTimestamp(text, ZoneId.systemDefault());
         } catch (DateTimeException e) {
             throw malformed(text, "a timestamp with time zone, as in 2024-12-31 23:59:59+01:00", e);
         }

@@ -21,19 +21,20 @@ public final class ConnectionSettings {
 
     private final String url;
     private final DatabaseAddress address;
-    private final Map<Property, String> given;
+    private final Map<ConnectionProperty, String> given;
     private final DatabaseOptions options;
     private final IsolationLevel isolation;
 
     private ConnectionSettings(
-            String url, DatabaseAddress address, Map<Property, String> given, @Nullable Quorum quorum) {
+            String url, DatabaseAddress address, Map<ConnectionProperty, String> given, @Nullable Quorum quorum) {
         this.url = url;
         this.address = address;
         this.given = given;
         this.options = readOptions().withQuorum(quorum);
-        this.isolation = PropertyValues.isolation(Property.ISOLATION, value(Property.ISOLATION));
-        PropertyValues.truth(Property.READ_ONLY, value(Property.READ_ONLY));
-        PropertyValues.truth(Property.KEEP_OPEN, value(Property.KEEP_OPEN));
+        this.isolation =
+                PropertyValues.parseIsolation(ConnectionProperty.ISOLATION, value(ConnectionProperty.ISOLATION));
+        PropertyValues.parseBoolean(ConnectionProperty.READ_ONLY, value(ConnectionProperty.READ_ONLY));
+        PropertyValues.parseBoolean(ConnectionProperty.KEEP_OPEN, value(ConnectionProperty.KEEP_OPEN));
     }
 
     /** Whether a URL is for this driver at all. */
@@ -51,7 +52,7 @@ public final class ConnectionSettings {
             throw new TarnException(ErrorCode.INVALID_URL, "'" + url + "' is not a Tarn URL. " + URL_FORMS);
         }
         String[] parts = url.substring(PREFIX.length()).split(";", -1);
-        Map<Property, String> given = new EnumMap<>(Property.class);
+        Map<ConnectionProperty, String> given = new EnumMap<>(ConnectionProperty.class);
         for (int i = 1; i < parts.length; i++) {
             if (!parts[i].isBlank()) {
                 addFromUrl(given, parts[i]);
@@ -68,7 +69,7 @@ public final class ConnectionSettings {
         return new ConnectionSettings(url, address, given, quorum);
     }
 
-    private static void addFromUrl(Map<Property, String> given, String part) {
+    private static void addFromUrl(Map<ConnectionProperty, String> given, String part) {
         int equals = part.indexOf('=');
         if (equals < 0) {
             throw new TarnException(
@@ -77,8 +78,8 @@ public final class ConnectionSettings {
         add(given, part.substring(0, equals).strip(), part.substring(equals + 1).strip());
     }
 
-    private static void add(Map<Property, String> given, String name, String value) {
-        Property property = Property.named(name);
+    private static void add(Map<ConnectionProperty, String> given, String name, String value) {
+        ConnectionProperty property = ConnectionProperty.find(name);
         if (property == null) {
             throw unknown(name);
         }
@@ -91,27 +92,32 @@ public final class ConnectionSettings {
         }
     }
 
-    private static String hide(Property property, String value) {
-        return property == Property.PASSWORD ? "***" : value;
+    private static String hide(ConnectionProperty property, String value) {
+        return property == ConnectionProperty.PASSWORD ? "***" : value;
     }
 
     private static TarnException unknown(String name) {
-        Property nearest = Property.nearest(name);
+        ConnectionProperty nearest = ConnectionProperty.findSimilar(name);
         String hint = nearest == null ? "." : "; did you mean " + nearest.key() + "?";
         return new TarnException(
                 ErrorCode.INVALID_PROPERTY,
-                "Unknown connection property '" + name + "'" + hint + " The known ones are: " + Property.list());
+                "Unknown connection property '" + name + "'" + hint + " The known ones are: "
+                        + ConnectionProperty.list());
     }
 
     private DatabaseOptions readOptions() {
-        Duration interval = PropertyValues.duration(Property.SYNC_INTERVAL, value(Property.SYNC_INTERVAL));
+        Duration interval =
+                PropertyValues.parseDuration(ConnectionProperty.SYNC_INTERVAL, value(ConnectionProperty.SYNC_INTERVAL));
         return DatabaseOptions.defaults()
-                .withSync(PropertyValues.sync(Property.SYNC, value(Property.SYNC), interval))
-                .withLockTimeout(PropertyValues.duration(Property.LOCK_TIMEOUT, value(Property.LOCK_TIMEOUT)))
-                .withLimboTimeout(PropertyValues.duration(Property.LIMBO_TIMEOUT, value(Property.LIMBO_TIMEOUT)))
-                .withCheckpointJournalBytes(
-                        PropertyValues.sizeBytes(Property.CHECKPOINT_SIZE, value(Property.CHECKPOINT_SIZE)))
-                .withMemoryLimitBytes(PropertyValues.memoryBytes(Property.MEMORY_LIMIT, value(Property.MEMORY_LIMIT)));
+                .withSync(PropertyValues.parseSync(ConnectionProperty.SYNC, value(ConnectionProperty.SYNC), interval))
+                .withLockTimeout(PropertyValues.parseDuration(
+                        ConnectionProperty.LOCK_TIMEOUT, value(ConnectionProperty.LOCK_TIMEOUT)))
+                .withLimboTimeout(PropertyValues.parseDuration(
+                        ConnectionProperty.LIMBO_TIMEOUT, value(ConnectionProperty.LIMBO_TIMEOUT)))
+                .withCheckpointJournalBytes(PropertyValues.parseSize(
+                        ConnectionProperty.CHECKPOINT_SIZE, value(ConnectionProperty.CHECKPOINT_SIZE)))
+                .withMemoryLimitBytes(PropertyValues.parseMemoryLimit(
+                        ConnectionProperty.MEMORY_LIMIT, value(ConnectionProperty.MEMORY_LIMIT)));
     }
 
     /** The URL without its properties, so without a password. */
@@ -134,30 +140,30 @@ public final class ConnectionSettings {
 
     /** After case folding, as for an unquoted identifier; null when not given. */
     public @Nullable String schema() {
-        String schema = given.get(Property.SCHEMA);
+        String schema = given.get(ConnectionProperty.SCHEMA);
         return schema == null ? null : schema.toLowerCase(Locale.ROOT);
     }
 
     public boolean readOnly() {
-        return Boolean.parseBoolean(value(Property.READ_ONLY));
+        return Boolean.parseBoolean(value(ConnectionProperty.READ_ONLY));
     }
 
     boolean keepOpen() {
-        return Boolean.parseBoolean(value(Property.KEEP_OPEN));
+        return Boolean.parseBoolean(value(ConnectionProperty.KEEP_OPEN));
     }
 
     /** The user given, or an empty string. */
     public String user() {
-        return value(Property.USER);
+        return value(ConnectionProperty.USER);
     }
 
     /** Whether the URL or the properties give it. */
-    public boolean isGiven(Property property) {
+    public boolean isGiven(ConnectionProperty property) {
         return given.containsKey(property);
     }
 
     /** What was given, else the default. */
-    public String value(Property property) {
+    public String value(ConnectionProperty property) {
         String value = given.get(property);
         return value == null ? property.defaultValue() : value;
     }

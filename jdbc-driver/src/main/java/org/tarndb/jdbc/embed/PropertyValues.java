@@ -20,7 +20,7 @@ final class PropertyValues {
     private PropertyValues() {}
 
     /** Parses the sync policy. The interval is always kept because a transaction may request DURABILITY INTERVAL. */
-    static SyncPolicy sync(Property property, String value, Duration interval) {
+    static SyncPolicy parseSync(ConnectionProperty property, String value, Duration interval) {
         return switch (normalize(value)) {
             case "sync" -> new SyncPolicy(Durability.SYNC, interval.toNanos());
             case "interval" -> SyncPolicy.interval(interval.toNanos());
@@ -29,7 +29,7 @@ final class PropertyValues {
         };
     }
 
-    static IsolationLevel isolation(Property property, String value) {
+    static IsolationLevel parseIsolation(ConnectionProperty property, String value) {
         return switch (normalize(value)) {
             case "read_committed" -> IsolationLevel.READ_COMMITTED;
             case "repeatable_read" -> IsolationLevel.REPEATABLE_READ;
@@ -38,7 +38,7 @@ final class PropertyValues {
         };
     }
 
-    static boolean truth(Property property, String value) {
+    static boolean parseBoolean(ConnectionProperty property, String value) {
         return switch (normalize(value)) {
             case "true" -> true;
             case "false" -> false;
@@ -47,7 +47,7 @@ final class PropertyValues {
     }
 
     /** Parses a positive duration such as {@code 500ms}. */
-    static Duration duration(Property property, String value) {
+    static Duration parseDuration(ConnectionProperty property, String value) {
         Matcher matcher = DURATION.matcher(normalize(value));
         if (!matcher.matches() || Long.parseLong(matcher.group(1)) == 0) {
             throw invalidValue(property, value, "a positive number with ms, s or min, as in 500ms or 10s");
@@ -61,7 +61,7 @@ final class PropertyValues {
     }
 
     /** Parses a positive size such as {@code 64MB}. The units are powers of 1024. */
-    static long sizeBytes(Property property, String value) {
+    static long parseSize(ConnectionProperty property, String value) {
         Matcher matcher = SIZE.matcher(value.strip().toUpperCase(Locale.ROOT));
         if (!matcher.matches() || Long.parseLong(matcher.group(1)) == 0) {
             throw invalidValue(property, value, "a positive number with B, KB, MB or GB, as in 64MB");
@@ -76,10 +76,10 @@ final class PropertyValues {
     }
 
     /** Parses a size or a percentage of the maximum heap. */
-    static long memoryBytes(Property property, String value) {
+    static long parseMemoryLimit(ConnectionProperty property, String value) {
         Matcher matcher = PERCENT.matcher(value.strip());
         if (!matcher.matches()) {
-            return sizeBytes(property, value);
+            return parseSize(property, value);
         }
         long percent = Long.parseLong(matcher.group(1));
         if (percent < 1 || percent > 100) {
@@ -93,7 +93,7 @@ final class PropertyValues {
         return value.strip().toLowerCase(Locale.ROOT);
     }
 
-    private static TarnException invalidValue(Property property, String value, String accepted) {
+    private static TarnException invalidValue(ConnectionProperty property, String value, String accepted) {
         return new TarnException(
                         ErrorCode.INVALID_PROPERTY,
                         "invalid value for connection property \"" + property.key() + "\": \"" + value + "\"")

@@ -110,9 +110,9 @@ final class SharedDatabase {
                             + " is open without the quorum that this data source has; close all its"
                             + " connections first, and let this data source open it");
         }
-        for (Property property : Property.values()) {
+        for (ConnectionProperty property : ConnectionProperty.values()) {
             if (first != null
-                    && property.ofDatabase()
+                    && property.isDatabaseWide()
                     && settings.isGiven(property)
                     && !settings.value(property).equalsIgnoreCase(first.value(property))) {
                 throw new TarnException(

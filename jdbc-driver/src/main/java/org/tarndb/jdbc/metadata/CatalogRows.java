@@ -130,7 +130,7 @@ public final class CatalogRows {
                 table.schema(),
                 table.name(),
                 column.name(),
-                JdbcTypes.number(type.kind()),
+                JdbcTypes.typeCode(type.kind()),
                 type.kind().sqlName(),
                 TypeFacts.precision(type),
                 null,
@@ -250,7 +250,7 @@ public final class CatalogRows {
                 rows.add(row(
                         DatabaseMetaData.bestRowSession,
                         column.name(),
-                        JdbcTypes.number(column.type().kind()),
+                        JdbcTypes.typeCode(column.type().kind()),
                         column.type().kind().sqlName(),
                         TypeFacts.precision(column.type()),
                         null,

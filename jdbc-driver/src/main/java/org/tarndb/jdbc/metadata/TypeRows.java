@@ -31,7 +31,7 @@ public final class TypeRows {
         boolean quoted = !kind.isNumeric() && kind != TypeKind.BOOLEAN;
         return CatalogRows.row(
                 kind.sqlName(),
-                JdbcTypes.number(kind),
+                JdbcTypes.typeCode(kind),
                 TypeFacts.precision(largest),
                 quoted ? prefix(kind) : null,
                 quoted ? "'" : null,

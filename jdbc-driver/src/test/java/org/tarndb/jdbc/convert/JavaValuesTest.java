@@ -171,17 +171,17 @@ class JavaValuesTest {
 
     @Test
     void readsDeclaredStreamLength() throws SQLException {
-        assertArrayEquals(new byte[] {1, 2}, Streams.bytes(new ByteArrayInputStream(new byte[] {1, 2, 3}), 2));
-        assertEquals("ab", Streams.text(new StringReader("abc"), 2));
+        assertArrayEquals(new byte[] {1, 2}, Streams.readBytes(new ByteArrayInputStream(new byte[] {1, 2, 3}), 2));
+        assertEquals("ab", Streams.readText(new StringReader("abc"), 2));
         String large = "x".repeat(20_000);
-        assertEquals(large, Streams.text(new StringReader(large), Streams.TO_THE_END));
+        assertEquals(large, Streams.readText(new StringReader(large), Streams.UNKNOWN_LENGTH));
         assertEquals(
                 "22023",
-                assertThrows(SQLException.class, () -> Streams.text(new StringReader("abc"), 4))
+                assertThrows(SQLException.class, () -> Streams.readText(new StringReader("abc"), 4))
                         .getSQLState());
         assertEquals(
                 "22023",
-                assertThrows(SQLException.class, () -> Streams.bytes(new ByteArrayInputStream(new byte[3]), 4))
+                assertThrows(SQLException.class, () -> Streams.readBytes(new ByteArrayInputStream(new byte[3]), 4))
                         .getSQLState());
     }
 
@@ -193,7 +193,7 @@ class JavaValuesTest {
                 throw new IOException("gone");
             }
         };
-        SQLException e = assertThrows(SQLException.class, () -> Streams.bytes(broken, Streams.TO_THE_END));
+        SQLException e = assertThrows(SQLException.class, () -> Streams.readBytes(broken, Streams.UNKNOWN_LENGTH));
         assertEquals("58030", e.getSQLState());
     }
 }

@@ -138,7 +138,7 @@ class ConnectionSettingsTest {
         String message = String.valueOf(assertRejected("jdbc:tarn:mem:;lock_timout=5s", ErrorCode.INVALID_PROPERTY)
                 .getMessage());
         assertTrue(message.contains("did you mean lock_timeout?"), message);
-        for (Property property : Property.values()) {
+        for (ConnectionProperty property : ConnectionProperty.values()) {
             assertTrue(message.contains(property.key()), message);
         }
         String far = String.valueOf(assertRejected("jdbc:tarn:mem:;cache_size=5", ErrorCode.INVALID_PROPERTY)

@@ -35,7 +35,7 @@ class BankTest {
     @ParameterizedTest
     @EnumSource
     void preservesTotalBalance(IsolationLevel level) throws Exception {
-        try (Crowd workload = new Crowd(directory, level)) {
+        try (ConcurrentWorkload workload = new ConcurrentWorkload(directory, level)) {
             workload.setUp("CREATE TABLE accounts (id INT PRIMARY KEY, balance INT NOT NULL CHECK (balance >= 0))");
             workload.setUp(IntStream.range(0, ACCOUNTS)
                     .mapToObj(id -> "INSERT INTO accounts VALUES (" + id + ", 100)")

@@ -47,7 +47,7 @@ class ListAppendTest {
     void showsOnlyPermittedAnomalies(IsolationLevel level) throws Exception {
         for (int done = 0; done < TRANSACTIONS; done += TRANSACTIONS_IN_HISTORY) {
             recorder = new HistoryRecorder();
-            try (Crowd workload = new Crowd(directory.resolve("db" + done), level)) {
+            try (ConcurrentWorkload workload = new ConcurrentWorkload(directory.resolve("db" + done), level)) {
                 workload.setUp("CREATE TABLE lists (k INT PRIMARY KEY, v VARCHAR NOT NULL)");
                 for (int key = 0; key < LISTS; key++) {
                     workload.setUp("INSERT INTO lists VALUES (" + key + ", '" + label(key) + "')");
@@ -83,7 +83,7 @@ class ListAppendTest {
                 outcome = Outcome.COMMITTED;
             }
         } catch (SQLException e) {
-            Crowd.throwUnlessRolledBack(e);
+            ConcurrentWorkload.throwUnlessRolledBack(e);
             outcome = Outcome.ROLLED_BACK;
             throw e;
         } finally {
@@ -135,7 +135,7 @@ class ListAppendTest {
         parse(Sql.query(connection, "SELECT k, v FROM lists")).forEach(recording::read);
     }
 
-    private static Map<Integer, List<Integer>> allLists(Crowd workload) throws SQLException {
+    private static Map<Integer, List<Integer>> allLists(ConcurrentWorkload workload) throws SQLException {
         try (Connection connection = workload.connection()) {
             return parse(Sql.query(connection, "SELECT k, v FROM lists"));
         }

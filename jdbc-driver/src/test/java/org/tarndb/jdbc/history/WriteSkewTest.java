@@ -123,7 +123,7 @@ class WriteSkewTest {
     @ParameterizedTest
     @EnumSource
     void serializableKeepsEveryShiftStaffedUnderLoad(IsolationLevel level) throws Exception {
-        try (Crowd workload = new Crowd(directory, level)) {
+        try (ConcurrentWorkload workload = new ConcurrentWorkload(directory, level)) {
             workload.setUp(doctors());
             workload.run(
                     TRANSACTIONS,

@@ -24,10 +24,10 @@ public interface Session extends AutoCloseable {
      * @param timeoutNanos the time limit, or 0 to use the session's {@code statement_timeout}
      * @param cancellation a token from {@link #newCancellation()}
      */
-    Prepared prepare(String sql, long timeoutNanos, Cancellation cancellation);
+    PreparedSql prepare(String sql, long timeoutNanos, Cancellation cancellation);
 
     /** Prepares a statement with the session's timeout and no separate cancellation. */
-    default Prepared prepare(String sql) {
+    default PreparedSql prepare(String sql) {
         return prepare(sql, 0, newCancellation());
     }
 
@@ -39,10 +39,10 @@ public interface Session extends AutoCloseable {
      * @param cancellation a token from {@link #newCancellation()}. Canceling it, even before this call, stops every
      *     execution that uses it.
      */
-    Result execute(Prepared statement, Parameters parameters, long timeoutNanos, Cancellation cancellation);
+    Result execute(PreparedSql statement, Parameters parameters, long timeoutNanos, Cancellation cancellation);
 
     /** Executes a statement without a separate cancellation. */
-    default Result execute(Prepared statement, Parameters parameters, long timeoutNanos) {
+    default Result execute(PreparedSql statement, Parameters parameters, long timeoutNanos) {
         return execute(statement, parameters, timeoutNanos, newCancellation());
     }
 

@@ -4,7 +4,7 @@ import java.time.ZoneId;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
-import org.tarndb.planner.api.Prepared;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
@@ -58,7 +58,7 @@ final class DefaultSession implements Session {
     // Statements
 
     @Override
-    public Prepared prepare(String sql, long timeoutNanos, Cancellation cancellation) {
+    public PreparedSql prepare(String sql, long timeoutNanos, Cancellation cancellation) {
         requireOpen();
         cancellation.throwIfCancelled();
         ParsedStatement parsed = engine.parse(sql, schema());
@@ -72,10 +72,10 @@ final class DefaultSession implements Session {
         }
     }
 
-    DefaultPrepared prepare(ParsedStatement parsed, Cancellation cancellation) {
+    DefaultPreparedSql prepare(ParsedStatement parsed, Cancellation cancellation) {
         StatementContext context = context(new Parameters(0), cancellation);
         try {
-            return new DefaultPrepared(this, parsed, engine.plan(parsed, transaction.view(), context));
+            return new DefaultPreparedSql(this, parsed, engine.plan(parsed, transaction.view(), context));
         } finally {
             context.close();
         }
@@ -87,10 +87,10 @@ final class DefaultSession implements Session {
     }
 
     @Override
-    public Result execute(Prepared statement, Parameters parameters, long timeoutNanos, Cancellation cancellation) {
+    public Result execute(PreparedSql statement, Parameters parameters, long timeoutNanos, Cancellation cancellation) {
         requireOpen();
         cancellation.throwIfCancelled();
-        DefaultPrepared prepared = requireOwned(statement);
+        DefaultPreparedSql prepared = requireOwned(statement);
         try {
             requireParameters(prepared.planned().plan(), parameters);
             long limitNanos = limitNanos(timeoutNanos);
@@ -108,9 +108,9 @@ final class DefaultSession implements Session {
     }
 
     /** Returns whether the cached plan is valid and so cheap that scheduling a timeout is not worthwhile. */
-    private boolean isInstant(DefaultPrepared prepared) {
+    private boolean isInstant(DefaultPreparedSql prepared) {
         PlannedStatement planned = prepared.planned();
-        return planned.plan() instanceof QueryPlan plan && plan.isInstant() && planned.fits(transaction.view());
+        return planned.plan() instanceof QueryPlan plan && plan.isInstant() && planned.isValidFor(transaction.view());
     }
 
     /**
@@ -118,7 +118,7 @@ final class DefaultSession implements Session {
      * caller is already reusing its own cancellation for the next execution.
      */
     private Result executeTimed(
-            DefaultPrepared prepared, Parameters parameters, Cancellation cancellation, long limitNanos) {
+            DefaultPreparedSql prepared, Parameters parameters, Cancellation cancellation, long limitNanos) {
         Cancellation timed = cancellation.nested();
         Cancellation.Registration timer = engine.timer().schedule(timed, limitNanos);
         Rows rows = null;
@@ -133,10 +133,10 @@ final class DefaultSession implements Session {
         }
     }
 
-    private Result execute(DefaultPrepared statement, Parameters parameters, Cancellation cancellation) {
-        DefaultPrepared prepared = ParameterFit.fits(statement.parameterTypes(), parameters)
+    private Result execute(DefaultPreparedSql statement, Parameters parameters, Cancellation cancellation) {
+        DefaultPreparedSql prepared = ParameterTyping.fits(statement.parameterTypes(), parameters)
                 ? statement
-                : statement.forTypes(ParameterFit.typesOf(parameters), cancellation);
+                : statement.forTypes(ParameterTyping.typesOf(parameters), cancellation);
         StatementContext context = context(parameters, cancellation);
         Result result = null;
         try {
@@ -151,7 +151,7 @@ final class DefaultSession implements Session {
         return rows != null && context.holdsSnapshots() ? Result.ofRows(new SnapshotRows(rows, context)) : result;
     }
 
-    private Result run(DefaultPrepared prepared, StatementContext context) {
+    private Result run(DefaultPreparedSql prepared, StatementContext context) {
         StatementPlan plan = prepared.planned().plan();
         if (plan instanceof QueryPlan) {
             return query(prepared, context);
@@ -162,7 +162,7 @@ final class DefaultSession implements Session {
         return plan instanceof CommandPlan ? command(prepared, context) : write(prepared, context);
     }
 
-    private Result query(DefaultPrepared prepared, StatementContext context) {
+    private Result query(DefaultPreparedSql prepared, StatementContext context) {
         ReadView view = transaction.viewForQuery(context.cancellation());
         QueryPlan plan = (QueryPlan) currentPlan(prepared, view, context);
         context.cancellation().throwIfCancelled(); // The cancel may have arrived during planning.
@@ -173,7 +173,7 @@ final class DefaultSession implements Session {
      * Executes SELECT ... FOR UPDATE or FOR SHARE. It runs as a writing statement and then, like any query, waits until
      * the data that it read is confirmed.
      */
-    private Result lock(DefaultPrepared prepared, StatementContext context) {
+    private Result lock(DefaultPreparedSql prepared, StatementContext context) {
         Rows rows = run(prepared.sql(), context.cancellation(), scope -> {
             LockingPlan plan = (LockingPlan) currentPlan(prepared, scope.view(), context);
             return plan.open(scope, context);
@@ -184,16 +184,16 @@ final class DefaultSession implements Session {
         return Result.ofRows(rows);
     }
 
-    private Result write(DefaultPrepared prepared, StatementContext context) {
+    private Result write(DefaultPreparedSql prepared, StatementContext context) {
         return run(prepared.sql(), context.cancellation(), scope -> {
             DmlPlan plan = (DmlPlan) currentPlan(prepared, scope.view(), context);
             return Result.ofCount(plan.run(scope, context));
         });
     }
 
-    private Result command(DefaultPrepared prepared, StatementContext context) {
+    private Result command(DefaultPreparedSql prepared, StatementContext context) {
         CommandPlan plan = (CommandPlan) currentPlan(prepared, transaction.view(), context);
-        Rows rows = plan.run(new CommandControl(this, prepared.sql(), context));
+        Rows rows = plan.run(new CommandSession(this, prepared.sql(), context));
         return rows == null ? Result.ofCount(0) : Result.ofRows(rows);
     }
 
@@ -241,9 +241,9 @@ final class DefaultSession implements Session {
     }
 
     /** Returns a plan that is valid for the view, replanning the statement if necessary. */
-    private StatementPlan currentPlan(DefaultPrepared prepared, ReadView view, StatementContext context) {
+    private StatementPlan currentPlan(DefaultPreparedSql prepared, ReadView view, StatementContext context) {
         PlannedStatement planned = prepared.planned();
-        if (!planned.fits(view, context)) {
+        if (!planned.isValidFor(view, context)) {
             planned = engine.plan(prepared.parsed(), view, context);
             prepared.setPlanned(planned);
         }
@@ -254,8 +254,8 @@ final class DefaultSession implements Session {
         return new StatementContext(engine.database(), settings.info(), parameters, cancellation, warnings);
     }
 
-    private DefaultPrepared requireOwned(Prepared statement) {
-        if (statement instanceof DefaultPrepared prepared && prepared.session() == this) {
+    private DefaultPreparedSql requireOwned(PreparedSql statement) {
+        if (statement instanceof DefaultPreparedSql prepared && prepared.session() == this) {
             return prepared;
         }
         throw new IllegalArgumentException("the statement was prepared by another session");
@@ -413,7 +413,7 @@ final class DefaultSession implements Session {
         if (!closed) {
             closed = true;
             stop();
-            engine.forget(this);
+            engine.removeSession(this);
             transaction.rollback();
         }
     }

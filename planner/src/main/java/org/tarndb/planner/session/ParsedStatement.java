@@ -61,7 +61,7 @@ public final class ParsedStatement {
     @Nullable
     PlannedStatement planFor(ReadView view, StatementContext context) {
         PlannedStatement planned = cachedPlan;
-        return planned != null && planned.fits(view, context) ? planned : null;
+        return planned != null && planned.isValidFor(view, context) ? planned : null;
     }
 
     void setPlan(PlannedStatement planned) {

@@ -45,7 +45,7 @@ record PlannedStatement(
     }
 
     /** Returns whether the catalog is unchanged and the tables are still roughly the same size. */
-    boolean fits(ReadView view) {
+    boolean isValidFor(ReadView view) {
         return catalog == view.catalog() && sizes.stillHold(view);
     }
 
@@ -54,8 +54,8 @@ record PlannedStatement(
      *
      * @throws org.tarndb.storage.error.TarnException if a version is unavailable or a snapshot cannot be opened
      */
-    boolean fits(ReadView view, StatementContext context) {
-        if (!fits(view)) {
+    boolean isValidFor(ReadView view, StatementContext context) {
+        if (!isValidFor(view)) {
             return false;
         }
         for (AsOf asOf : asOfNodes) {

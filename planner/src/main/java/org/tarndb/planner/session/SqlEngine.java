@@ -131,7 +131,7 @@ public final class SqlEngine implements AutoCloseable {
         return timer;
     }
 
-    void forget(DefaultSession session) {
+    void removeSession(DefaultSession session) {
         sessions.remove(session);
     }
 

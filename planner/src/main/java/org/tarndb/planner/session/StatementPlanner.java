@@ -34,11 +34,11 @@ import org.tarndb.txn.view.ReadView;
 
 /** The dispatcher that routes each statement to the planner for its kind. Thread-safe. */
 final class StatementPlanner {
-    private final QueryPlans queryPlans;
+    private final OptimizedPlanFactory queryPlans;
     private final SqlEngine.PlanningPath path;
 
     StatementPlanner(Database database, SqlEngine.PlanningPath path) {
-        this.queryPlans = new QueryPlans(database);
+        this.queryPlans = new OptimizedPlanFactory(database);
         this.path = path;
     }
 

@@ -53,10 +53,10 @@ class AnomaliesTest {
         }
     }
 
-    private final Concurrent db = new Concurrent();
-    private final Concurrent.Connection t1 = db.connect();
-    private final Concurrent.Connection t2 = db.connect();
-    private final Concurrent.Connection t3 = db.connect();
+    private final ScheduledDatabase db = new ScheduledDatabase();
+    private final ScheduledDatabase.Connection t1 = db.connect();
+    private final ScheduledDatabase.Connection t2 = db.connect();
+    private final ScheduledDatabase.Connection t3 = db.connect();
     private boolean failed;
 
     @BeforeEach
@@ -70,14 +70,14 @@ class AnomaliesTest {
         db.close();
     }
 
-    private void begin(Level level, Concurrent.Connection... connections) {
-        for (Concurrent.Connection connection : connections) {
+    private void begin(Level level, ScheduledDatabase.Connection... connections) {
+        for (ScheduledDatabase.Connection connection : connections) {
             connection.run("BEGIN ISOLATION LEVEL " + level.sql());
         }
     }
 
     /** Runs a statement that is allowed to fail with a serialization failure. */
-    private String attempt(Concurrent.Connection connection, String sql) {
+    private String attempt(ScheduledDatabase.Connection connection, String sql) {
         return outcome(connection.start(sql));
     }
 
@@ -108,7 +108,7 @@ class AnomaliesTest {
     void dirtyWrite(Level level) {
         begin(level, t1, t2);
         t1.run(set(1, 11));
-        Call<String> second = t2.waits(set(1, 12));
+        Call<String> second = t2.startBlocked(set(1, 12));
         t1.run(set(2, 21));
         t1.run("COMMIT");
         db.scheduler.runUntilIdle();
@@ -166,7 +166,7 @@ class AnomaliesTest {
         begin(level, t1, t2, t3);
         t1.run(set(1, 11));
         t1.run(set(2, 19));
-        Call<String> second = t2.waits(set(1, 12));
+        Call<String> second = t2.startBlocked(set(1, 12));
         t1.run("COMMIT");
         db.scheduler.runUntilIdle();
         outcome(second);
@@ -202,7 +202,7 @@ class AnomaliesTest {
         begin(level, t1, t2);
         t1.run("UPDATE test SET value = value + 10");
         assertEquals("[[2]]", t2.run("SELECT id FROM test WHERE value = 20"));
-        Call<String> delete = t2.waits("DELETE FROM test WHERE value = 20");
+        Call<String> delete = t2.startBlocked("DELETE FROM test WHERE value = 20");
         t1.run("COMMIT");
         db.scheduler.runUntilIdle();
         outcome(delete);
@@ -220,7 +220,7 @@ class AnomaliesTest {
         t1.run(value(1));
         t2.run(value(1));
         t1.run(set(1, 11));
-        Call<String> second = t2.waits(set(1, 12));
+        Call<String> second = t2.startBlocked(set(1, 12));
         t1.run("COMMIT");
         db.scheduler.runUntilIdle();
         outcome(second);
@@ -236,7 +236,7 @@ class AnomaliesTest {
     void neverLosesAtomicIncrement(Level level) {
         begin(level, t1, t2);
         t1.run("UPDATE test SET value = value + 1 WHERE id = 1");
-        Call<String> second = t2.waits("UPDATE test SET value = value + 1 WHERE id = 1");
+        Call<String> second = t2.startBlocked("UPDATE test SET value = value + 1 WHERE id = 1");
         t1.run("COMMIT");
         db.scheduler.runUntilIdle();
         assertEquals("1", second.result());

@@ -65,8 +65,8 @@ class BuildStatementEventsTest {
 
     private final DeterministicScheduler scheduler = new DeterministicScheduler(5);
     private final LocalQuorum quorum = new LocalQuorum(1, 1);
-    private final InMemory db = new InMemory(
-            InMemory.env(scheduler),
+    private final InMemoryDatabase db = new InMemoryDatabase(
+            InMemoryDatabase.env(scheduler),
             DatabaseOptions.defaults().withQuorum(quorum).withLimboTimeout(LIMBO_TIMEOUT));
     private final Client client = db.connect();
     private final Client creator = db.connect();
@@ -136,7 +136,7 @@ class BuildStatementEventsTest {
         if (altered != null
                 && altered.failure()
                         != null) { // The ALTER was rolled back with the synchronous commit, and by then the build had
-                                   // ended.
+            // ended.
             assertEquals(
                     ErrorCode.OBJECT_NOT_IN_STATE,
                     altered.failure(TarnException.class).code());

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
-import org.tarndb.planner.api.Prepared;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
@@ -65,7 +65,7 @@ final class Client implements AutoCloseable {
     }
 
     Result execute(String sql, @Nullable Object... parameters) {
-        Prepared prepared = session.prepare(sql);
+        PreparedSql prepared = session.prepare(sql);
         cancellation = session.newCancellation();
         return session.execute(prepared, parameters(parameters), 0, cancellation);
     }

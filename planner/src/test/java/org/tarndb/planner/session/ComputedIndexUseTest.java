@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests queries and DML that use expression indexes and partial indexes. */
 class ComputedIndexUseTest {
-    private final InMemory db = new InMemory();
+    private final InMemoryDatabase db = new InMemoryDatabase();
     private final Client client = db.connect();
 
     @BeforeEach

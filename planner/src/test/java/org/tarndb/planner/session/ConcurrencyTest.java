@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tarndb.planner.api.Parameters;
-import org.tarndb.planner.api.Prepared;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.error.Cancellation;
@@ -28,7 +28,7 @@ class ConcurrencyTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final DeterministicScheduler scheduler = new DeterministicScheduler(5);
-    private final InMemory db = new InMemory(scheduler);
+    private final InMemoryDatabase db = new InMemoryDatabase(scheduler);
     private final Client a = db.connect();
     private final Client b = db.connect();
     private final Actor second = scheduler.actor("second");
@@ -174,7 +174,7 @@ class ConcurrencyTest {
 
     @Test
     void replansAfterConcurrentSchemaChange() {
-        Prepared insert = b.session().prepare("INSERT INTO t VALUES (5, 50)");
+        PreparedSql insert = b.session().prepare("INSERT INTO t VALUES (5, 50)");
         a.run("BEGIN");
         a.run("CREATE UNIQUE INDEX i ON t (v)");
         Call<Result> call = second.call(() -> b.session().execute(insert, new Parameters(0), 0));
@@ -223,7 +223,7 @@ class ConcurrencyTest {
                 "SELECT COUNT(*) FROM t x, t y",
                 "UPDATE t SET v = 0",
                 "EXPLAIN SELECT v FROM t")) {
-            Prepared prepared = a.session().prepare(sql);
+            PreparedSql prepared = a.session().prepare(sql);
             Cancellation cancellation = a.session().newCancellation();
             cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "before"));
             TarnException e = assertThrows(
@@ -234,7 +234,7 @@ class ConcurrencyTest {
     }
 
     private Rows openSelfJoin(long timeoutNanos, Cancellation cancellation) {
-        Prepared query = a.session().prepare("SELECT x.v FROM t x JOIN t y ON x.id <> y.id");
+        PreparedSql query = a.session().prepare("SELECT x.v FROM t x JOIN t y ON x.id <> y.id");
         return Objects.requireNonNull(a.session()
                 .execute(query, new Parameters(0), timeoutNanos, cancellation)
                 .rows());

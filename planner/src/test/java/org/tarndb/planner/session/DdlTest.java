@@ -9,12 +9,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.tarndb.planner.api.Prepared;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 
 class DdlTest {
-    private final InMemory db = new InMemory();
+    private final InMemoryDatabase db = new InMemoryDatabase();
     private final Client client = db.connect();
 
     @AfterEach
@@ -93,8 +93,8 @@ class DdlTest {
     void replansAfterSchemaChange() {
         client.run("CREATE TABLE t (a INT PRIMARY KEY, b INT)");
         client.run("INSERT INTO t VALUES (1, 5)");
-        Prepared query = client.session().prepare("SELECT * FROM t WHERE a = 1");
-        Prepared insert = client.session().prepare("INSERT INTO t VALUES (?, ?)");
+        PreparedSql query = client.session().prepare("SELECT * FROM t WHERE a = 1");
+        PreparedSql insert = client.session().prepare("INSERT INTO t VALUES (?, ?)");
         client.run("DROP TABLE t");
         client.run("CREATE TABLE t (b VARCHAR(9), a INT PRIMARY KEY)");
         client.session().execute(insert, Client.parameters("x", 1), 0);

@@ -18,8 +18,8 @@ import org.tarndb.storage.error.TarnException;
 
 /** Tests that the simple-statement planner and the optimizer produce the same results, types and errors. */
 class DifferentialTest {
-    private final InMemory simple = new InMemory(SqlEngine.PlanningPath.SIMPLE_FIRST);
-    private final InMemory planned = new InMemory(SqlEngine.PlanningPath.QUERY_PLANNER_ONLY);
+    private final InMemoryDatabase simple = new InMemoryDatabase(SqlEngine.PlanningPath.SIMPLE_FIRST);
+    private final InMemoryDatabase planned = new InMemoryDatabase(SqlEngine.PlanningPath.QUERY_PLANNER_ONLY);
     private final Client simpleClient = simple.connect();
     private final Client optimizerClient = planned.connect();
 

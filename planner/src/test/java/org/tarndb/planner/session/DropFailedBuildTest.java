@@ -75,7 +75,11 @@ class DropFailedBuildTest {
         TestJournal journal = new TestJournal();
         try (DeterministicScheduler scheduler = new DeterministicScheduler(5);
                 Database database = Database.withJournal(
-                        "drop", InMemory.env(scheduler), DatabaseOptions.defaults(), BuildOptions.DEFAULT, journal);
+                        "drop",
+                        InMemoryDatabase.env(scheduler),
+                        DatabaseOptions.defaults(),
+                        BuildOptions.DEFAULT,
+                        journal);
                 SqlEngine engine = new SqlEngine(database, () -> {}, SqlEngine.PlanningPath.SIMPLE_FIRST);
                 Client client = new Client(engine);
                 Client dropping = new Client(engine)) {

@@ -13,7 +13,7 @@ import org.tarndb.storage.error.TarnException;
 
 /** Tests that invalid statements report the right SQLSTATE and change nothing. */
 class ErrorsTest {
-    private final InMemory db = new InMemory();
+    private final InMemoryDatabase db = new InMemoryDatabase();
     private final Client client = db.connect();
 
     @BeforeEach

@@ -60,7 +60,7 @@ class IndexKindsModelTest {
 
     private static final class Run implements AutoCloseable {
         final DeterministicScheduler scheduler = new DeterministicScheduler(5);
-        final InMemory db = new InMemory(scheduler);
+        final InMemoryDatabase db = new InMemoryDatabase(scheduler);
         final Client client = db.connect();
         final Client builder = db.connect();
         final Random random;

@@ -21,7 +21,7 @@ import org.tarndb.storage.error.TarnException;
 
 /** Tests DDL and DML for expression, partial, covering and NULLS NOT DISTINCT indexes. */
 class IndexKindsTest {
-    private final InMemory db = new InMemory();
+    private final InMemoryDatabase db = new InMemoryDatabase();
     private final Client client = db.connect();
 
     @BeforeEach

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.tarndb.planner.api.Prepared;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.error.ErrorCode;
 
@@ -15,7 +15,7 @@ import org.tarndb.storage.error.ErrorCode;
 class IndexOnlyTest {
     private static final String COUNT = "SELECT count(*), min(id) FROM t WHERE a = 1";
 
-    private final InMemory db = new InMemory();
+    private final InMemoryDatabase db = new InMemoryDatabase();
     private final Client a = db.connect();
     private final Client b = db.connect();
 
@@ -112,7 +112,7 @@ class IndexOnlyTest {
 
     @Test
     void replansWhenIndexIsCreatedOrDropped() {
-        Prepared count = a.session().prepare(COUNT);
+        PreparedSql count = a.session().prepare(COUNT);
         for (int round = 0; round < 2; round++) {
             a.run("DROP INDEX i");
             assertFalse(explain(COUNT).contains("IndexOnlyScan"));
@@ -127,7 +127,7 @@ class IndexOnlyTest {
         }
     }
 
-    private String rows(Prepared prepared) {
+    private String rows(PreparedSql prepared) {
         Rows rows = a.session().execute(prepared, Client.parameters(), 0).rows();
         return rows == null ? "" : Client.readAll(rows).toString();
     }

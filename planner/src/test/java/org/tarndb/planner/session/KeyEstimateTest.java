@@ -24,7 +24,7 @@ import org.tarndb.storage.type.SqlType;
 
 /** Tests row count estimates for index ranges, and the choice of access path for empty tables. */
 class KeyEstimateTest {
-    private final InMemory db = new InMemory();
+    private final InMemoryDatabase db = new InMemoryDatabase();
     private final Client client = db.connect();
     private final List<@Nullable Long> values = new ArrayList<>();
 

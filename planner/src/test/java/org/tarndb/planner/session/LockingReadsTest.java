@@ -17,10 +17,10 @@ import org.tarndb.storage.testkit.Call;
 
 /** Tests SELECT ... FOR UPDATE and FOR SHARE. */
 class LockingReadsTest {
-    private final Concurrent db = new Concurrent();
-    private final Concurrent.Connection a = db.connect();
-    private final Concurrent.Connection b = db.connect();
-    private final Concurrent.Connection c = db.connect();
+    private final ScheduledDatabase db = new ScheduledDatabase();
+    private final ScheduledDatabase.Connection a = db.connect();
+    private final ScheduledDatabase.Connection b = db.connect();
+    private final ScheduledDatabase.Connection c = db.connect();
 
     @BeforeEach
     void create() {
@@ -35,8 +35,8 @@ class LockingReadsTest {
         db.close();
     }
 
-    private void begin(Concurrent.Connection... connections) {
-        for (Concurrent.Connection connection : connections) {
+    private void begin(ScheduledDatabase.Connection... connections) {
+        for (ScheduledDatabase.Connection connection : connections) {
             connection.run("BEGIN");
         }
     }
@@ -53,7 +53,7 @@ class LockingReadsTest {
         begin(a);
         assertEquals("[[1, new, 1]]", a.run("SELECT * FROM job WHERE id = 1 FOR UPDATE"));
         assertEquals("[[2], [3], [4]]", unlockedJobs());
-        Call<String> update = b.waits("UPDATE job SET state = 'b' WHERE id = 1");
+        Call<String> update = b.startBlocked("UPDATE job SET state = 'b' WHERE id = 1");
         assertEquals("[[new]]", c.run("SELECT state FROM job WHERE id = 1"), "plain reads must not block");
         a.run("UPDATE job SET state = 'a' WHERE id = 1");
         a.run("COMMIT");
@@ -67,7 +67,7 @@ class LockingReadsTest {
         begin(a, b);
         a.run("SELECT * FROM job WHERE id = 1 FOR SHARE");
         b.run("SELECT * FROM job WHERE id = 1 FOR SHARE");
-        Call<String> update = c.waits("UPDATE job SET state = 'c' WHERE id = 1");
+        Call<String> update = c.startBlocked("UPDATE job SET state = 'c' WHERE id = 1");
         a.run("COMMIT");
         db.scheduler.runUntilIdle();
         assertTrue(update.isBlocked());
@@ -81,7 +81,7 @@ class LockingReadsTest {
         begin(a, b);
         a.run("SELECT * FROM job WHERE id = 1 FOR SHARE");
         a.run("SELECT * FROM job WHERE id = 1 FOR UPDATE");
-        b.waits("SELECT * FROM job WHERE id = 1 FOR SHARE");
+        b.startBlocked("SELECT * FROM job WHERE id = 1 FOR SHARE");
     }
 
     @Test
@@ -101,16 +101,16 @@ class LockingReadsTest {
     void waitClauseTimesOut() {
         begin(a);
         a.run("UPDATE job SET owner = 9 WHERE id = 1");
-        Call<String> number = b.waits("SELECT * FROM job WHERE id = 1 FOR UPDATE WAIT 3");
-        Call<String> parameter = c.waits("SELECT * FROM job WHERE id = ? FOR UPDATE WAIT ?", 1, 2);
-        db.seconds(1);
+        Call<String> number = b.startBlocked("SELECT * FROM job WHERE id = 1 FOR UPDATE WAIT 3");
+        Call<String> parameter = c.startBlocked("SELECT * FROM job WHERE id = ? FOR UPDATE WAIT ?", 1, 2);
+        db.advanceSeconds(1);
         assertTrue(number.isBlocked() && parameter.isBlocked());
-        db.seconds(1);
-        String message = Concurrent.failure(ErrorCode.LOCK_TIMEOUT, parameter);
+        db.advanceSeconds(1);
+        String message = ScheduledDatabase.failure(ErrorCode.LOCK_TIMEOUT, parameter);
         assertTrue(message.contains("running UPDATE job SET owner = 9 WHERE id = 1"), message);
         assertTrue(number.isBlocked());
-        db.seconds(1);
-        Concurrent.failure(ErrorCode.LOCK_TIMEOUT, number);
+        db.advanceSeconds(1);
+        ScheduledDatabase.failure(ErrorCode.LOCK_TIMEOUT, number);
         b.fails(ErrorCode.LOCK_TIMEOUT, "SELECT * FROM job WHERE id = 1 FOR UPDATE WAIT 0");
         b.fails(ErrorCode.INVALID_PARAMETER_VALUE, "SELECT * FROM job WHERE id = 1 FOR UPDATE WAIT ?", -1);
     }
@@ -119,10 +119,10 @@ class LockingReadsTest {
     void cancelEndsWait() {
         begin(a, b);
         a.run("SELECT * FROM job WHERE id = 1 FOR UPDATE");
-        Call<String> waiting = b.waits("SELECT * FROM job FOR UPDATE");
+        Call<String> waiting = b.startBlocked("SELECT * FROM job FOR UPDATE");
         b.client.cancel();
         db.scheduler.runUntilIdle();
-        Concurrent.failure(ErrorCode.QUERY_CANCELED, waiting);
+        ScheduledDatabase.failure(ErrorCode.QUERY_CANCELED, waiting);
         assertTrue(b.client.session().inTransaction());
     }
 
@@ -131,7 +131,7 @@ class LockingReadsTest {
         begin(a, b);
         a.run("SELECT * FROM job WHERE id = 1 FOR UPDATE");
         b.run("SELECT * FROM job WHERE id = 2 FOR UPDATE");
-        Call<String> first = a.waits("UPDATE job SET owner = 7 WHERE id = 2");
+        Call<String> first = a.startBlocked("UPDATE job SET owner = 7 WHERE id = 2");
         String message = b.fails(ErrorCode.DEADLOCK_DETECTED, "DELETE FROM job WHERE id = 1");
         assertTrue(message.contains("UPDATE job SET owner = 7 WHERE id = 2"), message);
         assertTrue(message.contains("DELETE FROM job WHERE id = 1"), message);
@@ -168,7 +168,7 @@ class LockingReadsTest {
         begin(a);
         a.run("UPDATE job SET state = 'done' WHERE id = 1");
         a.run("UPDATE job SET owner = 5 WHERE id = 2");
-        Call<String> query = b.waits("SELECT id, owner FROM job WHERE state = 'new' ORDER BY id FOR UPDATE");
+        Call<String> query = b.startBlocked("SELECT id, owner FROM job WHERE state = 'new' ORDER BY id FOR UPDATE");
         a.run("COMMIT");
         db.scheduler.runUntilIdle();
         assertEquals("[[2, 5], [3, 1]]", query.result());
@@ -274,7 +274,7 @@ class LockingReadsTest {
         assertEquals(
                 labels,
                 String.join(" ", columns.stream().map(ResultColumn::label).toList()));
-        InMemory other = new InMemory(SqlEngine.PlanningPath.QUERY_PLANNER_ONLY);
+        InMemoryDatabase other = new InMemoryDatabase(SqlEngine.PlanningPath.QUERY_PLANNER_ONLY);
         try (other;
                 Client client = other.connect()) {
             client.run("CREATE TABLE job (id INT PRIMARY KEY, state VARCHAR(10), owner INT)");

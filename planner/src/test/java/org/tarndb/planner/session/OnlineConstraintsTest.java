@@ -24,7 +24,7 @@ class OnlineConstraintsTest {
     private static final String ADD_KEY = "ALTER TABLE t ADD CONSTRAINT c FOREIGN KEY (v) REFERENCES p ONLINE";
 
     private final DeterministicScheduler scheduler = new DeterministicScheduler(11);
-    private final InMemory db = new InMemory(scheduler);
+    private final InMemoryDatabase db = new InMemoryDatabase(scheduler);
     private final Client client = db.connect();
     private final Actor other = scheduler.actor("other");
     private final Client otherClient = db.connect();

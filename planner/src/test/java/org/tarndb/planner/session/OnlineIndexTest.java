@@ -32,7 +32,7 @@ class OnlineIndexTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final DeterministicScheduler scheduler = new DeterministicScheduler(11);
-    private final InMemory db = new InMemory(scheduler);
+    private final InMemoryDatabase db = new InMemoryDatabase(scheduler);
     private final Client client = db.connect();
     private final Actor other = scheduler.actor("other");
     private final Client otherClient = db.connect();

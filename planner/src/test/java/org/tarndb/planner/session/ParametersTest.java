@@ -6,12 +6,12 @@ import java.math.BigDecimal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.tarndb.planner.api.Prepared;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.storage.error.ErrorCode;
 
 /** Tests parameter values whose type differs from the inferred parameter type. */
 class ParametersTest {
-    private final InMemory db = new InMemory();
+    private final InMemoryDatabase db = new InMemoryDatabase();
     private final Client client = db.connect();
 
     @BeforeEach
@@ -29,7 +29,7 @@ class ParametersTest {
 
     @Test
     void equalityUsesExactValue() {
-        Prepared byId = client.session().prepare("SELECT id FROM t WHERE id = ?");
+        PreparedSql byId = client.session().prepare("SELECT id FROM t WHERE id = ?");
         assertEquals("[[5]]", run(byId, 5));
         assertEquals("[[5]]", run(byId, new BigDecimal("5.00")));
         assertEquals("[]", run(byId, new BigDecimal("5.5")));
@@ -44,7 +44,7 @@ class ParametersTest {
         assertEquals("[[5]]", run(byId, 5L));
     }
 
-    private String run(Prepared statement, @org.jspecify.annotations.Nullable Object... values) {
+    private String run(PreparedSql statement, @org.jspecify.annotations.Nullable Object... values) {
         var rows = client.session()
                 .execute(statement, Client.parameters(values), 0)
                 .rows();
@@ -70,7 +70,7 @@ class ParametersTest {
 
     @Test
     void explainAcceptsOptionalParameters() {
-        Prepared explain = client.session().prepare("EXPLAIN SELECT id FROM t WHERE price = ? AND name > ?");
+        PreparedSql explain = client.session().prepare("EXPLAIN SELECT id FROM t WHERE price = ? AND name > ?");
         assertEquals(2, explain.parameterTypes().size());
         String unset = client.text("EXPLAIN SELECT id FROM t WHERE price = ? AND name > ?");
         assertEquals(unset, run(explain, new BigDecimal("1.25"), "a"));

@@ -47,19 +47,19 @@ class PlanCacheTest {
     /** Preparing the same statement repeatedly must not replan it, even when its parameters need explicit types. */
     @Test
     void sharesPlansForExplicitParameterTypes() {
-        try (InMemory db = new InMemory();
+        try (InMemoryDatabase db = new InMemoryDatabase();
                 Client first = db.connect();
                 Client second = db.connect()) {
             first.run("CREATE TABLE t (id INT PRIMARY KEY)");
             String sql = "SELECT id FROM t WHERE id < ?";
             for (Object value : new Object[] {5.5, 5_000_000_000L, new BigDecimal("5.5")}) {
-                List<@Nullable SqlType> types = ParameterFit.typesOf(Client.parameters(value));
-                DefaultPrepared a =
-                        ((DefaultPrepared) first.session().prepare(sql)).forTypes(types, Cancellation.never());
-                DefaultPrepared b =
-                        ((DefaultPrepared) first.session().prepare(sql)).forTypes(types, Cancellation.never());
-                DefaultPrepared c =
-                        ((DefaultPrepared) second.session().prepare(sql)).forTypes(types, Cancellation.never());
+                List<@Nullable SqlType> types = ParameterTyping.typesOf(Client.parameters(value));
+                DefaultPreparedSql a =
+                        ((DefaultPreparedSql) first.session().prepare(sql)).forTypes(types, Cancellation.never());
+                DefaultPreparedSql b =
+                        ((DefaultPreparedSql) first.session().prepare(sql)).forTypes(types, Cancellation.never());
+                DefaultPreparedSql c =
+                        ((DefaultPreparedSql) second.session().prepare(sql)).forTypes(types, Cancellation.never());
                 assertSame(a.planned(), b.planned());
                 assertSame(a.planned(), c.planned());
             }

@@ -16,7 +16,7 @@ import org.tarndb.storage.error.TarnException;
 
 /** CREATE, ALTER and DROP PUBLICATION, and what the view shows. When publications run is tested in txn. */
 class PublicationCommandsTest {
-    private final InMemory db = new InMemory();
+    private final InMemoryDatabase db = new InMemoryDatabase();
     private final Client client = db.connect();
     private String uri = "";
 

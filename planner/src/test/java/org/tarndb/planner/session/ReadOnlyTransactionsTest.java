@@ -14,10 +14,10 @@ class ReadOnlyTransactionsTest {
     private static final String ALL = "SELECT * FROM t ORDER BY id";
     private static final String ROWS = "[[1, 10], [2, 20]]";
 
-    private final Concurrent db = new Concurrent();
-    private final Concurrent.Connection reader = db.connect();
-    private final Concurrent.Connection writer = db.connect();
-    private final Concurrent.Connection other = db.connect();
+    private final ScheduledDatabase db = new ScheduledDatabase();
+    private final ScheduledDatabase.Connection reader = db.connect();
+    private final ScheduledDatabase.Connection writer = db.connect();
+    private final ScheduledDatabase.Connection other = db.connect();
 
     static List<String> levels() {
         return List.of("READ UNCOMMITTED", "READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE");
@@ -61,7 +61,7 @@ class ReadOnlyTransactionsTest {
         writer.run("UPDATE t SET v = v + 1");
         writer.run("DELETE FROM t WHERE id = 1");
         assertOriginalRows();
-        Call<String> waiting = other.waits("UPDATE t SET v = 0");
+        Call<String> waiting = other.startBlocked("UPDATE t SET v = 0");
         assertOriginalRows();
         writer.run("COMMIT");
         db.scheduler.runUntilIdle();

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.planner.api.Parameters;
-import org.tarndb.planner.api.Prepared;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.version.DatabaseVersion;
 
 /** Tests that exhausted or closed results and idle prepared statements do not retain old database versions. */
 class RowsReleaseTest {
 
-    private final InMemory db = new InMemory();
+    private final InMemoryDatabase db = new InMemoryDatabase();
     private final Client client = db.connect();
 
     @BeforeEach
@@ -54,7 +54,7 @@ class RowsReleaseTest {
                 "SELECT table_name FROM information_schema.tables"
             })
     void finishedRowsReleaseVersion(String sql) {
-        Prepared prepared = client.session().prepare(sql);
+        PreparedSql prepared = client.session().prepare(sql);
         WeakReference<DatabaseVersion> version = currentVersion();
         Rows read = open(prepared);
         while (read.next()) {
@@ -82,7 +82,7 @@ class RowsReleaseTest {
         open.close();
     }
 
-    private Rows open(Prepared prepared) {
+    private Rows open(PreparedSql prepared) {
         Rows rows = client.session().execute(prepared, new Parameters(0), 0).rows();
         assertNotNull(rows);
         return rows;

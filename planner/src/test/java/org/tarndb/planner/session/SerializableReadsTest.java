@@ -11,9 +11,9 @@ import org.tarndb.storage.error.ErrorCode;
 
 /** Tests the read sets of SERIALIZABLE statements by checking which concurrent changes conflict with them. */
 class SerializableReadsTest {
-    private final Concurrent db = new Concurrent();
-    private final Concurrent.Connection a = db.connect();
-    private final Concurrent.Connection b = db.connect();
+    private final ScheduledDatabase db = new ScheduledDatabase();
+    private final ScheduledDatabase.Connection a = db.connect();
+    private final ScheduledDatabase.Connection b = db.connect();
 
     @BeforeEach
     void create() {
@@ -81,16 +81,16 @@ class SerializableReadsTest {
     /** Explicit locks are the documented way to prevent write skew below SERIALIZABLE. */
     @Test
     void forUpdatePreventsWriteSkew() {
-        for (Concurrent.Connection connection : new Concurrent.Connection[] {a, b}) {
+        for (ScheduledDatabase.Connection connection : new ScheduledDatabase.Connection[] {a, b}) {
             connection.run("BEGIN ISOLATION LEVEL REPEATABLE READ");
             connection.run("SELECT * FROM note");
         }
         a.run("SELECT name FROM item WHERE id IN (0, 10) FOR UPDATE");
-        var waiting = b.waits("SELECT name FROM item WHERE id IN (0, 10) FOR UPDATE");
+        var waiting = b.startBlocked("SELECT name FROM item WHERE id IN (0, 10) FOR UPDATE");
         a.run("UPDATE item SET name = 'a' WHERE id = 0");
         a.run("COMMIT");
         db.scheduler.runUntilIdle();
-        Concurrent.failure(ErrorCode.SERIALIZATION_FAILURE, waiting);
+        ScheduledDatabase.failure(ErrorCode.SERIALIZATION_FAILURE, waiting);
         assertEquals("[[a], [x]]", a.run("SELECT name FROM item WHERE id IN (0, 10) ORDER BY id"));
     }
 }

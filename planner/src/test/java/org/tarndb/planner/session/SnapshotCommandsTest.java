@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.tarndb.planner.api.Parameters;
-import org.tarndb.planner.api.Prepared;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -31,7 +31,7 @@ import org.tarndb.txn.snapshot.RetentionPolicy;
 
 /** Tests PUBLISH TABLE, SHOW SNAPSHOTS, EXPIRE SNAPSHOTS and the tag statements. */
 class SnapshotCommandsTest {
-    private final InMemory db = new InMemory();
+    private final InMemoryDatabase db = new InMemoryDatabase();
     private final Client client = db.connect();
     private String uri = "";
 
@@ -125,7 +125,7 @@ class SnapshotCommandsTest {
 
     @Test
     void describesResultColumns() {
-        Prepared publish = client.session().prepare("PUBLISH TABLE t TO '" + uri + "'");
+        PreparedSql publish = client.session().prepare("PUBLISH TABLE t TO '" + uri + "'");
         assertEquals(StatementKind.QUERY, publish.kind());
         assertEquals(
                 List.of("TABLE", "URI", "VERSION", "FILES", "ROWS", "BYTES"),
@@ -287,7 +287,7 @@ class SnapshotCommandsTest {
     @Test
     void acceptsIntervalParameter() {
         publish();
-        Prepared expire = client.session().prepare("EXPIRE SNAPSHOTS FROM '" + uri + "' RETAIN ? VERSIONS AND ?");
+        PreparedSql expire = client.session().prepare("EXPIRE SNAPSHOTS FROM '" + uri + "' RETAIN ? VERSIONS AND ?");
         assertEquals(List.of(SqlType.BIGINT, SqlType.INTERVAL_DAY_TIME), expire.parameterTypes());
         Parameters parameters = new Parameters(2);
         parameters.set(0, SqlType.BIGINT, 5L);

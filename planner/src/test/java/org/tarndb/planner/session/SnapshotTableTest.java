@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.tarndb.planner.api.Parameters;
-import org.tarndb.planner.api.Prepared;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
@@ -35,7 +35,7 @@ class SnapshotTableTest {
             new SnapshotColumn("NAME", SqlType.VARCHAR, true),
             new SnapshotColumn("N", SqlType.BIGINT, true));
 
-    private final InMemory db = new InMemory();
+    private final InMemoryDatabase db = new InMemoryDatabase();
     private final Client client = db.connect();
     private MemoryTable table = new MemoryTable("");
     private String snapshot = "";
@@ -177,7 +177,7 @@ class SnapshotTableTest {
 
     @Test
     void resultColumnsHaveNoSourceTable() {
-        Prepared prepared = client.session().prepare("SELECT s.*, s.id AS x FROM " + snapshot + " s");
+        PreparedSql prepared = client.session().prepare("SELECT s.*, s.id AS x FROM " + snapshot + " s");
         assertEquals(
                 List.of(
                         new ResultColumn("ID", "ID", SqlType.INTEGER, false, null),
@@ -321,7 +321,7 @@ class SnapshotTableTest {
 
     @Test
     void preparedStatementReadsLatestVersion() {
-        Prepared prepared = client.session().prepare("SELECT * FROM " + snapshot + " WHERE id > ? ORDER BY id");
+        PreparedSql prepared = client.session().prepare("SELECT * FROM " + snapshot + " WHERE id > ? ORDER BY id");
         assertEquals("[[2, null, 20], [3, three, null]]", run(prepared, 1));
         add(row(7, "seven", 7L));
         assertEquals("[[7, seven, 7]]", run(prepared, 1));
@@ -337,13 +337,13 @@ class SnapshotTableTest {
     /** The recreated table reuses version number 1. */
     @Test
     void preparedStatementDetectsRecreatedTable() {
-        Prepared prepared = client.session().prepare("SELECT * FROM " + snapshot);
+        PreparedSql prepared = client.session().prepare("SELECT * FROM " + snapshot);
         table.versions.clear();
         table.add(Instant.EPOCH, COLUMNS.subList(1, 2), List.<@Nullable Object[]>of(new Object[] {"new"}), 1);
         assertEquals("[[new]]", run(prepared));
     }
 
-    private String run(Prepared prepared, Object... parameters) {
+    private String run(PreparedSql prepared, Object... parameters) {
         Parameters values = Client.parameters(parameters);
         Rows rows = client.session()
                 .execute(prepared, values, 0, client.session().newCancellation())
@@ -415,7 +415,7 @@ class SnapshotTableTest {
     void propagatesProviderErrors() {
         client.fails(ErrorCode.SNAPSHOT_NOT_FOUND, "SELECT * FROM snapshot('memory:table/nowhere')");
         client.fails(ErrorCode.SNAPSHOT_NOT_FOUND, "SELECT * FROM " + snapshot.replace(")", ", 'missing')"));
-        Prepared prepared = client.session().prepare("SELECT * FROM " + snapshot);
+        PreparedSql prepared = client.session().prepare("SELECT * FROM " + snapshot);
         table.failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "store is unavailable");
         client.fails(ErrorCode.OBJECT_STORE_FAILED, "SELECT * FROM " + snapshot);
         client.fails(ErrorCode.OBJECT_STORE_FAILED, "CREATE TABLE r AS SELECT * FROM " + snapshot);

@@ -14,7 +14,7 @@ import org.tarndb.planner.api.ResultColumn;
 /** Tests that table snapshots preserve values of every type, and that filters match the same rows as on the table. */
 class SnapshotTypesTest {
     private static final String URI = "memory:types";
-    private static final InMemory DB = new InMemory();
+    private static final InMemoryDatabase DB = new InMemoryDatabase();
     private static final Client CLIENT = DB.connect();
 
     /** A column with sample literals in ascending order. */

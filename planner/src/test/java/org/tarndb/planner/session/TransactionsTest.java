@@ -17,7 +17,7 @@ import org.tarndb.txn.IsolationLevel;
 
 /** Tests transaction control through SQL statements and through the session API. */
 class TransactionsTest {
-    private final InMemory db = new InMemory();
+    private final InMemoryDatabase db = new InMemoryDatabase();
     private final Client a = db.connect();
     private final Client b = db.connect();
 

@@ -28,7 +28,7 @@ class WithoutCalciteTest {
     @Test
     void simpleStatementsDoNotLoadCalcite() throws ReflectiveOperationException, IOException {
         try (NoCalcite loader = new NoCalcite(classPath())) {
-            Class<?> script = loader.loadClass(SimpleScript.class.getName());
+            Class<?> script = loader.loadClass(SimpleWorkload.class.getName());
             ((Runnable) script.getConstructor().newInstance()).run();
         }
     }

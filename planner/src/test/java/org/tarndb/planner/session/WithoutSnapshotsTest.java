@@ -32,7 +32,7 @@ class WithoutSnapshotsTest {
     public static final class Script implements Runnable {
         @Override
         public void run() {
-            try (InMemory db = new InMemory();
+            try (InMemoryDatabase db = new InMemoryDatabase();
                     Client client = db.connect()) {
                 client.run("CREATE TABLE t (id INT PRIMARY KEY)");
                 for (String sql : List.of(

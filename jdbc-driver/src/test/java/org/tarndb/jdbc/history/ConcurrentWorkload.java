@@ -23,7 +23,7 @@ import org.tarndb.txn.IsolationLevel;
  * A harness that runs client threads through a connection pool. While they run, one more thread builds and drops
  * indexes online and another writes checkpoints.
  */
-final class Crowd implements AutoCloseable {
+final class ConcurrentWorkload implements AutoCloseable {
     static final int CLIENTS = 6;
 
     /** One client transaction, including its commit or rollback. It may throw errors of SQLSTATE class 40. */
@@ -36,7 +36,7 @@ final class Crowd implements AutoCloseable {
     private final AtomicInteger busyClients = new AtomicInteger();
     private final AtomicInteger rolledBack = new AtomicInteger();
 
-    Crowd(Path directory, IsolationLevel level) {
+    ConcurrentWorkload(Path directory, IsolationLevel level) {
         HikariConfig config = new HikariConfig();
         config.setJdbcUrl("jdbc:tarn:" + directory + ";lock_timeout=1min");
         config.setMaximumPoolSize(CLIENTS + 2);

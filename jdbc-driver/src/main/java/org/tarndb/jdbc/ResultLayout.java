@@ -15,20 +15,20 @@ import org.tarndb.storage.error.TarnException;
  * The column readers and label index of a result. A statement reuses them across executions while its columns stay the
  * same. Not thread-safe.
  */
-final class RowShape {
+final class ResultLayout {
     private final List<ResultColumn> columns;
     private final ColumnReader[] readers;
     private @Nullable Map<String, Integer> indexByLabel;
 
-    private RowShape(List<ResultColumn> columns) {
+    private ResultLayout(List<ResultColumn> columns) {
         this.columns = columns;
         this.readers =
                 columns.stream().map(column -> ColumnReader.of(column.type())).toArray(ColumnReader[]::new);
     }
 
     /** Returns {@code cached} if it was created for the same column list, or else a new instance. */
-    static RowShape of(List<ResultColumn> columns, @Nullable RowShape cached) {
-        return cached != null && cached.columns == columns ? cached : new RowShape(columns);
+    static ResultLayout of(List<ResultColumn> columns, @Nullable ResultLayout cached) {
+        return cached != null && cached.columns == columns ? cached : new ResultLayout(columns);
     }
 
     List<ResultColumn> columns() {

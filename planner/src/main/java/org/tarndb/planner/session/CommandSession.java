@@ -19,7 +19,7 @@ import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.view.ReadView;
 
 /** The adapter through which a running DDL or utility statement accesses its session. */
-final class CommandControl implements SessionControl {
+final class CommandSession implements SessionControl {
     private static final List<String> VARIABLES = List.of(
             "autocommit",
             "schema",
@@ -33,7 +33,7 @@ final class CommandControl implements SessionControl {
     private final String sql;
     private final StatementContext context;
 
-    CommandControl(DefaultSession session, String sql, StatementContext context) {
+    CommandSession(DefaultSession session, String sql, StatementContext context) {
         this.session = session;
         this.sql = sql;
         this.context = context;

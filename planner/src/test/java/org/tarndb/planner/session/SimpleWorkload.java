@@ -1,10 +1,10 @@
 package org.tarndb.planner.session;
 
 /** A workload of simple statements, which {@link WithoutCalciteTest} runs with Calcite hidden. */
-public final class SimpleScript implements Runnable {
+public final class SimpleWorkload implements Runnable {
     @Override
     public void run() {
-        try (InMemory db = new InMemory();
+        try (InMemoryDatabase db = new InMemoryDatabase();
                 Client client = db.connect()) {
             client.run("CREATE TABLE t (id INT PRIMARY KEY, name VARCHAR(20) DEFAULT 'none', n BIGINT, u INT UNIQUE)");
             client.run("CREATE INDEX t_n ON t (n)");

@@ -16,18 +16,18 @@ import org.tarndb.txn.Database;
  * its last connection (unless {@code keep_open} is set) or by SHUTDOWN, a named database in memory by SHUTDOWN alone.
  * Thread-safe.
  */
-public final class OpenDatabases {
-    private static final OpenDatabases INSTANCE = new OpenDatabases(Env.system());
+public final class DatabaseRegistry {
+    private static final DatabaseRegistry INSTANCE = new DatabaseRegistry(Env.system());
 
     private final Env env;
     private final ConcurrentMap<String, SharedDatabase> shared = new ConcurrentHashMap<>();
 
-    OpenDatabases(Env env) {
+    DatabaseRegistry(Env env) {
         this.env = env;
     }
 
     /** The registry of this JVM (strictly: of this class loader). */
-    public static OpenDatabases ofThisJvm() {
+    public static DatabaseRegistry ofThisJvm() {
         return INSTANCE;
     }
 
@@ -60,7 +60,7 @@ public final class OpenDatabases {
      *
      * @throws TarnException DATABASE_IN_USE when the name is open, or is expected already
      */
-    public void expectInMemory(String name, DatabaseOpener opener) {
+    public void registerInMemory(String name, DatabaseOpener opener) {
         String key = memoryKey(name);
         SharedDatabase expected = new SharedDatabase(opener, () -> shared.remove(key));
         if (shared.putIfAbsent(key, expected) != null) {

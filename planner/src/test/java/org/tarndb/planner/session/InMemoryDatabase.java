@@ -7,30 +7,30 @@ import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
 
 /** An in-memory database and its SQL engine, for one test. */
-final class InMemory implements AutoCloseable {
+final class InMemoryDatabase implements AutoCloseable {
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
     private final Database database;
     private final SqlEngine engine;
     private final AtomicInteger shutdowns = new AtomicInteger();
 
-    InMemory() {
+    InMemoryDatabase() {
         this(Env.system(), DatabaseOptions.defaults());
     }
 
-    InMemory(DeterministicScheduler scheduler) {
+    InMemoryDatabase(DeterministicScheduler scheduler) {
         this(env(scheduler), DatabaseOptions.defaults());
     }
 
-    InMemory(Env env, DatabaseOptions options) {
+    InMemoryDatabase(Env env, DatabaseOptions options) {
         this(env, options, SqlEngine.PlanningPath.SIMPLE_FIRST);
     }
 
-    InMemory(SqlEngine.PlanningPath path) {
+    InMemoryDatabase(SqlEngine.PlanningPath path) {
         this(Env.system(), DatabaseOptions.defaults(), path);
     }
 
-    private InMemory(Env env, DatabaseOptions options, SqlEngine.PlanningPath path) {
+    private InMemoryDatabase(Env env, DatabaseOptions options, SqlEngine.PlanningPath path) {
         this.database = Database.openInMemory("test" + NUMBER.incrementAndGet(), env, options);
         this.engine = new SqlEngine(database, shutdowns::incrementAndGet, path);
     }

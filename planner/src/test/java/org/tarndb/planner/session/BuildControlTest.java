@@ -21,12 +21,12 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 
 /** Tests the statements that control an online build and the view that monitors it. */
-class OperatedBuildsTest {
+class BuildControlTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final String VIEW = " FROM information_schema.tarn_index_builds";
 
     private final DeterministicScheduler scheduler = new DeterministicScheduler(11);
-    private final InMemory db = new InMemory(scheduler);
+    private final InMemoryDatabase db = new InMemoryDatabase(scheduler);
     private final Client client = db.connect();
 
     @BeforeEach

@@ -8,14 +8,14 @@ import org.tarndb.storage.error.TarnException;
  * A translator from JDBC escape syntax (JDBC 4.3, section 13.4 and appendix C) to SQL. Quoted text and comments are
  * left unchanged.
  */
-public final class Escapes {
+public final class EscapeTranslator {
     private static final int END_OF_INPUT = -1;
 
     private final String sql;
     private final StringBuilder out;
     private int position;
 
-    private Escapes(String sql) {
+    private EscapeTranslator(String sql) {
         this.sql = sql;
         this.out = new StringBuilder(sql.length() + 16);
     }
@@ -25,8 +25,8 @@ public final class Escapes {
      *
      * @throws TarnException if an escape is unknown, unterminated or a procedure call
      */
-    public static String process(String sql) {
-        return sql.indexOf('{') < 0 ? sql : new Escapes(sql).run();
+    public static String translate(String sql) {
+        return sql.indexOf('{') < 0 ? sql : new EscapeTranslator(sql).run();
     }
 
     private String run() {

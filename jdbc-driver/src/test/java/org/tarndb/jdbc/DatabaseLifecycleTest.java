@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how connections share a database, and when the database opens and closes. */
-class OpenDatabasesTest {
+class DatabaseLifecycleTest {
     @TempDir
     Path directory;
 

@@ -7,7 +7,7 @@ import org.tarndb.parser.ast.Insert;
 import org.tarndb.parser.ast.Merge;
 import org.tarndb.parser.ast.Statement;
 import org.tarndb.parser.ast.Update;
-import org.tarndb.planner.api.Prepared;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.storage.error.Cancellation;
@@ -17,15 +17,15 @@ import org.tarndb.storage.type.SqlType;
  * A prepared statement that remembers its most recent plan, so that executing it again needs no cache lookup. Not
  * thread-safe.
  */
-final class DefaultPrepared implements Prepared {
+final class DefaultPreparedSql implements PreparedSql {
     private final DefaultSession session;
     private final ParsedStatement parsed;
     private final StatementKind kind;
     private PlannedStatement planned;
     /** The variant last used for parameter values that did not fit the inferred types, or null. */
-    private @Nullable DefaultPrepared retyped;
+    private @Nullable DefaultPreparedSql retyped;
 
-    DefaultPrepared(DefaultSession session, ParsedStatement parsed, PlannedStatement planned) {
+    DefaultPreparedSql(DefaultSession session, ParsedStatement parsed, PlannedStatement planned) {
         this.session = session;
         this.parsed = parsed;
         this.planned = planned;
@@ -44,8 +44,8 @@ final class DefaultPrepared implements Prepared {
     }
 
     /** Returns a variant of this statement that is planned for explicit parameter types. */
-    DefaultPrepared forTypes(List<@Nullable SqlType> types, Cancellation cancellation) {
-        DefaultPrepared last = retyped;
+    DefaultPreparedSql forTypes(List<@Nullable SqlType> types, Cancellation cancellation) {
+        DefaultPreparedSql last = retyped;
         if (last == null || !last.parsed.parameterTypes().equals(types)) {
             last = session.prepare(session.engine().withParameterTypes(parsed, types), cancellation);
             retyped = last;

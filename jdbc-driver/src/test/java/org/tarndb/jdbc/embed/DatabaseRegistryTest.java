@@ -17,8 +17,8 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
 
-class ExpectedDatabaseTest {
-    private final OpenDatabases databases = OpenDatabases.ofThisJvm();
+class DatabaseRegistryTest {
+    private final DatabaseRegistry databases = DatabaseRegistry.ofThisJvm();
     private final List<Database> opened = new ArrayList<>();
     private final List<DatabaseOptions> requestedOptions = new ArrayList<>();
 
@@ -44,7 +44,7 @@ class ExpectedDatabaseTest {
 
     @Test
     void firstConnectionCallsRegisteredOpener() throws SQLException {
-        databases.expectInMemory("expected", this::openAndRecord);
+        databases.registerInMemory("expected", this::openAndRecord);
         run("jdbc:tarn:mem:expected-not", "CREATE TABLE t (a INT)", "SHUTDOWN");
         assertEquals(0, opened.size());
         run("jdbc:tarn:mem:expected;lock_timeout=7s", "CREATE TABLE t (a INT)");
@@ -56,27 +56,28 @@ class ExpectedDatabaseTest {
 
     @Test
     void registrationEndsAtShutdown() throws SQLException {
-        databases.expectInMemory("expected-once", this::openAndRecord);
+        databases.registerInMemory("expected-once", this::openAndRecord);
         run("jdbc:tarn:mem:expected-once", "CREATE TABLE t (a INT)", "SHUTDOWN");
         run("jdbc:tarn:mem:expected-once", "CREATE TABLE t (a INT)", "SHUTDOWN");
         assertEquals(1, opened.size());
-        databases.expectInMemory("expected-once", this::openAndRecord);
+        databases.registerInMemory("expected-once", this::openAndRecord);
         run("jdbc:tarn:mem:expected-once", "CREATE TABLE t (a INT)", "SHUTDOWN");
         assertEquals(2, opened.size());
     }
 
     @Test
     void rejectsNameThatIsRegisteredOrOpen() throws SQLException {
-        databases.expectInMemory("expected-twice", this::openAndRecord);
+        databases.registerInMemory("expected-twice", this::openAndRecord);
         assertRejected("expected-twice");
         run("jdbc:tarn:mem:expected-late", "CREATE TABLE t (a INT)");
         assertRejected("expected-late");
         run("jdbc:tarn:mem:expected-late", "SHUTDOWN");
-        databases.expectInMemory("expected-late", this::openAndRecord);
+        databases.registerInMemory("expected-late", this::openAndRecord);
     }
 
     private void assertRejected(String name) {
-        TarnException e = assertThrows(TarnException.class, () -> databases.expectInMemory(name, this::openAndRecord));
+        TarnException e =
+                assertThrows(TarnException.class, () -> databases.registerInMemory(name, this::openAndRecord));
         assertEquals(ErrorCode.DATABASE_IN_USE, e.code());
     }
 }

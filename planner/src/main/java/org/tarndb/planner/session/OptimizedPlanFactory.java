@@ -36,12 +36,12 @@ import org.tarndb.txn.Database;
 /**
  * The factory for plans that need the cost-based optimizer: general queries, INSERT, UPDATE and DELETE. Thread-safe.
  */
-final class QueryPlans {
+final class OptimizedPlanFactory {
     private final Database database;
     /** Created on first use to avoid loading Calcite. A race creates two instances, which is harmless. */
     private volatile @Nullable QueryPlanner planner;
 
-    QueryPlans(Database database) {
+    OptimizedPlanFactory(Database database) {
         this.database = database;
     }
 

@@ -6,22 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import org.junit.jupiter.api.Test;
 import org.tarndb.planner.api.Parameters;
-import org.tarndb.planner.api.Prepared;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Session;
 
 /** Tests replanning after large changes in table size. */
-class PlanSizesTest {
+class ReplanningTest {
     private static final String JOIN =
             "SELECT COUNT(*) FROM a JOIN b ON a.id = b.a_id WHERE a.id BETWEEN 5 AND 7 GROUP BY a.id";
 
     @Test
     void replansWhenTablesGrowOrShrink() {
-        try (InMemory memory = new InMemory();
+        try (InMemoryDatabase memory = new InMemoryDatabase();
                 Session session = memory.engine().openSession()) {
             run(session, "CREATE TABLE a (id BIGINT PRIMARY KEY)");
             run(session, "CREATE TABLE b (id BIGINT PRIMARY KEY, a_id BIGINT)");
             run(session, "CREATE INDEX b_a ON b (a_id)");
-            DefaultPrepared join = (DefaultPrepared) session.prepare(JOIN);
+            DefaultPreparedSql join = (DefaultPreparedSql) session.prepare(JOIN);
             assertEquals(0, count(session, join));
             PlannedStatement onEmpty = join.planned();
 
@@ -56,7 +56,7 @@ class PlanSizesTest {
         session.execute(session.prepare(sql), new Parameters(0), 0);
     }
 
-    private static int count(Session session, Prepared query) {
+    private static int count(Session session, PreparedSql query) {
         int rows = 0;
         try (var result = java.util.Objects.requireNonNull(
                 session.execute(query, new Parameters(0), 0).rows())) {

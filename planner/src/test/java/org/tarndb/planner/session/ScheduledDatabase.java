@@ -14,9 +14,9 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 
 /** An in-memory database whose connections each run on a thread controlled by a deterministic scheduler. */
-final class Concurrent implements AutoCloseable {
+final class ScheduledDatabase implements AutoCloseable {
     final DeterministicScheduler scheduler = new DeterministicScheduler(1);
-    final InMemory db = new InMemory(scheduler);
+    final InMemoryDatabase db = new InMemoryDatabase(scheduler);
     private int connections;
 
     Connection connect() {
@@ -24,7 +24,7 @@ final class Concurrent implements AutoCloseable {
     }
 
     /** Advances the simulated clock and runs the threads that wake up. */
-    void seconds(long seconds) {
+    void advanceSeconds(long seconds) {
         scheduler.advance(TimeUnit.SECONDS.toNanos(seconds));
         scheduler.runUntilIdle();
     }
@@ -59,7 +59,7 @@ final class Concurrent implements AutoCloseable {
         }
 
         /** Starts a statement and asserts that it blocks. */
-        Call<String> waits(String sql, @Nullable Object... parameters) {
+        Call<String> startBlocked(String sql, @Nullable Object... parameters) {
             Call<String> call = start(sql, parameters);
             assertTrue(call.isBlocked(), () -> sql + " does not wait");
             return call;

@@ -12,11 +12,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-class EscapesTest {
+class EscapeTranslatorTest {
     @Test
     void returnsSqlWithoutEscapesUnchanged() {
         String sql = "SELECT 1";
-        assertSame(sql, Escapes.process(sql));
+        assertSame(sql, EscapeTranslator.translate(sql));
     }
 
     /** The examples of JDBC 4.3, section 13.4. */
@@ -46,7 +46,7 @@ class EscapesTest {
                 "SELECT {fn sqrt(x)} | SELECT sqrt(x)",
             })
     void translatesEscapes(String escaped, String sql) {
-        assertEquals(normalizeSpaces(sql), normalizeSpaces(Escapes.process(escaped)));
+        assertEquals(normalizeSpaces(sql), normalizeSpaces(EscapeTranslator.translate(escaped)));
     }
 
     private static String normalizeSpaces(String sql) {
@@ -64,24 +64,25 @@ class EscapesTest {
                 "SELECT '{",
             })
     void ignoresQuotesAndComments(String sql) {
-        assertEquals(sql, Escapes.process(sql));
+        assertEquals(sql, EscapeTranslator.translate(sql));
     }
 
     @Test
     void quotedBraceDoesNotEndEscape() {
-        assertEquals("SELECT LOWER('}')", Escapes.process("SELECT {fn lcase('}')}"));
+        assertEquals("SELECT LOWER('}')", EscapeTranslator.translate("SELECT {fn lcase('}')}"));
     }
 
     @Test
     void preservesNulCharacters() {
-        assertEquals("SELECT DATE '2000-01-01', '\0', 1", Escapes.process("SELECT {d '2000-01-01'}, '\0', 1"));
-        assertEquals("\0 DATE '2000-01-01'", Escapes.process("\0 {d '2000-01-01'}"));
+        assertEquals(
+                "SELECT DATE '2000-01-01', '\0', 1", EscapeTranslator.translate("SELECT {d '2000-01-01'}, '\0', 1"));
+        assertEquals("\0 DATE '2000-01-01'", EscapeTranslator.translate("\0 {d '2000-01-01'}"));
     }
 
     @ParameterizedTest
     @CsvSource({"'SELECT\n  {x 1}',2,3", "'SELECT {fn user()',1,18", "'{}',1,1"})
     void errorsHaveAPosition(String sql, int line, int column) {
-        TarnException e = assertThrows(TarnException.class, () -> Escapes.process(sql));
+        TarnException e = assertThrows(TarnException.class, () -> EscapeTranslator.translate(sql));
         assertEquals(ErrorCode.SYNTAX_ERROR, e.code());
         assertTrue(
                 String.valueOf(e.getMessage()).contains("line " + line + ", column " + column),
@@ -91,7 +92,7 @@ class EscapesTest {
     @ParameterizedTest
     @ValueSource(strings = {"{call p(?)}", "{?=call p(?)}", "{? = call p(?)}"})
     void rejectsProcedureCalls(String sql) {
-        TarnException e = assertThrows(TarnException.class, () -> Escapes.process(sql));
+        TarnException e = assertThrows(TarnException.class, () -> EscapeTranslator.translate(sql));
         assertEquals(ErrorCode.FEATURE_NOT_SUPPORTED, e.code());
     }
 }

@@ -11,8 +11,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** Tests that table snapshot statements reject duplicate options. */
-class DoubledOptionsTest {
-    private final InMemory db = new InMemory();
+class DuplicateOptionsTest {
+    private final InMemoryDatabase db = new InMemoryDatabase();
     private final Client client = db.connect();
 
     @BeforeEach

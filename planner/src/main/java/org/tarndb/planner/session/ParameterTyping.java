@@ -14,11 +14,11 @@ import org.tarndb.storage.type.TypeKind;
  * <p>A plan converts each parameter to an inferred type, which is only correct if no information is lost. For example,
  * 5.5 must not be rounded to 6 before it is compared with an INTEGER column.
  */
-final class ParameterFit {
+final class ParameterTyping {
     /** A type wide enough for nearly all decimals, so that they share one plan. */
     private static final SqlType WIDE_DECIMAL = SqlType.decimal(60, 20);
 
-    private ParameterFit() {}
+    private ParameterTyping() {}
 
     /** Returns whether a plan for the expected types can be used with these parameter values. */
     static boolean fits(List<SqlType> expected, Parameters parameters) {

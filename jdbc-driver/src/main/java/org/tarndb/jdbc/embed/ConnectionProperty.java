@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The connection properties that Tarn recognizes. */
-public enum Property {
+public enum ConnectionProperty {
     USER("user", false, "", "User name reported in metadata; not authenticated"),
     PASSWORD("password", false, "", "Ignored; Tarn has no authentication"),
     SCHEMA("schema", false, "public", "Schema for unqualified names"),
@@ -47,16 +47,16 @@ public enum Property {
             "true");
 
     private final String key;
-    private final boolean ofDatabase;
+    private final boolean isDatabaseWide;
     private final String defaultValue;
     private final String description;
     /** Immutable, although Error Prone cannot tell from the type. */
     @SuppressWarnings("Immutable")
     private final List<String> choices;
 
-    Property(String key, boolean ofDatabase, String defaultValue, String description, String... choices) {
+    ConnectionProperty(String key, boolean isDatabaseWide, String defaultValue, String description, String... choices) {
         this.key = key;
-        this.ofDatabase = ofDatabase;
+        this.isDatabaseWide = isDatabaseWide;
         this.defaultValue = defaultValue;
         this.description = description;
         this.choices = List.of(choices);
@@ -67,8 +67,8 @@ public enum Property {
     }
 
     /** Returns whether the property applies to the whole database and is fixed by the connection that opens it. */
-    public boolean ofDatabase() {
-        return ofDatabase;
+    public boolean isDatabaseWide() {
+        return isDatabaseWide;
     }
 
     public String defaultValue() {
@@ -85,8 +85,8 @@ public enum Property {
     }
 
     /** Finds a property by its case-insensitive name, or returns null. */
-    static @Nullable Property named(String name) {
-        for (Property property : values()) {
+    static @Nullable ConnectionProperty find(String name) {
+        for (ConnectionProperty property : values()) {
             if (property.key.equalsIgnoreCase(name)) {
                 return property;
             }
@@ -95,14 +95,14 @@ public enum Property {
     }
 
     static String list() {
-        return Arrays.stream(values()).map(Property::key).collect(Collectors.joining(", "));
+        return Arrays.stream(values()).map(ConnectionProperty::key).collect(Collectors.joining(", "));
     }
 
     /** Returns the most similar property within two edits of a misspelled name, or null. */
-    static @Nullable Property nearest(String name) {
-        Property nearest = null;
+    static @Nullable ConnectionProperty findSimilar(String name) {
+        ConnectionProperty nearest = null;
         int minDistance = 3;
-        for (Property property : values()) {
+        for (ConnectionProperty property : values()) {
             int distance = EditDistance.between(property.key, name.toLowerCase(Locale.ROOT));
             if (distance < minDistance) {
                 minDistance = distance;

@@ -7,7 +7,7 @@ import org.tarndb.storage.type.SqlType;
  * A parsed and validated statement. It can be executed only by the session that prepared it, and is replanned
  * automatically after a schema change.
  */
-public interface Prepared {
+public interface PreparedSql {
     String sql();
 
     StatementKind kind();

@@ -23,7 +23,7 @@ import org.tarndb.txn.DatabaseOptions;
  * Tests a transaction that first repairs invalid rows and then creates an index or constraint that those rows violated.
  * Validation must use the transaction's own changes, also during recovery.
  */
-class RepairedRowsTest {
+class DdlAfterRepairTest {
     /** A DDL statement, two rows of which the second violates it, and the expected error. */
     private enum Definition {
         EXPRESSION("CREATE INDEX m ON t (100 / n)", "(1, 5), (2, 0)", ErrorCode.DIVISION_BY_ZERO),
@@ -90,7 +90,7 @@ class RepairedRowsTest {
     @ParameterizedTest
     @MethodSource("all")
     void validatesAgainstRepairedRows(Definition definition, Repair repair) {
-        try (InMemory db = new InMemory();
+        try (InMemoryDatabase db = new InMemoryDatabase();
                 Client client = db.connect()) {
             create(client, definition);
             client.run("BEGIN");
@@ -114,7 +114,7 @@ class RepairedRowsTest {
     @ParameterizedTest
     @EnumSource(Definition.class)
     void rejectsRowThatBecomesInvalidAgain(Definition definition) {
-        try (InMemory db = new InMemory();
+        try (InMemoryDatabase db = new InMemoryDatabase();
                 Client client = db.connect()) {
             create(client, definition);
             client.run("BEGIN");
@@ -157,7 +157,7 @@ class RepairedRowsTest {
 
     @Test
     void reindexesAfterRepair() {
-        try (InMemory db = new InMemory();
+        try (InMemoryDatabase db = new InMemoryDatabase();
                 Client client = db.connect()) {
             create(client, Definition.EXPRESSION);
             client.run("BEGIN");
