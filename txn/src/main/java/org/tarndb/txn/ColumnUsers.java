@@ -14,7 +14,7 @@ import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.Names;
 import org.tarndb.txn.lock.LockMode;
 
-/** The keys and indexes that have a column, and the foreign keys that need them. */
+/** The keys, indexes and foreign keys that depend on a column. */
 final class ColumnUsers {
     private final StatementWaits waits;
     private final SchemaWriter schema;
@@ -30,45 +30,47 @@ final class ColumnUsers {
         this.ordinal = ordinal;
     }
 
-    /** @throws TarnException DEPENDENT_OBJECTS naming them */
-    void requireNone(String whatToDo) {
-        List<String> users = new ArrayList<>();
+    /** Throws DEPENDENT_OBJECTS if any key or index uses the column. */
+    void requireNone(String hint) {
+        List<String> dependents = new ArrayList<>();
         if (isInPrimaryKey()) {
-            users.add("primary key " + table.primaryKeyName());
+            dependents.add("primary key \"" + table.primaryKeyName() + "\"");
         }
         for (IndexDef index : table.indexes()) {
             if (table.entries(index).uses(ordinal) && !index.isReplacement()) {
-                users.add((index.isUniqueConstraint() ? "constraint " : "index ") + index.name());
+                dependents.add((index.isUniqueConstraint() ? "constraint " : "index ") + "\"" + index.name() + "\"");
             }
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (key.columns().contains(ordinal)) {
-                users.add("foreign key " + key.name());
+                dependents.add("foreign key \"" + key.name() + "\"");
             }
         }
-        require(users, whatToDo);
+        requireEmpty(dependents, hint);
     }
 
-    /** @throws TarnException DEPENDENT_OBJECTS when a foreign key has the column, or refers to a key that has it */
+    /** Throws DEPENDENT_OBJECTS if the column is on either side of a foreign key. */
     void requireNoForeignKey() {
-        List<String> users = new ArrayList<>();
+        List<String> dependents = new ArrayList<>();
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (key.columns().contains(ordinal)) {
-                users.add("foreign key " + key.name());
+                dependents.add("foreign key \"" + key.name() + "\"");
             }
         }
         references()
-                .forEach(reference -> users.add("foreign key " + reference.key().name() + " of table "
-                        + reference.table().name()));
-        require(users, "drop it, alter the column, and add it again");
+                .forEach(reference ->
+                        dependents.add("foreign key \"" + reference.key().name() + "\" of table \""
+                                + reference.table().name() + "\""));
+        requireEmpty(dependents, "Drop the foreign key, alter the column, and add the foreign key again.");
     }
 
-    private void require(List<String> users, String whatToDo) {
-        if (!users.isEmpty()) {
+    private void requireEmpty(List<String> dependents, String hint) {
+        if (!dependents.isEmpty()) {
             throw new TarnException(
-                    ErrorCode.DEPENDENT_OBJECTS,
-                    "column " + table.columns().get(ordinal).name() + " of table " + table.name() + " is used by "
-                            + String.join(", ", users) + "; " + whatToDo);
+                            ErrorCode.DEPENDENT_OBJECTS,
+                            "column \"" + table.columns().get(ordinal).name() + "\" of table \"" + table.name()
+                                    + "\" is used by " + String.join(", ", dependents))
+                    .withHint(hint);
         }
     }
 
@@ -76,7 +78,7 @@ final class ColumnUsers {
         return table.primaryKey().contains(ordinal);
     }
 
-    /** The foreign keys that refer to a key with the column. */
+    /** Returns the foreign keys that reference a key containing the column. */
     private List<Reference> references() {
         return schema.catalog().referencesTo(table.id()).stream()
                 .filter(reference -> isReferenced(reference.key()))
@@ -92,9 +94,9 @@ final class ColumnUsers {
     }
 
     /**
-     * Drops them, all but the primary key.
+     * Drops the dependent objects, except for the primary key.
      *
-     * @throws TarnException DEPENDENT_OBJECTS when a foreign key on other columns finds its rows by one of them
+     * @throws TarnException DEPENDENT_OBJECTS if one of them is the supporting index of another foreign key
      */
     void drop() {
         for (ForeignKeyDef key : table.foreignKeys()) {
@@ -103,41 +105,45 @@ final class ColumnUsers {
             }
         }
         references().forEach(constraints::dropReference);
-        TableDef rest = schema.currentTable(table);
-        for (IndexDef index : rest.indexes()) {
+        TableDef current = schema.currentTable(table);
+        for (IndexDef index : current.indexes()) {
             if (table.entries(index).uses(ordinal) && !index.isReplacement()) {
-                requireNoSupport(rest, index.id(), "index " + index.name());
+                requireNoSupport(current, index.id(), "index \"" + index.name() + "\"");
                 waits.lock(Names.ofIndex(new TableName(table.name().schema(), index.name())), LockMode.EXCLUSIVE);
                 schema.change(new CatalogChange.DropIndex(index));
             }
         }
         if (isInPrimaryKey()) {
-            requireUnreferenced(schema.catalog(), rest);
+            requireUnreferenced(schema.catalog(), current);
         }
     }
 
-    /** @throws TarnException DEPENDENT_OBJECTS when a foreign key needs the primary key */
+    /** Throws DEPENDENT_OBJECTS if a foreign key depends on the primary key. */
     static void requireUnreferenced(Catalog catalog, TableDef table) {
         for (Reference reference : catalog.referencesTo(table.id())) {
             if (reference.key().referencesPrimaryKey()) {
-                throw needed(table, "primary key " + table.primaryKeyName(), reference.table(), reference.key());
+                throw dependencyError(
+                        table, "primary key \"" + table.primaryKeyName() + "\"", reference.table(), reference.key());
             }
         }
-        requireNoSupport(table, ForeignKeyDef.PRIMARY_KEY, "primary key " + table.primaryKeyName());
+        requireNoSupport(table, ForeignKeyDef.PRIMARY_KEY, "primary key \"" + table.primaryKeyName() + "\"");
     }
 
-    private static void requireNoSupport(TableDef table, long indexId, String what) {
+    private static void requireNoSupport(TableDef table, long indexId, String object) {
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (key.supportingIndexId() == indexId) {
-                throw needed(table, what, table, key);
+                throw dependencyError(table, object, table, key);
             }
         }
     }
 
-    private static TarnException needed(TableDef table, String what, TableDef by, ForeignKeyDef key) {
+    private static TarnException dependencyError(
+            TableDef table, String object, TableDef referencing, ForeignKeyDef key) {
         return new TarnException(
-                ErrorCode.DEPENDENT_OBJECTS,
-                what + " of table " + table.name() + " can't be dropped: foreign key " + key.name() + " of table "
-                        + by.name() + " needs it; drop that first");
+                        ErrorCode.DEPENDENT_OBJECTS,
+                        "cannot drop " + object + " of table \"" + table.name()
+                                + "\" because other objects depend on it")
+                .withDetail("Foreign key \"" + key.name() + "\" of table \"" + referencing.name() + "\" depends on it.")
+                .withHint("Drop the foreign key first.");
     }
 }

@@ -49,16 +49,16 @@ final class ConstraintWriter {
 
     TableDef createTable(TableSpec spec) {
         schema.requireFreeTableName(spec.name());
-        String inSchema = spec.name().schema();
+        String schemaName = spec.name().schema();
         if (!spec.primaryKey().isEmpty()) {
-            requireFreeName(inSchema, spec.primaryKeyName());
+            requireFreeName(schemaName, spec.primaryKeyName());
         }
         Set<String> names = new HashSet<>();
-        spec.uniqueConstraints().forEach(unique -> requireFreeName(inSchema, unique.name()));
+        spec.uniqueConstraints().forEach(unique -> requireFreeName(schemaName, unique.name()));
         for (CheckDef check : spec.checks()) {
-            requireFreeName(inSchema, check.name());
+            requireFreeName(schemaName, check.name());
             if (!names.add(check.name())) {
-                throw duplicate(new TableName(inSchema, check.name()));
+                throw duplicateConstraint(new TableName(schemaName, check.name()));
             }
         }
         TableDef table = schema.createTable(spec);
@@ -67,7 +67,7 @@ final class ConstraintWriter {
     }
 
     void addCheck(TableDef planned, CheckDef check) {
-        TableDef table = locked(planned);
+        TableDef table = lockTable(planned);
         requireFreeName(table.name().schema(), check.name());
         schema.change(new CatalogChange.AddCheck(table.id(), check));
         TableDef checked = schema.currentTable(table);
@@ -88,11 +88,11 @@ final class ConstraintWriter {
     }
 
     void addForeignKey(TableDef planned, ForeignKeySpec spec) {
-        TableDef table = locked(planned);
+        TableDef table = lockTable(planned);
         requireFreeName(table.name().schema(), spec.name());
         ReferencedKey referenced = ReferencedKey.find(schema.catalog(), table, spec);
         if (referenced.table().id() != table.id()) {
-            locked(referenced.table());
+            lockTable(referenced.table());
             referenced = ReferencedKey.find(schema.catalog(), table, spec);
         }
         long supportingIndex = supportingIndex(table, spec.name(), referenced.columns());
@@ -111,8 +111,8 @@ final class ConstraintWriter {
         new ForeignKeys(access).checkTable(new Reference(schema.currentTable(table), key));
     }
 
-    /** The table, with nobody else writing to it and all that is in it confirmed: what is prepared could still go. */
-    private TableDef locked(TableDef planned) {
+    /** Locks the table exclusively, waits for prepared commits, and returns its current definition. */
+    private TableDef lockTable(TableDef planned) {
         waits.lock(LockKey.table(planned.id()), LockMode.EXCLUSIVE);
         DatabaseVersion tip = waits.tip();
         if (tip.table(planned.id()) != null) {
@@ -121,7 +121,7 @@ final class ConstraintWriter {
         return schema.currentTable(planned);
     }
 
-    /** The id of an index that starts with the columns; it is made when there is none. */
+    /** Returns the ID of an index that starts with the columns, creating one if necessary. */
     private long supportingIndex(TableDef table, String name, List<Integer> columns) {
         OptionalLong found = SupportingIndex.find(table, columns);
         return found.isPresent()
@@ -148,9 +148,11 @@ final class ConstraintWriter {
                 return;
             }
         }
-        TableName full = new TableName(table.name().schema(), name);
-        schema.catalog(known -> known.tableOfConstraint(full) != null);
-        throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "table " + table.name() + " has no constraint " + name);
+        TableName qualified = new TableName(table.name().schema(), name);
+        schema.catalog(known -> known.tableOfConstraint(qualified) != null);
+        throw new TarnException(
+                ErrorCode.UNDEFINED_OBJECT,
+                "constraint \"" + name + "\" of table \"" + table.name() + "\" does not exist");
     }
 
     void dropForeignKey(TableDef table, ForeignKeyDef key) {
@@ -169,7 +171,7 @@ final class ConstraintWriter {
         }
         Reference user = SchemaWriter.userOf(schema.catalog(), table, index);
         if (user != null) {
-            throw dependent("constraint " + index.name() + " of table " + table.name(), user);
+            throw dependencyError("constraint \"" + index.name() + "\" of table \"" + table.name() + "\"", user);
         }
         schema.change(new CatalogChange.DropIndex(index));
     }
@@ -192,7 +194,7 @@ final class ConstraintWriter {
             for (Reference reference : schema.catalog().referencesTo(table.id())) {
                 if (!ids.contains(reference.table().id())) {
                     if (!cascade) {
-                        throw dependent("table " + table.name(), reference);
+                        throw dependencyError("table \"" + table.name() + "\"", reference);
                     }
                     dropReference(reference);
                 }
@@ -204,22 +206,23 @@ final class ConstraintWriter {
         }
     }
 
-    private static TarnException dependent(String what, Reference on) {
+    private static TarnException dependencyError(String object, Reference reference) {
         return new TarnException(
-                ErrorCode.DEPENDENT_OBJECTS,
-                what + " can't be dropped: foreign key " + on.key().name() + " of table "
-                        + on.table().name() + " needs it; drop that first, or use CASCADE");
+                        ErrorCode.DEPENDENT_OBJECTS, "cannot drop " + object + " because other objects depend on it")
+                .withDetail("Foreign key \"" + reference.key().name() + "\" of table \""
+                        + reference.table().name() + "\" depends on it.")
+                .withHint("Use DROP ... CASCADE to drop the dependent objects too.");
     }
 
-    void requireFreeName(String inSchema, String name) {
-        TableName full = new TableName(inSchema, name);
-        waits.lock(Names.ofConstraint(full), LockMode.EXCLUSIVE);
-        if (schema.catalog(known -> known.tableOfConstraint(full) == null).tableOfConstraint(full) != null) {
-            throw duplicate(full);
+    void requireFreeName(String schemaName, String name) {
+        TableName qualified = new TableName(schemaName, name);
+        waits.lock(Names.ofConstraint(qualified), LockMode.EXCLUSIVE);
+        if (schema.catalog(known -> known.tableOfConstraint(qualified) == null).tableOfConstraint(qualified) != null) {
+            throw duplicateConstraint(qualified);
         }
     }
 
-    private static TarnException duplicate(TableName name) {
-        return new TarnException(ErrorCode.DUPLICATE_OBJECT, "constraint " + name + " exists already");
+    private static TarnException duplicateConstraint(TableName name) {
+        return new TarnException(ErrorCode.DUPLICATE_OBJECT, "constraint \"" + name + "\" already exists");
     }
 }

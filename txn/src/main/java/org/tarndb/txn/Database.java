@@ -53,7 +53,7 @@ import org.tarndb.txn.status.TransactionStatus;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.VersionReadView;
 
-/** An open database. Thread-safe. */
+/** An open database: the entry point for transactions, backups and monitoring. Thread-safe. */
 public final class Database implements AutoCloseable {
     private final String name;
     private final Env env;
@@ -72,7 +72,7 @@ public final class Database implements AutoCloseable {
     private final @Nullable Checkpointer checkpointer;
     private final @Nullable DatabaseFiles files;
     private final List<String> notes;
-    /** The last view handed out: shared by all that read the same version. */
+    /** Cached so that readers of the same version share one view. */
     private volatile VersionReadView confirmedView;
 
     @GuardedBy("this")
@@ -159,15 +159,15 @@ public final class Database implements AutoCloseable {
         publications.start();
     }
 
-    /** A database without files: it lives as long as it is referred to. */
+    /** Creates an empty in-memory database. */
     public static Database openInMemory(String name, Env env, DatabaseOptions options) {
         return withJournal(name, env, options, BuildOptions.DEFAULT, null);
     }
 
     /**
-     * A database without files whose commits wait for a journal of the caller's.
+     * Creates an empty in-memory database whose commits wait for a custom journal.
      *
-     * @param journal not started yet; null for none
+     * @param journal a journal that has not been started, or null
      */
     public static Database withJournal(
             String name, Env env, DatabaseOptions options, BuildOptions buildOptions, @Nullable Journal journal) {
@@ -175,10 +175,9 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Creates or opens, and recovers, the database in a directory.
+     * Opens the database in a directory, creating or recovering it as necessary.
      *
-     * @throws TarnException DATABASE_IN_USE, CANNOT_CONNECT, FILE_FORMAT_UNKNOWN, FILE_CORRUPTED, IO_ERROR; then no file
-     *     was changed
+     * @throws TarnException DATABASE_IN_USE, CANNOT_CONNECT, FILE_FORMAT_UNKNOWN, FILE_CORRUPTED or IO_ERROR
      */
     public static Database open(Path directory, Env env, DatabaseOptions options) {
         return open(directory, env, options, BuildOptions.DEFAULT);
@@ -222,15 +221,12 @@ public final class Database implements AutoCloseable {
         return notes;
     }
 
-    /**
-     * What was noticed when the database was opened: a torn tail of the journal that was cut, temporary files that can't be
-     * deleted.
-     */
+    /** Returns the warnings from recovery, such as a truncated journal tail or undeletable temporary files. */
     public List<String> notes() {
         return notes;
     }
 
-    /** The directory, or the in-memory name, for messages. */
+    /** Returns the directory or the in-memory name, for use in messages. */
     public String name() {
         return name;
     }
@@ -239,29 +235,29 @@ public final class Database implements AutoCloseable {
         return env;
     }
 
-    /** Begins a transaction that writes to no table with CHECK constraints. */
+    /** Begins a transaction that cannot evaluate CHECK constraints or column defaults. */
     public Transaction begin(IsolationLevel isolation, boolean readOnly) {
         return begin(isolation, readOnly, RowRules.NONE);
     }
 
     /**
-     * Begins a transaction. It takes nothing that must be given back until it writes.
+     * Begins a transaction. It holds no resources until it writes or is registered.
      *
-     * @param rules evaluates what the schema has as SQL
+     * @param rules evaluates CHECK constraints and column defaults
      */
     public Transaction begin(IsolationLevel isolation, boolean readOnly, RowRules rules) {
         return new Transaction(context, isolation, readOnly, rules);
     }
 
     /**
-     * What became of a transaction, also one of an earlier opening: of the last 64 openings the newest 131,072
-     * transactions each are remembered.
+     * Returns the status of a transaction. Outcomes survive restarts: the last 131,072 transactions of each of the last
+     * 64 {@linkplain TransactionId epochs} are tracked.
      */
     public TransactionStatus status(TransactionId id) {
         return context.status(id);
     }
 
-    /** The transactions in progress that write or were {@linkplain Transaction#show shown}. Blocks no writer. */
+    /** Returns the active transactions that write or are {@linkplain Transaction#show registered}. Never blocks. */
     public List<TransactionInfo> transactions() {
         long now = env.clock().nanoTime();
         List<TransactionInfo> infos = new ArrayList<>();
@@ -273,7 +269,7 @@ public final class Database implements AutoCloseable {
         return infos;
     }
 
-    /** The locks held and waited for. Keeps each part of the lock table for a moment. */
+    /** Returns the held and requested locks. Briefly latches each stripe of the lock table. */
     public List<LockStatus> lockStatuses() {
         LockDescriber describer = new LockDescriber(pipeline);
         return context.locks.snapshot().stream()
@@ -287,12 +283,12 @@ public final class Database implements AutoCloseable {
                 .toList();
     }
 
-    /** The prepared commits whose fate is open, in CSN order. Keeps the commit latch for a moment. */
+    /** Returns the prepared, unconfirmed commits in CSN order. Briefly holds the commit latch. */
     public List<LimboEntry> limbo() {
         return pipeline.limbo();
     }
 
-    /** The newest confirmed version. Never blocks. */
+    /** Returns a read view of the newest confirmed version. Never blocks. */
     public ReadView confirmed() {
         DatabaseVersion version = pipeline.confirmed();
         VersionReadView view = confirmedView;
@@ -303,14 +299,14 @@ public final class Database implements AutoCloseable {
         return view;
     }
 
-    /** The newest confirmed version, as a value: for checks, snapshots and whatever walks trees. Never blocks. */
+    /** Returns the newest confirmed version. Never blocks. */
     public DatabaseVersion confirmedVersion() {
         return pipeline.confirmed();
     }
 
     /**
-     * Writes a checkpoint of the newest confirmed version; durable on return. Never blocks a writer. Does nothing for a
-     * database in memory.
+     * Checkpoints the newest confirmed version without blocking writers. The checkpoint is durable on return. Does
+     * nothing for an in-memory database.
      */
     public void checkpoint() {
         if (checkpointer != null) {
@@ -319,33 +315,32 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Writes the newest confirmed version to another directory, as a database of its own with a new id. Durable on return.
-     * Never blocks a writer; works for a database in memory, too.
+     * Copies the newest confirmed version to a new database without blocking writers. The copy is durable on return.
+     * In-memory databases can be backed up too.
      *
-     * @param target is missing or empty; a relative path is the process's
-     * @param cancellation looked at now and then
-     * @throws TarnException BACKUP_TARGET_NOT_EMPTY, IO_ERROR, DISK_FULL; then what is there is no database
+     * @param target a directory that is empty or does not exist, resolved against the working directory
+     * @throws TarnException BACKUP_TARGET_NOT_EMPTY, IO_ERROR or DISK_FULL; an incomplete copy cannot be opened
      */
     public BackupResult backup(Path target, Cancellation cancellation) {
         return BackupWriter.write(env, pipeline.confirmedState(), target, cancellation);
     }
 
-    /** What the journal has done since the database was opened; nothing for a database in memory. */
+    /** Returns the journal counters since the database was opened. They are zero without a journal. */
     public JournalStatistics journalStatistics() {
         return journal == null ? JournalStatistics.NONE : journal.statistics();
     }
 
-    /** Why the database takes no changes: its journal failed, or it is closed; null while it takes them. */
+    /** Returns why writes are rejected (journal failure or shutdown), or null if they are accepted. */
     public @Nullable TarnException refusal() {
         return pipeline.refusal();
     }
 
-    /** The versions confirmed within the retention. */
+    /** Returns the versions retained for time travel. */
     public VersionHistory history() {
         return history;
     }
 
-    /** How it is. Never blocks for long. */
+    /** Returns the current database status. */
     public DatabaseStatus status() {
         return new DatabaseStatus(
                 name,
@@ -360,12 +355,12 @@ public final class Database implements AutoCloseable {
                 journalStatistics());
     }
 
-    /** What transactions and the history hold of the heap. */
+    /** Returns the memory account of the transactions and the version history. */
     public MemoryAccount memory() {
         return memory;
     }
 
-    /** Online index builds: running ones and the last finished ones. */
+    /** Returns the manager of online index builds. */
     public IndexBuilds builds() {
         return builds;
     }
@@ -412,10 +407,10 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Rolls back what is in progress, waits for what is prepared, leaves builds to be taken up at the next open, and
-     * releases the directory. Does nothing when it is closed.
+     * Aborts active transactions, waits for prepared commits, and releases the directory. Unfinished index builds
+     * restart when the database is reopened. Idempotent.
      *
-     * @throws TarnException when the journal's last records could not be made durable; the directory is released
+     * @throws TarnException if the last journal records could not be made durable; the directory is still released
      */
     @Override
     public void close() {
@@ -429,7 +424,7 @@ public final class Database implements AutoCloseable {
         try {
             builds.close();
             publications.close();
-            TarnException why = new TarnException(ErrorCode.DATABASE_CLOSED, "the database " + name + " was closed");
+            TarnException why = new TarnException(ErrorCode.DATABASE_CLOSED, "database \"" + name + "\" is closed");
             pipeline.close(why);
             awaitPrepared();
             closeCheckpointer(usable);
@@ -450,7 +445,7 @@ public final class Database implements AutoCloseable {
                 env.waits().await(last.decided(), Waits.NO_DEADLINE);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                return; // closing the journal makes what is prepared durable all the same
+                return; // Closing the journal still makes the prepared commits durable.
             }
         }
     }
@@ -468,7 +463,7 @@ public final class Database implements AutoCloseable {
         }
     }
 
-    /** @param usable false when the journal has failed before, and everybody was told then */
+    /** Closes the journal. Ignores errors if it had already failed, because that failure has been reported. */
     private void closeJournal(boolean usable) {
         if (journal == null) {
             return;

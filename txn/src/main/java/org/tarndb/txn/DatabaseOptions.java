@@ -6,17 +6,14 @@ import org.tarndb.storage.journal.SyncPolicy;
 import org.tarndb.txn.quorum.Quorum;
 
 /**
- * How a database runs.
+ * The configuration of an open database. Timeouts are capped at one year.
  *
- * @param sync when a commit is durable
- * @param lockTimeout how long a statement waits for a lock or for a prepared transaction; zero fails at once, more than a
- *     year is a year
- * @param limboTimeout how long a synchronous commit waits for the quorum before it is rolled back; positive, more than a
- *     year is a year
- * @param quorum who decides on synchronous commits; null for none: then they are confirmed as others are
- * @param checkpointJournalBytes journal size at which a checkpoint is written in the background, if one is not due before;
- *     positive
- * @param memoryLimitBytes how much changes of transactions, locks and versions kept for time travel may take; positive
+ * @param sync when journal records are forced to disk
+ * @param lockTimeout how long a statement waits for a lock or a prepared commit; zero fails immediately
+ * @param limboTimeout how long a synchronous commit waits for the quorum before rolling back; must be positive
+ * @param quorum the quorum for synchronous commits, or null to treat them as asynchronous
+ * @param checkpointJournalBytes the journal size that always triggers a checkpoint; must be positive
+ * @param memoryLimitBytes the limit for write sets, locks and the version history; must be positive
  */
 public record DatabaseOptions(
         SyncPolicy sync,
@@ -25,25 +22,26 @@ public record DatabaseOptions(
         @Nullable Quorum quorum,
         long checkpointJournalBytes,
         long memoryLimitBytes) {
-    private static final Duration LONGEST_TIMEOUT = Duration.ofDays(365);
+    private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
 
     public DatabaseOptions {
         if (lockTimeout.isNegative() || limboTimeout.isNegative() || limboTimeout.isZero()) {
-            throw new IllegalArgumentException("lock timeout " + lockTimeout + ", limbo timeout " + limboTimeout);
+            throw new IllegalArgumentException(
+                    "invalid lock timeout " + lockTimeout + " or limbo timeout " + limboTimeout);
         }
         if (checkpointJournalBytes <= 0 || memoryLimitBytes <= 0) {
-            throw new IllegalArgumentException(
-                    "checkpoint at " + checkpointJournalBytes + " bytes, memory limit " + memoryLimitBytes + " bytes");
+            throw new IllegalArgumentException("checkpoint threshold " + checkpointJournalBytes + " and memory limit "
+                    + memoryLimitBytes + " must be positive");
         }
-        lockTimeout = atMostAYear(lockTimeout);
-        limboTimeout = atMostAYear(limboTimeout);
+        lockTimeout = capTimeout(lockTimeout);
+        limboTimeout = capTimeout(limboTimeout);
     }
 
-    private static Duration atMostAYear(Duration timeout) {
-        return timeout.compareTo(LONGEST_TIMEOUT) > 0 ? LONGEST_TIMEOUT : timeout;
+    private static Duration capTimeout(Duration timeout) {
+        return timeout.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : timeout;
     }
 
-    /** The memory limit is a quarter of the largest heap that the JVM may have. */
+    /** Returns the defaults. The memory limit is a quarter of the maximum heap. */
     public static DatabaseOptions defaults() {
         return new DatabaseOptions(
                 SyncPolicy.SYNC,

@@ -6,16 +6,15 @@ import org.tarndb.storage.journal.JournalStatistics;
 import org.tarndb.txn.history.HistoryStatus;
 
 /**
- * An open database's state, read without stopping anybody: the figures may be of slightly different moments.
+ * A monitoring snapshot of a database. The values are not read atomically.
  *
- * @param directory null for a database in memory
- * @param tipCsn of the newest prepared version
- * @param confirmedCsn of the newest confirmed version
- * @param prepared commits whose fate is open
- * @param transactionBytes held by changes and locks of transactions, an estimate
- * @param memoryLimitBytes for these and the history together
- * @param journalBytes of the journal's files; 0 without files
- * @param journal what was written to it
+ * @param directory the database directory, or null for an in-memory database
+ * @param tipCsn the CSN of the newest prepared version
+ * @param confirmedCsn the CSN of the newest confirmed version
+ * @param prepared the number of prepared, unconfirmed commits
+ * @param transactionBytes the estimated heap size of write sets and locks
+ * @param memoryLimitBytes the limit for transactions and history together
+ * @param journalBytes the size of the journal files
  */
 public record DatabaseStatus(
         String name,

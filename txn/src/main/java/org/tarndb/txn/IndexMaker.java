@@ -16,9 +16,9 @@ import org.tarndb.txn.commit.IndexLoad;
 import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.ddl.CatalogChange;
 
-/** Makes the entries of an index inside a transaction, with the table locked as a whole and all of it decided. */
+/** A blocking index build within a transaction. The table must be locked exclusively and have no pending commits. */
 final class IndexMaker {
-    /** What to say of two rows with one key. */
+    /** A factory for the error that reports two rows with the same key. */
     @FunctionalInterface
     interface DuplicateError {
         TarnException of(TableDef table, IndexEntries index, byte[] entry, byte[] other);
@@ -31,8 +31,8 @@ final class IndexMaker {
     private final long sortBytes;
 
     /**
-     * @param table as it is with own changes
-     * @param sortBytes of memory that sorting may take
+     * @param table the table definition including the transaction's changes
+     * @param sortBytes the memory budget of the sort
      */
     IndexMaker(Transaction transaction, StatementWaits waits, DatabaseVersion tip, TableDef table, long sortBytes) {
         this.sortBytes = sortBytes;
@@ -43,11 +43,9 @@ final class IndexMaker {
     }
 
     /**
-     * The transaction's changes with one more, that makes the index.
+     * Builds the entries and returns the transaction's changes with {@code change} appended.
      *
-     * @param index of the catalog with the change
-     * @throws TarnException OUT_OF_MEMORY; the duplicate's error; of SQLSTATE class 22 naming a row for which an expression
-     *     of the index has no value
+     * @throws TarnException OUT_OF_MEMORY, the duplicate error, or SQLSTATE class 22 if an index expression fails
      */
     Changes make(CatalogChange change, IndexEntries index, DuplicateError duplicate) {
         IndexDef def = index.index();
@@ -68,7 +66,7 @@ final class IndexMaker {
         return changed;
     }
 
-    /** The entries as they will be: own changes make duplicates and rows without a key, and repair them. */
+    /** Returns the entries with the write set applied, which can both introduce and resolve violations. */
     private Tree<byte[]> withOwnRows(Changes changed, IndexDef index, Tree<byte[]> loaded) {
         if (changed.delta().changesOf(index.tableId()).isEmpty()) {
             return loaded;

@@ -22,18 +22,20 @@ final class LockDescriber implements Function<LockKey, String> {
         Catalog catalog = pipeline.tip().catalog();
         TableDef table = catalog.table(key.objectId());
         return switch (key.kind()) {
-            case TABLE -> table == null ? key.toString() : "table " + table.name();
+            case TABLE -> table == null ? key.toString() : "table \"" + table.name() + "\"";
             case ROW ->
-                table == null ? key.toString() : "row " + table.describeKey(key.key()) + " of table " + table.name();
+                table == null
+                        ? key.toString()
+                        : "row " + table.describeKey(key.key()) + " of table \"" + table.name() + "\"";
             case PRIMARY_KEY ->
                 table == null
                         ? key.toString()
-                        : "primary key " + table.describeKey(key.key()) + " of table " + table.name();
+                        : "primary key " + table.describeKey(key.key()) + " of table \"" + table.name() + "\"";
             case UNIQUE_KEY -> describeUniqueKey(catalog, key);
             case NAME ->
                 Names.isDefinition(key)
                         ? new String(key.key(), StandardCharsets.UTF_8)
-                        : "name " + new String(key.key(), StandardCharsets.UTF_8);
+                        : "name \"" + new String(key.key(), StandardCharsets.UTF_8) + "\"";
         };
     }
 
@@ -41,7 +43,7 @@ final class LockDescriber implements Function<LockKey, String> {
         for (TableDef table : catalog.tables()) {
             IndexDef index = table.index(key.objectId());
             if (index != null) {
-                return "key " + table.entries(index).describe(key.key()) + " of unique index " + index.name();
+                return "key " + table.entries(index).describe(key.key()) + " of unique index \"" + index.name() + "\"";
             }
         }
         return key.toString();

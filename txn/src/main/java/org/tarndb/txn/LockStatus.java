@@ -6,11 +6,10 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockOwner;
 
 /**
- * A lock held or waited for, as it was when it was looked at.
+ * A monitoring snapshot of a held or requested lock.
  *
- * @param object what is locked, in words
- * @param granted whether it is held; otherwise it is waited for
- * @param waitsFor who must let go first; empty when it is granted
+ * @param object a readable description of the locked object
+ * @param waitsFor the blocking owners; empty if the lock is granted
  */
 public record LockStatus(
         String object, LockKey.Kind kind, LockMode mode, LockOwner owner, boolean granted, List<LockOwner> waitsFor) {

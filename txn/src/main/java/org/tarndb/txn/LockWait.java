@@ -3,30 +3,29 @@ package org.tarndb.txn;
 import org.tarndb.storage.env.Waits;
 
 /**
- * What a statement does about a row that another transaction has locked.
+ * The policy for a row that another transaction has locked.
  *
- * @param nanos how long it waits, for {@link Rule#AT_MOST} alone
+ * @param nanos the timeout; used only with {@link Rule#AT_MOST}
  */
 public record LockWait(Rule rule, long nanos) {
-    /** As long as the database's lock time-out. */
     public static final LockWait DEFAULT = new LockWait(Rule.DEFAULT, 0);
 
     public static final LockWait NOWAIT = new LockWait(Rule.NOWAIT, 0);
     public static final LockWait SKIP_LOCKED = new LockWait(Rule.SKIP_LOCKED, 0);
 
-    /** Kinds of waiting. */
+    /** The kind of policy. */
     public enum Rule {
-        /** Wait as long as the database's lock time-out. */
+        /** Wait up to the database's lock timeout. */
         DEFAULT,
-        /** Fail at once. */
+        /** Fail immediately. */
         NOWAIT,
-        /** Go on without the row. */
+        /** Skip the row. */
         SKIP_LOCKED,
-        /** Wait for so long, then fail. */
+        /** Wait up to an explicit timeout. */
         AT_MOST
     }
 
-    /** Waits for at most so many nanoseconds; from {@link Waits#NO_DEADLINE} / 2 on without limit. */
+    /** Returns a policy with a timeout. Half of {@link Waits#NO_DEADLINE} or more means no limit. */
     public static LockWait atMost(long nanos) {
         return new LockWait(Rule.AT_MOST, nanos);
     }

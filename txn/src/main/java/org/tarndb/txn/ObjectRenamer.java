@@ -32,19 +32,18 @@ final class ObjectRenamer {
         this.constraints = constraints;
     }
 
-    /** An index that belongs to a UNIQUE constraint has its name, so both get the new one. */
     void renameIndex(TableName name, String newName) {
         waits.lock(Names.ofIndex(name), LockMode.EXCLUSIVE);
         lockTable(schema.requireIndex(name).tableId());
         IndexDef index = schema.requireIndex(name);
         if (SupportingIndex.isOfForeignKey(index)) {
             throw new TarnException(
-                    ErrorCode.OBJECT_NOT_IN_STATE,
-                    "index " + name + " belongs to the foreign key of the same name; rename that, with ALTER TABLE ..."
-                            + " RENAME CONSTRAINT");
+                            ErrorCode.OBJECT_NOT_IN_STATE,
+                            "cannot rename index \"" + name + "\" because it belongs to a foreign key")
+                    .withHint("Use ALTER TABLE ... RENAME CONSTRAINT instead.");
         }
         if (index.constraint()) {
-            takeConstraintName(name, newName);
+            lockConstraintNames(name, newName);
         }
         renameIndex(index, name, newName);
     }
@@ -58,21 +57,23 @@ final class ObjectRenamer {
     void renameConstraint(TableDef planned, String name, String newName) {
         lockTable(planned.id());
         TableDef table = schema.currentTable(planned);
-        TableName full = new TableName(table.name().schema(), name);
+        TableName qualified = new TableName(table.name().schema(), name);
         IndexDef index = indexOf(table, name);
         if (index == null && !hasConstraint(table, name)) {
-            throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "table " + table.name() + " has no constraint " + name);
+            throw new TarnException(
+                    ErrorCode.UNDEFINED_OBJECT,
+                    "constraint \"" + name + "\" of table \"" + table.name() + "\" does not exist");
         }
-        takeConstraintName(full, newName);
+        lockConstraintNames(qualified, newName);
         if (index != null) {
-            renameIndex(index, full, newName);
+            renameIndex(index, qualified, newName);
         }
         if (index == null || !index.unique()) {
             change(table.id(), new TableChange.RenameConstraint(name, newName));
         }
     }
 
-    /** The index that belongs to a constraint and has its name, or null. */
+    /** Returns the index that belongs to the named constraint, or null. */
     private static @Nullable IndexDef indexOf(TableDef table, String name) {
         for (IndexDef index : table.indexes()) {
             if (index.constraint() && !index.isReplacement() && index.name().equals(name)) {
@@ -88,7 +89,7 @@ final class ObjectRenamer {
                 || table.foreignKeys().stream().map(ForeignKeyDef::name).anyMatch(name::equals);
     }
 
-    private void takeConstraintName(TableName name, String newName) {
+    private void lockConstraintNames(TableName name, String newName) {
         waits.lock(Names.ofConstraint(name), LockMode.EXCLUSIVE);
         constraints.requireFreeName(name.schema(), newName);
     }

@@ -14,8 +14,8 @@ import org.tarndb.txn.ddl.PublicationSpec;
 import org.tarndb.txn.lock.LockMode;
 
 /**
- * A statement's changes of publications. Each locks the publication's name; a table is kept from being dropped meanwhile by the
- * lock of its definition.
+ * DDL for publications. Each operation locks the publication's name. Creating a publication also locks the names of its
+ * tables, so that they cannot be dropped concurrently.
  */
 final class PublicationWriter {
     private final Transaction transaction;
@@ -34,7 +34,7 @@ final class PublicationWriter {
         if (schema.catalog(known -> !known.publications().containsKey(name))
                 .publications()
                 .containsKey(name)) {
-            throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "publication " + name + " exists already");
+            throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "publication \"" + name + "\" already exists");
         }
         for (TableDef table : spec.tables()) {
             waits.lock(Names.ofTable(table.name()), LockMode.SHARED);
@@ -72,15 +72,16 @@ final class PublicationWriter {
         Catalog catalog = schema.catalog(known -> known.publications().containsKey(name));
         PublicationDef publication = catalog.publications().get(name);
         if (publication == null) {
-            throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "publication " + name + " does not exist");
+            throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "publication \"" + name + "\" does not exist");
         }
         return publication;
     }
 
     /**
-     * Tables are about to be dropped; their names are locked.
+     * Removes tables that are being dropped from their publications, and drops publications that become empty. The
+     * table names must be locked.
      *
-     * @param cascade whether publications lose them, and go when no table is left; else DEPENDENT_OBJECTS
+     * @throws TarnException DEPENDENT_OBJECTS if a table is published and {@code cascade} is false
      */
     void dropTables(List<TableDef> tables, Set<Long> ids, boolean cascade) {
         for (PublicationDef publication :
@@ -90,9 +91,11 @@ final class PublicationWriter {
             }
             if (!cascade) {
                 throw new TarnException(
-                        ErrorCode.DEPENDENT_OBJECTS,
-                        "table " + firstOf(publication, tables).name() + " can't be dropped: publication "
-                                + publication.name() + " publishes it; drop that first, or use CASCADE");
+                                ErrorCode.DEPENDENT_OBJECTS,
+                                "cannot drop table \""
+                                        + firstOf(publication, tables).name() + "\" because other objects depend on it")
+                        .withDetail("Publication \"" + publication.name() + "\" depends on it.")
+                        .withHint("Use DROP ... CASCADE to drop the dependent objects too.");
             }
             waits.lock(Names.ofPublication(publication.name()), LockMode.EXCLUSIVE);
             dropTables(require(publication.name()), tables, ids);
@@ -104,13 +107,13 @@ final class PublicationWriter {
             schema.change(new CatalogChange.DropPublication(publication.name()));
             return;
         }
-        PublicationDef rest = publication;
+        PublicationDef remaining = publication;
         for (TableDef table : tables) {
             if (publication.tableIds().contains(table.id())) {
-                rest = rest.withoutTable(table);
+                remaining = remaining.withoutTable(table);
             }
         }
-        schema.change(new CatalogChange.SetPublication(rest));
+        schema.change(new CatalogChange.SetPublication(remaining));
     }
 
     private static TableDef firstOf(PublicationDef publication, List<TableDef> tables) {

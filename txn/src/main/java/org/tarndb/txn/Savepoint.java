@@ -3,7 +3,7 @@ package org.tarndb.txn;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.constraint.ConstraintModes;
 
-/** A point in a transaction to which it can be rolled back: its changes, and modes of constraints, of that moment. */
+/** An opaque point in a transaction that {@link Transaction#rollbackTo} can restore. */
 public final class Savepoint {
     private final Transaction transaction;
     private final Changes changes;

@@ -1,7 +1,6 @@
 package org.tarndb.txn;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -67,13 +66,12 @@ final class SchemaWriter {
         return newest;
     }
 
-    /** @throws TarnException SCHEMA_CHANGED when the table has been dropped since it was looked up */
+    /** Returns the table's current definition. Throws SCHEMA_CHANGED if it has been dropped. */
     TableDef currentTable(TableDef table) {
         TableDef current = catalog().table(table.id());
         if (current == null) {
-            throw new TarnException(
-                    ErrorCode.SCHEMA_CHANGED,
-                    "table " + table.name() + " has been dropped or changed meanwhile; run the transaction again");
+            throw new TarnException(ErrorCode.SCHEMA_CHANGED, "table \"" + table.name() + "\" was dropped concurrently")
+                    .withHint("Retry the transaction.");
         }
         return current;
     }
@@ -81,7 +79,7 @@ final class SchemaWriter {
     void createSchema(String name) {
         waits.lock(Names.ofSchema(name), LockMode.EXCLUSIVE);
         if (catalog(known -> !known.schemas().contains(name)).schemas().contains(name)) {
-            throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "schema " + name + " exists already");
+            throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "schema \"" + name + "\" already exists");
         }
         change(new CatalogChange.CreateSchema(name));
     }
@@ -91,20 +89,22 @@ final class SchemaWriter {
         Catalog catalog = catalog(known -> known.schemas().contains(name));
         requireSchema(catalog, name);
         if (name.equals(Catalog.DEFAULT_SCHEMA)) {
-            throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "schema " + name + " cannot be dropped");
+            throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "cannot drop default schema \"" + name + "\"");
         }
         for (TableDef table : catalog.tables()) {
-            if (table.name().schema().equals(name) && remains(table)) {
+            if (table.name().schema().equals(name) && stillExists(table)) {
                 throw new TarnException(
-                        ErrorCode.OBJECT_NOT_IN_STATE,
-                        "schema " + name + " has tables, " + table.name() + " among them; drop them first");
+                                ErrorCode.OBJECT_NOT_IN_STATE,
+                                "cannot drop schema \"" + name + "\" because other objects depend on it")
+                        .withDetail("The schema contains table \"" + table.name() + "\".")
+                        .withHint("Drop its tables first.");
             }
         }
         change(new CatalogChange.DropSchema(name));
     }
 
-    /** Whether a table is there when all that is prepared is decided. */
-    private boolean remains(TableDef table) {
+    /** Waits for prepared commits and returns whether the table still exists. */
+    private boolean stillExists(TableDef table) {
         waits.awaitDecided(waits.tip());
         return catalog().table(table.id()) != null;
     }
@@ -114,11 +114,11 @@ final class SchemaWriter {
         waits.lock(Names.ofTable(name), LockMode.EXCLUSIVE);
         requireSchema(catalog(known -> known.schemas().contains(name.schema())), name.schema());
         if (catalog(known -> known.table(name) == null).table(name) != null) {
-            throw new TarnException(ErrorCode.DUPLICATE_TABLE, "table " + name + " exists already");
+            throw new TarnException(ErrorCode.DUPLICATE_TABLE, "table \"" + name + "\" already exists");
         }
     }
 
-    /** The table without its foreign keys; its name is free. */
+    /** Creates the table without its foreign keys. The caller has reserved its name. */
     TableDef createTable(TableSpec spec) {
         TableName name = spec.name();
         long tableId = transaction.context().nextObjectId();
@@ -149,10 +149,10 @@ final class SchemaWriter {
         change(new CatalogChange.SetProperty(property.name(), value == null ? null : property.check(value)));
     }
 
-    void setTableOptions(TableDef table, Map<TableOption, @Nullable String> set) {
+    void setTableOptions(TableDef table, Map<TableOption, @Nullable String> updates) {
         waits.lock(LockKey.table(table.id()), LockMode.EXCLUSIVE);
         SortedMap<String, String> options = new TreeMap<>(currentTable(table).options());
-        set.forEach((option, value) -> {
+        updates.forEach((option, value) -> {
             if (value == null) {
                 options.remove(option.name());
             } else {
@@ -162,7 +162,7 @@ final class SchemaWriter {
         change(new CatalogChange.SetTableOptions(table.id(), options));
     }
 
-    /** The table, whose columns must be those that its looker-up saw: ordinals of them are used. */
+    /** Returns the table's current definition, whose name, columns and checks must still match the plan's. */
     TableDef sameTable(TableDef planned) {
         TableDef current = currentTable(planned);
         if (current.layout().schemaId() != planned.layout().schemaId()
@@ -174,7 +174,7 @@ final class SchemaWriter {
         return current;
     }
 
-    /** The table as it is now, of which a row made for {@code planned} must be a row. */
+    /** Returns the table's current definition, which must accept rows encoded for {@code planned}. */
     TableDef tableForRowsOf(TableDef planned) {
         TableDef current = currentTable(planned);
         if (current != planned && !current.acceptsRowsOf(planned)) {
@@ -183,19 +183,17 @@ final class SchemaWriter {
         return current;
     }
 
-    /** In READ COMMITTED the statement is run again, on a version that has the table as it is now. */
+    /** Returns the exception for a concurrent ALTER TABLE: a restart at READ COMMITTED, otherwise an error. */
     RuntimeException altered(TableDef table) {
         return transaction.isolation() == IsolationLevel.READ_COMMITTED
                 ? StatementRestart.INSTANCE
-                : new TarnException(
-                        ErrorCode.SCHEMA_CHANGED,
-                        "table " + table.name() + " was altered since the transaction began; run it again");
+                : new TarnException(ErrorCode.SCHEMA_CHANGED, "table \"" + table.name() + "\" was altered concurrently")
+                        .withHint("Retry the transaction.");
     }
 
     IndexDef createIndex(TableDef planned, IndexSpec spec) {
         TableName name = new TableName(planned.name().schema(), spec.name());
         waits.lock(LockKey.table(planned.id()), LockMode.EXCLUSIVE);
-        // What is prepared may still roll back; a duplicate among it would be none.
         if (waits.tip().table(planned.id()) != null) {
             waits.awaitDecided(waits.tip());
         }
@@ -204,19 +202,17 @@ final class SchemaWriter {
         requireFreeIndexName(name);
         IndexDef index = newIndex(table.id(), spec);
         CatalogChange.CreateIndex create = new CatalogChange.CreateIndex(index);
-        IndexEntries entries = catalogWith(create, index.tableId()).entries(index);
+        IndexEntries entries = tableAfter(create, index.tableId()).entries(index);
         transaction.setChanges(new IndexMaker(transaction, waits, tip, table, sortBytes(spec))
                 .make(create, entries, IndexLoad::cannotBeUnique));
         return index;
     }
 
-    /** What was asked for, or the database's share. */
     private static long sortBytes(IndexSpec spec) {
-        String asked = spec.options().get(IndexOption.MEMORY.name());
-        return asked == null ? SortSpace.defaultBytes() : Long.parseLong(asked);
+        String requested = spec.options().get(IndexOption.MEMORY.name());
+        return requested == null ? SortSpace.defaultBytes() : Long.parseLong(requested);
     }
 
-    /** Makes the entries of an index anew, with nobody else writing to its table. */
     void reindex(TableDef planned, String name) {
         waits.lock(LockKey.table(planned.id()), LockMode.EXCLUSIVE);
         if (waits.tip().table(planned.id()) != null) {
@@ -227,17 +223,17 @@ final class SchemaWriter {
         IndexDef index = requireIndex(new TableName(table.name().schema(), name));
         if (!index.isPublic()) {
             throw new TarnException(
-                    ErrorCode.OBJECT_NOT_IN_STATE, "index " + name + " is being built, and needs no REINDEX");
+                    ErrorCode.OBJECT_NOT_IN_STATE, "cannot reindex \"" + name + "\" while it is being built");
         }
         CatalogChange reindex = new CatalogChange.Reindex(table.id(), index.id());
         transaction.setChanges(new IndexMaker(transaction, waits, tip, table, SortSpace.defaultBytes())
                 .make(reindex, table.entries(index), IndexLoad::damaged));
     }
 
-    private TableDef catalogWith(CatalogChange change, long tableId) {
+    private TableDef tableAfter(CatalogChange change, long tableId) {
         TableDef table = change.applyTo(catalog()).table(tableId);
         if (table == null) {
-            throw TarnException.internal("a table that is locked has vanished");
+            throw TarnException.internal("locked table is missing from the catalog");
         }
         return table;
     }
@@ -245,14 +241,15 @@ final class SchemaWriter {
     void dropIndex(TableName name) {
         waits.lock(Names.ofIndex(name), LockMode.EXCLUSIVE);
         IndexDef index = requireIndex(name);
-        // Keeps the table, and so the index, from being dropped meanwhile.
+        // Prevent the table, and with it the index, from being dropped concurrently.
         waits.lockForWriting(index.tableId());
         index = requireIndex(name);
         if (index.constraint()) {
             throw new TarnException(
-                    ErrorCode.OBJECT_NOT_IN_STATE,
-                    "index " + name + " belongs to the constraint of the same name and cannot be dropped by itself; use"
-                            + " ALTER TABLE ... DROP CONSTRAINT, or ALTER INDEX ... CANCEL BUILD while it is built");
+                            ErrorCode.OBJECT_NOT_IN_STATE,
+                            "cannot drop index \"" + name + "\" because a constraint requires it")
+                    .withHint("Use ALTER TABLE ... DROP CONSTRAINT, or ALTER INDEX ... CANCEL BUILD if the "
+                            + "index is being built.");
         }
         requireUnused(index);
         change(new CatalogChange.DropIndex(index));
@@ -264,13 +261,14 @@ final class SchemaWriter {
         Reference user = table == null ? null : userOf(catalog, table, index);
         if (user != null) {
             throw new TarnException(
-                    ErrorCode.OBJECT_NOT_IN_STATE,
-                    "index " + index.name() + " can't be dropped: foreign key "
-                            + user.key().name() + " of table " + user.table().name() + " needs it");
+                            ErrorCode.OBJECT_NOT_IN_STATE,
+                            "cannot drop index \"" + index.name() + "\" because other objects depend on it")
+                    .withDetail("Foreign key \"" + user.key().name() + "\" of table \""
+                            + user.table().name() + "\" depends on it.");
         }
     }
 
-    /** A foreign key that refers to the index's key, or finds its rows by it; or null. */
+    /** Returns a foreign key that references the index or uses it as its supporting index, or null. */
     static @Nullable Reference userOf(Catalog catalog, TableDef table, IndexDef index) {
         for (Reference reference : catalog.referencesTo(table.id())) {
             if (reference.key().referencedIndexId() == index.id()) {
@@ -288,7 +286,7 @@ final class SchemaWriter {
     IndexDef requireIndex(TableName name) {
         IndexDef index = catalog(known -> known.index(name) != null).index(name);
         if (index == null) {
-            throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "index " + name + " does not exist");
+            throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "index \"" + name + "\" does not exist");
         }
         return index;
     }
@@ -306,16 +304,14 @@ final class SchemaWriter {
     void requireFreeIndexName(TableName name) {
         waits.lock(Names.ofIndex(name), LockMode.EXCLUSIVE);
         if (catalog(known -> known.index(name) == null).index(name) != null) {
-            throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "index " + name + " exists already");
+            throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "index \"" + name + "\" already exists");
         }
     }
 
     private static void requireSchema(Catalog catalog, String name) {
         if (!catalog.schemas().contains(name)) {
-            throw new TarnException(
-                    ErrorCode.UNDEFINED_SCHEMA,
-                    "schema " + name + " does not exist; there are "
-                            + String.join(", ", Collections.unmodifiableSortedSet(catalog.schemas())));
+            throw new TarnException(ErrorCode.UNDEFINED_SCHEMA, "schema \"" + name + "\" does not exist")
+                    .withHint("Available schemas: " + String.join(", ", catalog.schemas()) + ".");
         }
     }
 

@@ -1,6 +1,8 @@
 package org.tarndb.txn;
 
-/** The work of one statement. May be run more than once: it must have no effect outside the {@link StatementScope}. */
+/**
+ * The work of one statement. It may be restarted, so its only side effects must go through the {@link StatementScope}.
+ */
 @FunctionalInterface
 public interface StatementBody<R> {
     R run(StatementScope statement);

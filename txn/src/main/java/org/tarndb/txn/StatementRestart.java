@@ -1,6 +1,6 @@
 package org.tarndb.txn;
 
-/** The statement met a row that was changed since it began and is to be run again on a newer version. */
+/** Signals that a READ COMMITTED statement found a concurrent change and must restart on a newer version. */
 final class StatementRestart extends RuntimeException {
     private static final long serialVersionUID = 1L;
     static final StatementRestart INSTANCE = new StatementRestart();

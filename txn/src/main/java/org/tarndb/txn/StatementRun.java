@@ -42,13 +42,18 @@ import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.VersionReadView;
 
 /**
- * One run of a statement: takes the locks, compares what is changed with what was read, and records it in the delta.
+ * The row operations of a running statement. Valid only within {@link Transaction#execute}. Not thread-safe.
  *
- * <p>A row's lock is held when the tip is asked for the row, and until the transaction has prepared; so the row can't
- * change in between. Rows are compared by reference: an untouched row is the same object in every version.
+ * <p>Each operation locks the row, checks that it has not changed since it was read, and records the change in the
+ * write set. Rows are compared by reference, because an unchanged row is the same object in every version. Unique
+ * indexes and foreign keys are checked when the statement ends, so intermediate states may violate them (ISO/IEC
+ * 9075-2, subclause 10.8).
+ *
+ * <p>Operations throw {@link TarnException} with LOCK_TIMEOUT, DEADLOCK_DETECTED, SERIALIZATION_FAILURE,
+ * QUERY_CANCELED, DEPENDENCY_ROLLED_BACK, SCHEMA_CHANGED, OUT_OF_MEMORY or a constraint violation.
  */
 final class StatementRun implements StatementScope {
-    /** @param origin the key that the row had when the statement began */
+    /** A row waiting to be reinserted under its new primary key. */
     private record Insertion(TableDef table, byte[] key, byte[] row, byte[] origin) {}
 
     private final Transaction transaction;
@@ -58,14 +63,14 @@ final class StatementRun implements StatementScope {
     private final SchemaWriter schema;
     private final ConstraintWriter constraints;
     private final RunAccess access;
-    /** Made when a table with foreign keys is written to. */
+    /** Created on the first write that involves a foreign key. */
     private @Nullable ForeignKeys foreignKeys;
 
     private RowCheck rowCheck = RowCheck.NONE;
-    /** Whose {@link #rowCheck} it is. */
+    /** The table that {@link #rowCheck} was compiled for. */
     private @Nullable TableDef checkedTable;
 
-    /** Rows whose primary key changes: put in when all rows have left their old keys. */
+    /** Reinsertion is postponed until all old keys are removed, so that rows can swap primary keys. */
     private final List<Insertion> insertions = new ArrayList<>(0);
 
     StatementRun(Transaction transaction, DatabaseVersion version, Cancellation cancellation) {
@@ -85,7 +90,7 @@ final class StatementRun implements StatementScope {
 
     @Override
     public void insert(TableDef table, byte[] row) {
-        TableDef current = writable(table);
+        TableDef current = lockTable(table);
         if (hasForeignKeys(current)) {
             foreignKeys().inserting(current, row);
         }
@@ -108,7 +113,7 @@ final class StatementRun implements StatementScope {
         put(table, key, null, row);
     }
 
-    /** A row that is prepared but not confirmed may still vanish: its fate is waited for. */
+    /** Checks that a primary key is unused. If a prepared row has it, waits for that commit's outcome. */
     private void requireAbsent(TableDef table, byte[] key) {
         while (true) {
             DatabaseVersion tip = waits.tip();
@@ -130,20 +135,20 @@ final class StatementRun implements StatementScope {
     }
 
     /**
-     * A serializable transaction may learn of a row, from the key that it can't have, only if its snapshot shows it; that
-     * it is there has then been read.
+     * Prepares to report a duplicate key, which reveals that a row exists. At SERIALIZABLE the row must be visible in
+     * the snapshot, and it is added to the read set.
      */
     static void requireSeen(Transaction transaction, ReadView view, TableDef table, byte[] key, byte[] row) {
         if (transaction.isolation() == IsolationLevel.SERIALIZABLE
                 && view.table(table).get(key) != row) {
-            throw changedSince(table, key);
+            throw concurrentUpdate(table, key);
         }
     }
 
-    /** A row that the snapshot shows and that was deleted since counts as changed: it can't be put in its place. */
+    /** Rejects reusing the key of a row that is visible in the snapshot but was deleted concurrently. */
     private void requireAbsentInSnapshot(TableDef table, byte[] key) {
         if (transaction.isolation() != IsolationLevel.READ_COMMITTED && rowIn(view.version(), table, key) != null) {
-            throw changedSince(table, key);
+            throw concurrentUpdate(table, key);
         }
     }
 
@@ -154,8 +159,8 @@ final class StatementRun implements StatementScope {
 
     @Override
     public boolean update(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
-        TableDef current = writable(table);
-        if (!claim(current, key, oldRow)) {
+        TableDef current = lockTable(table);
+        if (!lockUnchanged(current, key, oldRow)) {
             return false;
         }
         updateClaimed(current, key, oldRow, newRow);
@@ -179,8 +184,8 @@ final class StatementRun implements StatementScope {
 
     @Override
     public boolean delete(TableDef table, byte[] key, byte[] oldRow) {
-        TableDef current = writable(table);
-        if (!claim(current, key, oldRow)) {
+        TableDef current = lockTable(table);
+        if (!lockUnchanged(current, key, oldRow)) {
             return false;
         }
         deleteClaimed(current, key, oldRow, true);
@@ -189,8 +194,8 @@ final class StatementRun implements StatementScope {
 
     @Override
     public boolean truncate(TableDef table, byte[] key, byte[] oldRow) {
-        TableDef current = writable(table);
-        if (!claim(current, key, oldRow)) {
+        TableDef current = lockTable(table);
+        if (!lockUnchanged(current, key, oldRow)) {
             return false;
         }
         deleteClaimed(current, key, oldRow, false);
@@ -204,12 +209,8 @@ final class StatementRun implements StatementScope {
         remove(table, key, oldRow);
     }
 
-    /**
-     * Locks a row and makes sure that it still is as it was read.
-     *
-     * @return false when this statement has changed it already
-     */
-    private boolean claim(TableDef table, byte[] key, byte[] oldRow) {
+    /** Locks a row and checks that it is unchanged. Returns false if this statement has already modified it. */
+    private boolean lockUnchanged(TableDef table, byte[] key, byte[] oldRow) {
         waits.lock(LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
         byte[] atStart = view.delta().changesOf(table.id()).get(key);
         byte[] now = transaction.changes().delta().changesOf(table.id()).get(key);
@@ -223,15 +224,10 @@ final class StatementRun implements StatementScope {
         if (transaction.isolation() == IsolationLevel.READ_COMMITTED) {
             throw StatementRestart.INSTANCE;
         }
-        throw changedSince(table, key);
+        throw concurrentUpdate(table, key);
     }
 
-    /**
-     * Locks a row that a referential action is about to change: the action follows from the tip, not from what the
-     * statement reads.
-     *
-     * @return the row as it is now, or null
-     */
+    /** Locks a row for a referential action and returns its newest value, or null if it has been deleted. */
     byte @Nullable [] claimForAction(TableDef table, byte[] key) {
         waits.lock(LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
         byte[] own = transaction.changes().delta().changesOf(table.id()).get(key);
@@ -241,7 +237,7 @@ final class StatementRun implements StatementScope {
         DatabaseVersion tip = waits.tip();
         byte[] row = rowIn(tip, table, key);
         if (transaction.isolation() != IsolationLevel.READ_COMMITTED && rowIn(view.version(), table, key) != row) {
-            throw changedSince(table, key);
+            throw concurrentUpdate(table, key);
         }
         if (row != null && rowIn(transaction.context().pipeline.confirmed(), table, key) != row) {
             transaction.buildOn(tip);
@@ -251,9 +247,9 @@ final class StatementRun implements StatementScope {
 
     @Override
     public boolean lockRow(TableDef table, byte[] key, byte[] row, LockMode mode, LockWait wait) {
-        TableDef current = writable(table);
+        TableDef current = lockTable(table);
         if (transaction.changes().delta().changesOf(table.id()).get(key) != null) {
-            return true; // changed by this transaction, so locked
+            return true; // Already locked by this transaction's write.
         }
         LockOwner owner = transaction.owner();
         int before = owner.heldCount();
@@ -264,27 +260,27 @@ final class StatementRun implements StatementScope {
             return true;
         }
         if (transaction.isolation() != IsolationLevel.READ_COMMITTED) {
-            throw changedSince(current, key);
+            throw concurrentUpdate(current, key);
         }
         if (wait.rule() == LockWait.Rule.SKIP_LOCKED && owner.heldCount() > before) {
-            // The next run may not want the row as it is now, and others skip what is locked.
+            // The restarted statement may not select this row, and other SKIP LOCKED readers should not miss it.
             transaction.context().locks.releaseNewest(owner);
         }
         throw StatementRestart.INSTANCE;
     }
 
-    private static TarnException changedSince(TableDef table, byte[] key) {
-        return new TarnException(
-                ErrorCode.SERIALIZATION_FAILURE,
-                "the row " + table.describeKey(key) + " of table " + table.name()
-                        + " was changed by another transaction since this one began; run the transaction again");
+    private static TarnException concurrentUpdate(TableDef table, byte[] key) {
+        return new TarnException(ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
+                .withDetail("Row " + table.describeKey(key) + " of table \"" + table.name()
+                        + "\" was changed by another transaction.")
+                .withHint("Retry the transaction.");
     }
 
     private void put(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] newRow) {
         if (!table.checks().isEmpty()) {
             check(table, key, newRow);
         }
-        uniqueKeys(table, key, oldRow, newRow);
+        lockUniqueKeys(table, key, oldRow, newRow);
         Changes changes = transaction.changes();
         transaction.setChanges(changes.withDelta(changes.delta().put(table.id(), key, newRow)));
     }
@@ -298,16 +294,16 @@ final class StatementRun implements StatementScope {
     }
 
     private void remove(TableDef table, byte[] key, byte[] oldRow) {
-        uniqueKeys(table, key, oldRow, null);
+        lockUniqueKeys(table, key, oldRow, null);
         Changes changes = transaction.changes();
         transaction.setChanges(changes.withDelta(changes.delta().put(table.id(), key, Delta.DELETED)));
     }
 
     /**
-     * Locks the unique keys that are freed and taken: until this transaction prepares, nobody else may take either. Refuses
-     * a row for which an index has no key.
+     * Locks the unique keys that the change removes and adds. Also evaluates index expressions, so that a row for which
+     * they fail is rejected now rather than at commit.
      */
-    private void uniqueKeys(TableDef table, byte[] rowKey, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
+    private void lockUniqueKeys(TableDef table, byte[] rowKey, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
         for (IndexEntries index : table.entries()) {
             if (!index.index().unique()) {
                 index.compile();
@@ -316,8 +312,8 @@ final class StatementRun implements StatementScope {
                 }
                 continue;
             }
-            byte[] oldKey = oldRow == null ? null : constrained(index, index.keyIfComputable(oldRow));
-            byte[] newKey = newRow == null ? null : constrained(index, WrittenKeys.of(index, rowKey, newRow));
+            byte[] oldKey = oldRow == null ? null : keyIfConstrained(index, index.keyIfComputable(oldRow));
+            byte[] newKey = newRow == null ? null : keyIfConstrained(index, WrittenKeys.of(index, rowKey, newRow));
             if (Arrays.equals(oldKey, newKey)) {
                 continue;
             }
@@ -332,12 +328,12 @@ final class StatementRun implements StatementScope {
         }
     }
 
-    private static byte @Nullable [] constrained(IndexEntries index, byte @Nullable [] key) {
+    private static byte @Nullable [] keyIfConstrained(IndexEntries index, byte @Nullable [] key) {
         return key != null && index.isConstrained(key) ? key : null;
     }
 
-    /** The table as the tip has it, so with the indexes registered since the statement was planned. */
-    private TableDef writable(TableDef table) {
+    /** Locks the table for writing and returns its definition, including indexes registered since planning. */
+    private TableDef lockTable(TableDef table) {
         waits.lockForWriting(table.id());
         transaction.noteCatalog(waits);
         return schema.tableForRowsOf(table);
@@ -348,20 +344,20 @@ final class StatementRun implements StatementScope {
     }
 
     private ForeignKeys foreignKeys() {
-        ForeignKeys made = foreignKeys;
-        if (made == null) {
-            made = new ForeignKeys(access);
-            foreignKeys = made;
+        ForeignKeys enforcer = foreignKeys;
+        if (enforcer == null) {
+            enforcer = new ForeignKeys(access);
+            foreignKeys = enforcer;
         }
-        return made;
+        return enforcer;
     }
 
-    /** The end of the statement: what could not be decided row by row. */
+    /** Completes primary key updates, runs referential actions, and checks the immediate constraints. */
     void finish() {
-        arrive();
+        reinsertMovedRows();
         ForeignKeys keys = foreignKeys;
         while (keys != null && keys.runActions()) {
-            arrive();
+            reinsertMovedRows();
         }
         uniqueChecks.run();
         if (keys != null) {
@@ -369,8 +365,7 @@ final class StatementRun implements StatementScope {
         }
     }
 
-    /** Puts rows whose primary key changes to their new places. */
-    private void arrive() {
+    private void reinsertMovedRows() {
         for (Insertion insertion : insertions) {
             insertAt(insertion.table, insertion.key, insertion.row);
             if (hasForeignKeys(insertion.table)) {
@@ -380,12 +375,12 @@ final class StatementRun implements StatementScope {
         insertions.clear();
     }
 
-    /** Checks these constraints for all that the transaction has changed. */
-    void checkConstraints(Predicate<ForeignKeyDef> which) {
-        foreignKeys().checkAll(which);
+    /** Checks the whole write set against the selected foreign keys. */
+    void checkConstraints(Predicate<ForeignKeyDef> filter) {
+        foreignKeys().checkAll(filter);
     }
 
-    /** Checks foreign keys, by their ids, for all that the transaction has changed without knowing of them. */
+    /** Checks the whole write set against foreign keys that were added after its rows were written. */
     void checkLateConstraints(Set<Long> ids) {
         foreignKeys().checkLate(key -> ids.contains(key.id()));
     }

@@ -33,159 +33,139 @@ public interface StatementScope {
     /** What the statement reads; does not see the statement's own writes. */
     ReadView view();
 
-    /** @param row of the table's layout; its key is taken from it, or a row id is given */
+    /** Inserts a row encoded in the table's layout. Assigns a row ID if the table has no primary key. */
     void insert(TableDef table, byte[] row);
 
     /**
-     * Replaces a row; its primary key may change.
+     * Replaces a row, possibly changing its primary key.
      *
-     * @param key the row's key
-     * @param oldRow the row as {@link #view()} showed it, the same object
-     * @return false when this statement has changed or deleted the row already: then nothing is done
+     * @param oldRow the same array that the statement's read view returned
+     * @return false, without any effect, if this statement has already modified the row
      */
     boolean update(TableDef table, byte[] key, byte[] oldRow, byte[] newRow);
 
     /**
      * Deletes a row.
      *
-     * @param oldRow the row as {@link #view()} showed it, the same object
-     * @return false when this statement has changed or deleted the row already: then nothing is done
+     * @param oldRow the same array that the statement's read view returned
+     * @return false, without any effect, if this statement has already modified the row
      */
     boolean delete(TableDef table, byte[] key, byte[] oldRow);
 
-    /**
-     * Deletes a row as {@link #delete} does, but without referential actions: what refers to the row must be gone when the
-     * statement ends.
-     */
+    /** Deletes a row like {@link #delete}, but without referential actions. Foreign keys are still checked. */
     boolean truncate(TableDef table, byte[] key, byte[] oldRow);
 
     /**
-     * SET CONSTRAINTS. Constraints that are no longer deferred are checked at once; throws FOREIGN_KEY_VIOLATION.
+     * Executes SET CONSTRAINTS. Constraints that become immediate are checked now.
      *
-     * @param keys deferrable ones; null for all
+     * @param keys deferrable foreign keys, or null for all
      */
     void setConstraints(@Nullable List<ForeignKeyDef> keys, boolean deferred);
 
     /**
-     * Locks a row as it was read, until the transaction ends; nothing is changed. In READ COMMITTED the statement is run
-     * again on a newer version when the row has changed since, above it fails with SERIALIZATION_FAILURE.
+     * Locks a row until the transaction ends. If the row has changed since it was read, the statement restarts at READ
+     * COMMITTED and fails with SERIALIZATION_FAILURE at higher levels.
      *
-     * @param key the row's key
-     * @param row the row as {@link #view()} showed it, the same object
-     * @param mode SHARED: nobody changes it; EXCLUSIVE: nobody else locks it either
-     * @return false when another transaction holds it and the wait is SKIP_LOCKED; then it is not locked
-     * @throws org.tarndb.storage.error.TarnException LOCK_NOT_AVAILABLE when the wait is NOWAIT
+     * @param row the same array that the statement's read view returned
+     * @param mode SHARED or EXCLUSIVE
+     * @return false if the row was skipped because of SKIP LOCKED
+     * @throws TarnException LOCK_NOT_AVAILABLE if NOWAIT was requested and the row is locked
      */
     boolean lockRow(TableDef table, byte[] key, byte[] row, LockMode mode, LockWait wait);
 
     void createSchema(String name);
 
-    /** Throws OBJECT_IN_USE when the schema still has tables. */
+    /** Drops a schema. Throws OBJECT_NOT_IN_STATE if it contains tables or is the default schema. */
     void dropSchema(String name);
 
-    /** Throws DUPLICATE_TABLE when the name is taken, UNDEFINED_SCHEMA. */
+    /** Creates a table with its constraints. Throws DUPLICATE_TABLE, DUPLICATE_OBJECT or UNDEFINED_SCHEMA. */
     TableDef createTable(TableSpec spec);
 
-    /** Drops a table; throws DEPENDENT_OBJECTS when another one refers to it. */
+    /** Drops a table. Throws DEPENDENT_OBJECTS if a foreign key or publication depends on it. */
     default void dropTable(TableDef table) {
         dropTables(List.of(table), false);
     }
 
     /**
-     * Drops tables.
+     * Drops tables, which may reference each other.
      *
-     * @param cascade whether foreign keys of other tables that refer to them go too, and publications lose them; else these
-     *     make it DEPENDENT_OBJECTS
+     * @param cascade whether to drop referencing foreign keys and remove the tables from publications, instead of
+     *     failing with DEPENDENT_OBJECTS
      */
     void dropTables(List<TableDef> tables, boolean cascade);
 
-    /** Throws DUPLICATE_OBJECT, SCHEMA_CHANGED. Publishing begins when the transaction is confirmed. */
+    /** Creates a publication, which starts once the commit is confirmed. Throws DUPLICATE_OBJECT. */
     void createPublication(PublicationSpec spec);
 
-    /** Puts another publication in the place of one, of the same name and id; throws UNDEFINED_OBJECT. */
+    /** Updates a publication, which must keep its name and ID. Throws UNDEFINED_OBJECT. */
     void alterPublication(String name, UnaryOperator<PublicationDef> change);
 
-    /** Throws UNDEFINED_OBJECT. What is published stays readable. */
+    /** Drops a publication but keeps its table snapshots. Throws UNDEFINED_OBJECT. */
     void dropPublication(String name);
 
-    /** Adds a constraint that holds for all rows; throws CHECK_VIOLATION, DUPLICATE_OBJECT. Writers of the table wait. */
+    /** Adds and validates a CHECK constraint, blocking writers. Throws CHECK_VIOLATION or DUPLICATE_OBJECT. */
     void addCheck(TableDef table, CheckDef check);
 
     /**
-     * Adds a constraint that holds for all rows, with an index on the referencing columns unless there is one. Writers of
-     * both tables wait until the transaction ends. Throws FOREIGN_KEY_VIOLATION, DUPLICATE_OBJECT, UNDEFINED_TABLE,
-     * UNDEFINED_COLUMN, INVALID_FOREIGN_KEY.
+     * Adds and validates a foreign key, blocking writers of both tables. Creates an index on the referencing columns if
+     * there is none.
+     *
+     * @throws TarnException FOREIGN_KEY_VIOLATION, DUPLICATE_OBJECT, UNDEFINED_TABLE, UNDEFINED_COLUMN or
+     *     INVALID_FOREIGN_KEY
      */
     void addForeignKey(TableDef table, ForeignKeySpec spec);
 
-    /** Adds a constraint that holds for all rows; throws UNIQUE_VIOLATION, DUPLICATE_OBJECT. Writers of the table wait. */
+    /** Adds a UNIQUE constraint, blocking writers. Throws UNIQUE_VIOLATION or DUPLICATE_OBJECT. */
     void addUnique(TableDef table, IndexSpec spec);
 
     /**
-     * Drops a constraint other than the primary key, with its index.
+     * Drops a constraint other than the primary key, together with its index.
      *
-     * @param cascade whether foreign keys that need a UNIQUE constraint go too; else they make it DEPENDENT_OBJECTS
+     * @param cascade whether to drop dependent foreign keys instead of failing with DEPENDENT_OBJECTS
      */
     void dropConstraint(TableDef table, String name, boolean cascade);
 
     /**
-     * Changes a table's definition. Adding and dropping a column touch no row and let writers of the table go on; where
-     * rows must be looked through or written anew, writers wait until the transaction ends. Readers never wait.
+     * Alters a table and returns its new definition. Blocks writers only if rows must be scanned or rewritten.
      *
-     * @return the table as this transaction has it now
-     * @throws org.tarndb.storage.error.TarnException DEPENDENT_OBJECTS, NOT_NULL_VIOLATION, UNIQUE_VIOLATION and the
-     *     errors of store assignment, naming the row; OBJECT_IN_USE where an index of the table is being built and rows must
-     *     be written anew; DUPLICATE_TABLE, INVALID_DEFINITION, LIMIT_EXCEEDED
+     * @throws TarnException DEPENDENT_OBJECTS, NOT_NULL_VIOLATION, UNIQUE_VIOLATION, DUPLICATE_TABLE,
+     *     INVALID_DEFINITION, LIMIT_EXCEEDED, a conversion error, or OBJECT_IN_USE if a rewrite conflicts with an
+     *     online build
      */
     TableDef alterTable(TableDef table, TableAlteration alteration);
 
-    /**
-     * Sets a property of the database.
-     *
-     * @param value null for the default; INVALID_PARAMETER_VALUE when the property does not take it
-     */
+    /** Sets a database property, or resets it if the value is null. Throws INVALID_PARAMETER_VALUE. */
     void setProperty(DatabaseProperty property, @Nullable String value);
 
-    /**
-     * Sets options of a table, once its writers are done; those that are not named stay as they are.
-     *
-     * @param options null for an option's default
-     */
+    /** Sets the listed table options, blocking writers. A null value resets an option. */
     void setTableOptions(TableDef table, Map<TableOption, @Nullable String> options);
 
-    /**
-     * Builds an index inside the transaction; writers of the table wait until it ends. Throws UNIQUE_VIOLATION naming the
-     * key, DUPLICATE_OBJECT.
-     */
+    /** Builds an index within the transaction, blocking writers. Throws UNIQUE_VIOLATION or DUPLICATE_OBJECT. */
     IndexDef createIndex(TableDef table, IndexSpec spec);
 
     /**
-     * Makes the entries of an index anew from the rows, inside the transaction; writers of the table wait until it ends.
+     * Rebuilds an index within the transaction, blocking writers.
      *
-     * @throws org.tarndb.storage.error.TarnException INDEX_CORRUPTED when a unique index has let two rows have one key;
-     *     UNDEFINED_OBJECT; OBJECT_NOT_IN_STATE when it is being built
+     * @throws TarnException UNDEFINED_OBJECT, INDEX_CORRUPTED if the rows violate a unique index, or
+     *     OBJECT_NOT_IN_STATE if the index is being built
      */
     void reindex(TableDef table, String index);
 
     /**
-     * Gives an index another name, and the UNIQUE constraint that it belongs to. Writers of the table go on, and so does its
-     * build.
+     * Renames an index and its UNIQUE constraint, if any. Does not block writers or an online build.
      *
-     * @throws org.tarndb.storage.error.TarnException UNDEFINED_OBJECT, DUPLICATE_OBJECT; OBJECT_NOT_IN_STATE for the index
-     *     of a foreign key, which is named like it
+     * @throws TarnException UNDEFINED_OBJECT, DUPLICATE_OBJECT, or OBJECT_NOT_IN_STATE if the index belongs to a
+     *     foreign key
      */
     void renameIndex(TableName name, String newName);
 
-    /**
-     * Gives a constraint of a table another name, and the index that belongs to it. Writers of the table go on.
-     *
-     * @throws org.tarndb.storage.error.TarnException UNDEFINED_OBJECT, DUPLICATE_OBJECT
-     */
+    /** Renames a constraint and its index without blocking writers. Throws UNDEFINED_OBJECT or DUPLICATE_OBJECT. */
     void renameConstraint(TableDef table, String name, String newName);
 
     /**
-     * Drops an index; when it is being built, its build ends with the transaction's commit. Throws OBJECT_NOT_IN_STATE for
-     * one that a constraint needs.
+     * Drops an index. A running build ends when the transaction commits.
+     *
+     * @throws TarnException UNDEFINED_OBJECT, or OBJECT_NOT_IN_STATE if a constraint depends on the index
      */
     void dropIndex(TableName name);
 }

@@ -12,8 +12,9 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockTable;
 
 /**
- * What a statement waits for: locks and the fate of prepared transactions. A wait ends with the statement's cancellation
- * and with the transaction's doom.
+ * The services that row operations and DDL share during one execution of a statement: locking, waiting for prepared
+ * commits, and access to the newest catalog. Waits end when the statement is canceled or the transaction is aborted.
+ * Not thread-safe.
  */
 final class StatementWaits {
     private final Transaction transaction;
@@ -25,7 +26,7 @@ final class StatementWaits {
         this.cancellation = cancellation;
     }
 
-    /** The tip; from now on the transaction depends on it. */
+    /** Returns the newest prepared version. The transaction is aborted if that version rolls back. */
     DatabaseVersion tip() {
         return transaction.context().pipeline.tipFor(transaction.dependent());
     }
@@ -45,7 +46,7 @@ final class StatementWaits {
         lock(key, mode, LockWait.DEFAULT);
     }
 
-    /** @return false when the lock is held by another transaction and the wait says to go on without it */
+    /** Acquires a lock. Returns false only if the lock is unavailable and the policy is SKIP LOCKED. */
     boolean lock(LockKey key, LockMode mode, LockWait wait) {
         transaction.holdMemory(0);
         LockTable locks = transaction.context().locks;
@@ -70,10 +71,10 @@ final class StatementWaits {
         }
     }
 
-    /** Waits until all that this version holds is decided. */
+    /** Waits, up to the lock timeout, until all commits in the version are confirmed or rolled back. */
     void awaitDecided(DatabaseVersion version) {
         long deadlineNanos = transaction.context().env.clock().deadlineAfter(transaction.context().lockTimeoutNanos);
-        // Looked at again after the wait: then a cascade that decided it has also doomed who read it.
+        // Checking again takes the commit latch, so a cascading rollback has aborted its readers before this returns.
         for (PendingCommit pending; (pending = lastPendingUpTo(version)) != null; ) {
             await(pending, deadlineNanos);
         }
@@ -88,17 +89,17 @@ final class StatementWaits {
         transaction.owner().setAwaitedCsn(pending.csn());
         try (Cancellation.Registration registration = either.follow(cancellation)) {
             if (!pending.awaitDecided(transaction.context().env.waits(), deadlineNanos, either)) {
-                throw new TarnException(
-                        ErrorCode.LOCK_TIMEOUT,
-                        "the statement waited too long for a prepared transaction (CSN " + pending.csn()
-                                + ") to become durable; run it again");
+                throw new TarnException(ErrorCode.LOCK_TIMEOUT, "canceling statement due to lock timeout")
+                        .withDetail("The statement was waiting for the prepared transaction at CSN " + pending.csn()
+                                + " to be confirmed.")
+                        .withHint("Retry the statement.");
             }
         } finally {
             transaction.owner().setAwaitedCsn(-1);
         }
     }
 
-    /** Called in loops that take long. */
+    /** Throws if the statement is canceled or the transaction is aborted. */
     void throwIfCancelled() {
         transaction.dependent().doom().throwIfCancelled();
         cancellation.throwIfCancelled();

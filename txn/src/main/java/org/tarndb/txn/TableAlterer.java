@@ -24,12 +24,11 @@ import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 
 /**
- * A statement's changes of a table's definition.
+ * The implementation of ALTER TABLE.
  *
- * <p>Locks: the definition, so that tables are altered one transaction after another and ordinals stay what they are; on
- * the table an intention, which keeps it from being dropped or indexed meanwhile and lets others write to it. What they
- * write is of an earlier row schema, and valid. Where rows are looked through or written anew the table is locked as a
- * whole, and all that is prepared must be decided.
+ * <p>The definition lock serializes alterations, which keeps column ordinals stable. An intention lock prevents DROP
+ * TABLE and blocking index builds but admits writers, whose rows remain valid under their older row schema. Actions
+ * that scan or rewrite rows lock the table exclusively and wait for prepared commits.
  */
 final class TableAlterer {
     private final Transaction transaction;
@@ -38,7 +37,6 @@ final class TableAlterer {
     private final SchemaWriter schema;
     private final ConstraintWriter constraints;
 
-    /** @param viewed the version that the statement reads */
     TableAlterer(
             Transaction transaction,
             DatabaseVersion viewed,
@@ -55,7 +53,6 @@ final class TableAlterer {
     TableDef alter(TableDef planned, TableAlteration alteration) {
         waits.lock(Names.ofDefinition(planned.id()), LockMode.EXCLUSIVE);
         waits.lockForWriting(planned.id());
-        // From here on statements must read the definition that is changed here, or a later one.
         transaction.buildOn(waits.tip());
         TableDef table = schema.sameTable(planned);
         if (alteration instanceof TableAlteration.AddColumn add) {
@@ -81,7 +78,7 @@ final class TableAlterer {
     private void addColumn(TableDef table, TableAlteration.AddColumn add) {
         ColumnDef column = add.column();
         if (!column.nullable() && add.absent() == null) {
-            rows(table).requireNone("column " + column.name() + " is NOT NULL and has no DEFAULT");
+            lockRows(table).requireNone(column);
         }
         change(table, new TableChange.AddColumn(table.layout().schemaId(), column, add.absent()));
     }
@@ -90,23 +87,24 @@ final class TableAlterer {
         int ordinal = drop.ordinal();
         if (table.columns().size() == 1) {
             throw new TarnException(
-                    ErrorCode.INVALID_DEFINITION,
-                    "column " + table.columns().get(0).name() + " is the only one of table " + table.name()
-                            + "; drop the table");
+                            ErrorCode.INVALID_DEFINITION,
+                            "cannot drop column \"" + table.columns().get(0).name()
+                                    + "\" because it is the only column of table \"" + table.name() + "\"")
+                    .withHint("Drop the table instead.");
         }
-        ColumnUsers users = new ColumnUsers(waits, schema, constraints, table, ordinal);
+        ColumnUsers dependents = new ColumnUsers(waits, schema, constraints, table, ordinal);
         if (drop.cascade()) {
-            users.drop();
+            dependents.drop();
         } else {
-            users.requireNone("drop them before, or drop the column with CASCADE");
+            dependents.requireNone("Use DROP ... CASCADE to drop the dependent objects too.");
         }
         drop.checks().forEach(check -> schema.change(new CatalogChange.DropCheck(table.id(), check)));
         if (table.primaryKey().contains(ordinal)) {
             TableDef keyed = schema.currentTable(table);
-            rows(keyed).rewrite(keyed.columns(), List.of(), table.primaryKeyName(), (values, key) -> values);
+            lockRows(keyed).rewrite(keyed.columns(), List.of(), table.primaryKeyName(), (values, key) -> values);
         }
-        TableDef now = schema.currentTable(table);
-        change(now, new TableChange.DropColumn(now.layout().schemaId(), ordinal));
+        TableDef current = schema.currentTable(table);
+        change(current, new TableChange.DropColumn(current.layout().schemaId(), ordinal));
     }
 
     private void changeColumn(TableDef table, TableAlteration.ChangeColumn changed) {
@@ -119,22 +117,21 @@ final class TableAlterer {
         if (column.nullable() && table.primaryKey().contains(ordinal)) {
             throw new TarnException(
                     ErrorCode.INVALID_DEFINITION,
-                    "column " + column.name() + " is of the primary key of table " + table.name()
-                            + ", and so it is NOT NULL");
+                    "column \"" + column.name() + "\" is in the primary key of table \"" + table.name() + "\"");
         }
         if (before.nullable() && !column.nullable()) {
-            rows(table).requireNotNull(ordinal);
+            lockRows(table).requireNotNull(ordinal);
         }
         if (!before.name().equals(column.name())) {
-            requireKnown(table, ordinal, changed.shapes());
+            requireNoNewIndex(table, ordinal, changed.shapes());
         }
         change(table, new TableChange.ChangeColumn(table.layout().schemaId(), ordinal, column, changed.shapes()));
         schema.currentTable(table).entries().forEach(IndexEntries::compile);
         rewriteChecks(table, changed.checks());
     }
 
-    /** An index that came after the table was looked up has the old name in its expressions. */
-    private void requireKnown(TableDef table, int ordinal, Map<Long, IndexShape> shapes) {
+    /** Detects an index created since planning, whose expressions still use the old column name. */
+    private void requireNoNewIndex(TableDef table, int ordinal, Map<Long, IndexShape> shapes) {
         for (IndexEntries index : table.entries()) {
             if (index.computesFrom(ordinal) && !shapes.containsKey(index.index().id())) {
                 throw schema.altered(table);
@@ -159,7 +156,7 @@ final class TableAlterer {
         new ColumnUsers(waits, schema, constraints, table, ordinal).requireNoForeignKey();
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         columns.set(ordinal, column);
-        TableRows rows = rows(table);
+        TableRows rows = lockRows(table);
         rows.rewrite(
                 columns,
                 table.primaryKey(),
@@ -175,7 +172,7 @@ final class TableAlterer {
         rewriteChecks(table, rename.checks());
     }
 
-    /** The conditions stay the same, so no row is looked at. */
+    /** Replaces the text of CHECK constraints. Their meaning is unchanged, so rows are not validated again. */
     private void rewriteChecks(TableDef table, List<CheckDef> checks) {
         for (CheckDef check : checks) {
             schema.change(new CatalogChange.DropCheck(table.id(), check.name()));
@@ -186,15 +183,16 @@ final class TableAlterer {
     private void changePrimaryKey(TableDef table, TableAlteration.ChangePrimaryKey changed) {
         if (table.hasPrimaryKey() && !changed.columns().isEmpty()) {
             throw new TarnException(
-                    ErrorCode.INVALID_DEFINITION,
-                    "table " + table.name() + " has the primary key " + table.primaryKeyName() + " already");
+                            ErrorCode.INVALID_DEFINITION,
+                            "multiple primary keys for table \"" + table.name() + "\" are not allowed")
+                    .withDetail("The existing primary key is \"" + table.primaryKeyName() + "\".");
         }
         if (changed.columns().isEmpty()) {
             ColumnUsers.requireUnreferenced(schema.catalog(), table);
         } else {
             constraints.requireFreeName(table.name().schema(), changed.name());
         }
-        TableRows rows = rows(table);
+        TableRows rows = lockRows(table);
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         for (int ordinal : changed.columns()) {
             rows.requireNotNull(ordinal);
@@ -203,16 +201,16 @@ final class TableAlterer {
         rows.rewrite(columns, changed.columns(), changed.name(), (values, key) -> values);
     }
 
-    /** All rows of the table, once nobody else writes to it: what is prepared may still roll back until it is decided. */
-    private TableRows rows(TableDef table) {
+    /** Locks the table exclusively, waits for prepared commits, and returns access to all rows. */
+    private TableRows lockRows(TableDef table) {
         waits.lock(LockKey.table(table.id()), LockMode.EXCLUSIVE);
         waits.awaitDecided(waits.tip());
         DatabaseVersion tip = waits.tip();
         if (transaction.isolation() != IsolationLevel.READ_COMMITTED && rowsOf(viewed, table) != rowsOf(tip, table)) {
             throw new TarnException(
-                    ErrorCode.SERIALIZATION_FAILURE,
-                    "rows of table " + table.name()
-                            + " were changed by others since the transaction began; run the transaction again");
+                            ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
+                    .withDetail("Rows of table \"" + table.name() + "\" were changed by another transaction.")
+                    .withHint("Retry the transaction.");
         }
         transaction.buildOn(tip);
         return new TableRows(transaction, waits, tip, table);

@@ -24,11 +24,11 @@ import org.tarndb.txn.ddl.TableChange;
 import org.tarndb.txn.view.Delta;
 import org.tarndb.txn.view.RowCursor;
 
-/** All rows of a table that is locked as a whole, own changes included: looked through, or written anew. */
+/** Full-table validation and rewriting for ALTER TABLE. The table must be locked exclusively. */
 final class TableRows {
     private static final int ROWS_PER_CHECK = 1024;
 
-    /** Makes a row's new values from its old ones, which it may change. */
+    /** A function from a row's old values to its new values. May modify its argument. */
     @FunctionalInterface
     interface Conversion {
         @Nullable
@@ -40,7 +40,7 @@ final class TableRows {
     private final DatabaseVersion version;
     private final TableDef table;
 
-    /** @param version the tip, all of it decided */
+    /** @param version the tip, with no pending commits on the table */
     TableRows(Transaction transaction, StatementWaits waits, DatabaseVersion version, TableDef table) {
         this.transaction = transaction;
         this.waits = waits;
@@ -52,25 +52,28 @@ final class TableRows {
         return transaction.view(version).table(table).scan(KeyRange.all(), false);
     }
 
-    /** @throws TarnException NOT_NULL_VIOLATION when there are rows */
-    void requireNone(String why) {
+    /** Throws NOT_NULL_VIOLATION if the table has rows, which would have no value for the new column. */
+    void requireNone(ColumnDef column) {
         if (cursor().next()) {
             throw new TarnException(
-                    ErrorCode.NOT_NULL_VIOLATION, why + ", but table " + table.name() + " has rows that lack it");
+                            ErrorCode.NOT_NULL_VIOLATION,
+                            "column \"" + column.name() + "\" of table \"" + table.name() + "\" contains null values")
+                    .withHint("A NOT NULL column added to a table with rows needs a DEFAULT.");
         }
     }
 
-    /** @throws TarnException NOT_NULL_VIOLATION naming a row */
+    /** Throws NOT_NULL_VIOLATION if any row has NULL in the column. */
     void requireNotNull(int ordinal) {
         RowCursor rows = cursor();
         for (int i = 1; rows.next(); i++) {
             if (table.layout().isNull(rows.row(), ordinal)) {
                 throw new TarnException(
-                        ErrorCode.NOT_NULL_VIOLATION,
-                        "column " + label(table.columns().get(ordinal)) + " cannot be NOT NULL: the row "
-                                + table.describeKey(rows.key()) + " has NULL in it");
+                                ErrorCode.NOT_NULL_VIOLATION,
+                                "column \"" + table.columns().get(ordinal).name() + "\" of table \"" + table.name()
+                                        + "\" contains null values")
+                        .withDetail("The value is NULL in row " + table.describeKey(rows.key()) + ".");
             }
-            checkNowAndThen(i);
+            pollCancellation(i);
         }
     }
 
@@ -78,76 +81,76 @@ final class TableRows {
         return table.name() + "." + column.name();
     }
 
-    /** The conversion of one column by store assignment; its errors name the row and the value. */
+    /** Returns a conversion that applies an assignment cast to one column. */
     Conversion conversion(int ordinal, SqlType from, ColumnDef to, ZoneId zone) {
         return (values, key) -> {
             Object value = values[ordinal];
             try {
                 values[ordinal] = Casts.assign(value, from, to.type(), label(to), zone);
             } catch (TarnException e) {
-                throw new TarnException(
+                throw e.wrap(
                         e.code(),
-                        "the row " + table.describeKey(key) + " has " + Values.literal(from, value)
-                                + ", which can't become " + to.type() + ": " + e.getMessage(),
-                        e);
+                        "cannot convert " + Values.literal(from, value) + " in row " + table.describeKey(key) + " to "
+                                + to.type() + ": " + e.primaryMessage());
             }
             return values;
         };
     }
 
     /**
-     * Writes all rows anew, under new keys if the primary key changes.
+     * Rewrites all rows into the write set, under new keys if the primary key changes.
      *
-     * @throws TarnException UNIQUE_VIOLATION; of SQLSTATE class 22 naming index and row; OBJECT_IN_USE when an index is being built
+     * @throws TarnException UNIQUE_VIOLATION, SQLSTATE class 22 if a conversion or index expression fails, or
+     *     OBJECT_IN_USE during an online build
      */
     void rewrite(List<ColumnDef> columns, List<Integer> primaryKey, String primaryKeyName, Conversion conversion) {
         requireNoBuild();
         CatalogChange change = new CatalogChange.AlterTable(
                 table.id(), new TableChange.Rewrite(table.layout().schemaId(), columns, primaryKey, primaryKeyName));
         RowCursor rows = cursor();
-        hideAll();
+        deleteAll();
         transaction.setChanges(transaction.changes().with(change));
         TableDef after = transaction.changes().applyTo(version.catalog()).table(table.id());
         if (after == null) {
-            throw TarnException.internal("a table that is locked has vanished");
+            throw TarnException.internal("locked table is missing from the catalog");
         }
         RowKeys keys = new RowKeys(after);
         for (int i = 1; rows.next(); i++) {
             byte[] row = after.layout().encode(conversion.convert(table.layout().decode(rows.row()), rows.key()));
             put(after, keys.keyOf(row, rows.key()), row);
-            checkNowAndThen(i);
+            pollCancellation(i);
         }
         keys.finish();
-        requireKeys(after);
+        checkIndexKeys(after);
     }
 
     private void requireNoBuild() {
         for (IndexDef index : table.indexes()) {
             if (!index.isPublic()) {
-                throw beingBuilt("index " + index.name());
+                throw buildInProgress("index \"" + index.name() + "\"");
             }
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (!key.isPublic()) {
-                throw beingBuilt("foreign key " + key.name());
+                throw buildInProgress("foreign key \"" + key.name() + "\"");
             }
         }
     }
 
-    private TarnException beingBuilt(String what) {
+    private TarnException buildInProgress(String object) {
         return new TarnException(
-                ErrorCode.OBJECT_IN_USE,
-                what + " of table " + table.name()
-                        + " is being built; alter the table when it is complete, or cancel the build");
+                        ErrorCode.OBJECT_IN_USE,
+                        "cannot rewrite table \"" + table.name() + "\" while " + object + " is being built")
+                .withHint("Wait for the build to finish, or cancel it.");
     }
 
-    /** No row that there is keeps its place: the rewritten ones may get others. */
-    private void hideAll() {
+    /** Marks all rows as deleted, because the rewritten rows may have different keys. */
+    private void deleteAll() {
         RowCursor rows = cursor();
         for (int i = 1; rows.next(); i++) {
             Changes changes = transaction.changes();
             transaction.setChanges(changes.withDelta(changes.delta().put(table.id(), rows.key(), Delta.DELETED)));
-            checkNowAndThen(i);
+            pollCancellation(i);
         }
     }
 
@@ -160,21 +163,21 @@ final class TableRows {
         transaction.setChanges(changes.withDelta(changes.delta().put(table.id(), key, row)));
     }
 
-    /** Other values may be equal where the old ones were not, and expressions may have no value for them. */
-    private void requireKeys(TableDef after) {
+    /** Applies the changes on a trial basis, because converted values may collide or make an index expression fail. */
+    private void checkIndexKeys(TableDef after) {
         if (after.indexes().stream()
                 .anyMatch(index -> index.unique() || index.shape().isComputed())) {
             ChangeApplier.apply(version, transaction.changes(), KeyGuard.NONE);
         }
     }
 
-    private void checkNowAndThen(int rows) {
+    private void pollCancellation(int rows) {
         if (rows % ROWS_PER_CHECK == 0) {
             waits.throwIfCancelled();
         }
     }
 
-    /** The keys of rewritten rows: of their primary key, or row ids, old ones where the rows had them. */
+    /** The source of keys for rewritten rows: the new primary key, the existing row ID, or a new row ID. */
     private final class RowKeys {
         private final TableDef after;
         private final boolean newIds;

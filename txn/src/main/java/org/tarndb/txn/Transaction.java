@@ -28,14 +28,14 @@ import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.VersionReadView;
 
 /**
- * A transaction. Used by one thread at a time. After an error of SQLSTATE class 40 it is rolled back and over; after any
- * other error of a statement the statement alone is undone.
+ * A transaction. An error of SQLSTATE class 40 rolls back the whole transaction; any other statement error undoes only
+ * that statement. Not thread-safe.
  */
 public final class Transaction {
-    /** How often a statement is run again when others keep changing the rows it is about to change. */
+    /** The number of times a READ COMMITTED statement restarts on concurrent changes before it fails. */
     private static final int MAX_RESTARTS = 100;
 
-    /** A lock with its key, and its row's or key's part in the checks at the statement's end. */
+    /** The estimated heap size of a lock, including its key and its pending constraint check. */
     private static final long LOCK_BYTES = 256;
 
     private final TransactionContext context;
@@ -43,25 +43,25 @@ public final class Transaction {
     private final IsolationLevel isolation;
     private final boolean readOnly;
     private final Live dependent;
-    private final long begunNanos;
+    private final long startNanos;
     private final DeltaIndexes deltaIndexes = new DeltaIndexes();
     private final TransactionMemory memory;
     private Changes changes = Changes.NONE;
-    /** What they were when the running statement began: held until it ends. */
+    /** The changes at the start of the running statement, which stay on the heap until it ends. */
     private Changes changesBefore = Changes.NONE;
 
     private @Nullable DatabaseVersion snapshot;
-    /** What was read of the snapshot; null below SERIALIZABLE and for a read-only transaction, which never fails. */
+    /** Null unless the transaction is serializable and may write. */
     private @Nullable ReadSet reads;
 
     /**
-     * In READ COMMITTED: the prepared version that own changes build on. Until it is confirmed statements read it, since
-     * what is confirmed lacks the rest of the transactions whose rows were changed again here.
+     * At READ COMMITTED, the prepared version that this transaction's changes are based on. Statements read it until it
+     * is confirmed, because the write set over an older version would expose part of another transaction.
      */
-    private @Nullable DatabaseVersion foundation;
+    private @Nullable DatabaseVersion minimumVersion;
 
     private CommitMode commitMode = CommitMode.DEFAULT;
-    /** That of the tip when the first row was changed: the foreign keys enforced in it are known to all statements. */
+    /** The tip's catalog at the first row change. Every statement has enforced the foreign keys in it. */
     private @Nullable Catalog firstCatalog;
 
     private boolean registered;
@@ -78,20 +78,20 @@ public final class Transaction {
         this.context = context;
         this.owner = new TransactionOwner(context.nextTransactionId());
         this.dependent = new Live(this);
-        this.begunNanos = context.env.clock().nanoTime();
+        this.startNanos = context.env.clock().nanoTime();
         this.isolation = isolation;
         this.readOnly = readOnly;
         this.memory = new TransactionMemory(context.memory);
     }
 
-    /** Never given to another transaction of the database, also after it was opened again. */
+    /** Returns the ID, which is unique within the database across restarts. */
     public TransactionId id() {
         return owner.transactionId();
     }
 
     /**
-     * Lets others see the transaction: its status can be asked for, and it is among {@link Database#transactions()}. From
-     * then on it must be ended. A transaction that writes is seen without this.
+     * Makes the transaction visible to status queries and {@link Database#transactions()}. It must then be committed or
+     * rolled back. Writing registers a transaction automatically.
      */
     public void show() {
         requireActive();
@@ -116,7 +116,7 @@ public final class Transaction {
         return readOnly;
     }
 
-    /** What the commit has to wait for; asked for when it begins. */
+    /** Sets the guarantees that {@link #commit} waits for. */
     public void setCommitMode(CommitMode mode) {
         commitMode = mode;
     }
@@ -125,19 +125,18 @@ public final class Transaction {
         return commitMode;
     }
 
-    /** Whether the transaction can still be used: neither committed nor rolled back. */
+    /** Returns whether the transaction has neither committed nor rolled back. */
     public boolean isActive() {
         return active;
     }
 
-    /** Whether it has anything to commit. */
     public boolean hasChanges() {
         return !changes.isEmpty();
     }
 
     /**
-     * What a statement that starts now reads, own changes included. Stays valid after the transaction has ended. It may
-     * hold what is not confirmed, see {@link #queryView}.
+     * Returns the read view for a new statement, which stays valid after the transaction ends. It may include
+     * unconfirmed commits, so use {@link #queryView} for results that the user sees.
      */
     public ReadView view() {
         requireActive();
@@ -145,21 +144,21 @@ public final class Transaction {
     }
 
     /**
-     * What a query that starts now may show, own changes included. Waits until all that the own changes build on is
-     * confirmed. Stays valid after the transaction has ended.
+     * Returns the read view for a new query, which stays valid after the transaction ends. First waits until the
+     * commits that this transaction's changes are based on are confirmed.
      *
-     * @throws TarnException DEPENDENCY_ROLLED_BACK; LOCK_TIMEOUT, INTERRUPTED, or the cancellation's reason
+     * @throws TarnException DEPENDENCY_ROLLED_BACK, LOCK_TIMEOUT, INTERRUPTED or the cancellation error
      */
     public ReadView queryView(Cancellation cancellation) {
         requireActive();
-        DatabaseVersion awaited = foundation;
+        DatabaseVersion awaited = minimumVersion;
         try {
             if (awaited != null) {
                 new StatementWaits(this, cancellation).awaitDecided(awaited);
             }
             dependent.doom().throwIfCancelled();
         } catch (TarnException e) {
-            throw ended(e);
+            throw rollBackIfFatal(e);
         }
         return view(versionToRead());
     }
@@ -183,25 +182,25 @@ public final class Transaction {
 
     private DatabaseVersion newestToRead() {
         DatabaseVersion confirmed = context.pipeline.confirmed();
-        DatabaseVersion prepared = foundation;
+        DatabaseVersion prepared = minimumVersion;
         if (prepared != null && prepared.csn() > confirmed.csn()) {
             return prepared;
         }
-        foundation = null;
+        minimumVersion = null;
         return confirmed;
     }
 
-    /** Notes that own changes build on what this version holds. */
+    /** Ensures that later READ COMMITTED statements read this version or a newer one, because changes depend on it. */
     void buildOn(DatabaseVersion version) {
         if (isolation == IsolationLevel.READ_COMMITTED
                 && version.csn() > newestToRead().csn()) {
-            foundation = version;
+            minimumVersion = version;
         }
     }
 
     /**
-     * The catalog with own changes. An index that this transaction makes, or makes anew, counts as being built: the versions it reads
-     * do not have it, or, where the transaction has written the table's rows anew, have other keys in it.
+     * Returns the catalog with this transaction's changes. Indexes that the transaction creates or rebuilds are marked
+     * as building, because the versions that it reads lack their entries.
      */
     private Catalog viewCatalog(Catalog base) {
         List<CatalogChange> own = changes.catalogChanges();
@@ -241,12 +240,12 @@ public final class Transaction {
     }
 
     /**
-     * Runs a writing statement. All of it happens or nothing. In READ COMMITTED it may be run again on a newer version
-     * when it meets a row that was changed since it began.
+     * Executes a writing statement atomically. At READ COMMITTED the body is restarted on a newer version if it finds a
+     * concurrently changed row.
      *
-     * @param description shown to those who wait for this transaction's locks: the SQL text
-     * @param cancellation ends waits; the body checks it in its loops
-     * @throws TarnException whatever the body threw; SERIALIZATION_FAILURE
+     * @param description the SQL text, shown in lock errors and monitoring views
+     * @param cancellation ends waits; the body should also check it in long loops
+     * @throws TarnException the body's error, READ_ONLY_TRANSACTION, a constraint violation or SERIALIZATION_FAILURE
      */
     public <R> R execute(String description, Cancellation cancellation, StatementBody<R> body) {
         requireWritable();
@@ -260,7 +259,7 @@ public final class Transaction {
             done = true;
             return result;
         } catch (TarnException e) {
-            throw ended(e);
+            throw rollBackIfFatal(e);
         } finally {
             if (!done && active) {
                 changes = before;
@@ -271,8 +270,8 @@ public final class Transaction {
         }
     }
 
-    /** An error of class 40 ends the transaction. */
-    private TarnException ended(TarnException error) {
+    /** Rolls back if the error is of SQLSTATE class 40, and returns the error. */
+    private TarnException rollBackIfFatal(TarnException error) {
         if (error.code().sqlState().startsWith("40")) {
             rollback();
         }
@@ -295,10 +294,10 @@ public final class Transaction {
                 version = context.pipeline.tipFor(dependent);
             }
         }
-        throw new TarnException(
-                ErrorCode.SERIALIZATION_FAILURE,
-                "the statement was run " + (MAX_RESTARTS + 1)
-                        + " times, and each time others had changed its rows meanwhile; run the transaction again");
+        throw new TarnException(ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
+                .withDetail(
+                        "The statement found concurrently changed rows in each of " + (MAX_RESTARTS + 1) + " attempts.")
+                .withHint("Retry the transaction.");
     }
 
     public Savepoint savepoint() {
@@ -306,11 +305,11 @@ public final class Transaction {
         return new Savepoint(this, changes, constraintModes);
     }
 
-    /** Undoes what was done since; locks stay held. The savepoint stays usable, later ones do not. */
+    /** Undoes the changes since the savepoint but keeps all locks. Later savepoints must not be used again. */
     public void rollbackTo(Savepoint savepoint) {
         requireActive();
         if (savepoint.transaction() != this) {
-            throw new TarnException(ErrorCode.INVALID_SAVEPOINT, "the savepoint belongs to another transaction");
+            throw new TarnException(ErrorCode.INVALID_SAVEPOINT, "savepoint belongs to another transaction");
         }
         changes = savepoint.changes();
         constraintModes = savepoint.constraintModes();
@@ -318,11 +317,10 @@ public final class Transaction {
     }
 
     /**
-     * Commits. Durable on return, as the journal's policy asks; the transaction is over, also after an error.
+     * Commits and waits for the durability that the commit mode requires. The transaction ends even on failure.
      *
-     * @throws TarnException SERIALIZATION_FAILURE, UNIQUE_VIOLATION, FOREIGN_KEY_VIOLATION (deferred), SCHEMA_CHANGED,
-     *     DEPENDENCY_ROLLED_BACK, COMMIT_ROLLED_BACK, DATABASE_READ_ONLY: nothing of the transaction remains;
-     *     OUTCOME_UNKNOWN
+     * @throws TarnException OUTCOME_UNKNOWN if only recovery can determine the outcome. After any other error, such as
+     *     SERIALIZATION_FAILURE, a constraint violation or COMMIT_ROLLED_BACK, the changes are rolled back.
      */
     public void commit() {
         requireActive();
@@ -353,13 +351,13 @@ public final class Transaction {
     private @Nullable PendingCommit prepare() {
         try {
             checkDeferredConstraints();
-            return changes.isEmpty() ? lastRead() : prepareChanges();
+            return changes.isEmpty() ? lastPendingRead() : prepareChanges();
         } finally {
             end();
         }
     }
 
-    /** Foreign keys that came to be enforced since rows were changed are checked now, as often as some come. */
+    /** Prepares the changes, first checking any foreign keys that were added since the rows were written. */
     private PendingCommit prepareChanges() {
         Catalog known = firstCatalog;
         while (true) {
@@ -376,7 +374,7 @@ public final class Transaction {
         }
     }
 
-    /** Told before a row is changed. */
+    /** Remembers the catalog at the first row change; see {@link #firstCatalog}. */
     void noteCatalog(StatementWaits waits) {
         if (firstCatalog == null) {
             firstCatalog = waits.tip().catalog();
@@ -390,10 +388,10 @@ public final class Transaction {
     }
 
     /**
-     * What a transaction without changes has to wait for: a statement that was run again has read prepared rows, and what
-     * it told (no row was changed) holds only if these are confirmed.
+     * Returns the newest unconfirmed commit that the transaction read, or null. Even without changes, a result such as
+     * "0 rows updated" is valid only once that commit is confirmed.
      */
-    private @Nullable PendingCommit lastRead() {
+    private @Nullable PendingCommit lastPendingRead() {
         if (!writing) {
             return null;
         }
@@ -402,7 +400,7 @@ public final class Transaction {
         return last;
     }
 
-    /** Does nothing when the transaction is over. */
+    /** Rolls back and releases all locks. Does nothing if the transaction has already ended. */
     public void rollback() {
         if (active) {
             end();
@@ -414,7 +412,7 @@ public final class Transaction {
         active = false;
         changes = Changes.NONE;
         snapshot = null;
-        foundation = null;
+        minimumVersion = null;
         if (reads != null) {
             reads.close();
         }
@@ -428,24 +426,23 @@ public final class Transaction {
 
     private void requireActive() {
         if (!active) {
-            throw new TarnException(ErrorCode.NO_ACTIVE_TRANSACTION, "the transaction is over; begin a new one");
+            throw new TarnException(ErrorCode.NO_ACTIVE_TRANSACTION, "transaction has already ended");
         }
     }
 
     private void requireWritable() {
         requireActive();
         if (readOnly) {
-            throw new TarnException(
-                    ErrorCode.READ_ONLY_TRANSACTION, "the transaction is read-only; begin one that is not");
+            throw new TarnException(ErrorCode.READ_ONLY_TRANSACTION, "cannot write in a read-only transaction");
         }
         if (!writing) {
             context.pipeline.throwIfRefused();
-            show(); // before it is writing: who writes must be told of cascades
+            show(); // Register first, so that a cascading rollback can abort this writer.
             writing = true;
         }
     }
 
-    /** What others see of it; by any thread, and not to the moment. */
+    /** Returns a monitoring snapshot. Callable from any thread; the values may be stale. */
     TransactionInfo info(long nowNanos) {
         DatabaseVersion read = snapshot;
         long awaitedCsn = owner.awaitedCsn();
@@ -454,7 +451,7 @@ public final class Transaction {
                 dependent.doom().isCancelled() ? TransactionInfo.State.DOOMED : TransactionInfo.State.IN_PROGRESS,
                 isolation,
                 readOnly,
-                nowNanos - begunNanos,
+                nowNanos - startNanos,
                 owner.statement(),
                 changes.delta().size(),
                 read == null ? null : read.csn(),
@@ -508,13 +505,13 @@ public final class Transaction {
         constraintModes = modes;
     }
 
-    /** @throws TarnException OUT_OF_MEMORY; then nothing has changed */
+    /** Replaces the changes. Throws OUT_OF_MEMORY, without any effect, if they exceed the memory limit. */
     void setChanges(Changes changed) {
         memory.hold(bytesInStatement(changed));
         changes = changed;
     }
 
-    /** What the running statement replaced of earlier changes stays in memory until it ends. */
+    /** Returns the memory in use, including overwritten rows, which are retained until the statement ends. */
     private long bytesInStatement(Changes changed) {
         Changes before = changesBefore;
         long replaced = before.delta().bytes()
@@ -528,12 +525,8 @@ public final class Transaction {
         return owner.heldCount() * LOCK_BYTES;
     }
 
-    /**
-     * Counts the locks taken, and memory that is to be taken on top.
-     *
-     * @throws TarnException OUT_OF_MEMORY
-     */
-    void holdMemory(long moreBytes) {
-        memory.hold(bytesInStatement(changes) + moreBytes);
+    /** Reserves memory for the current changes and locks plus {@code extraBytes}. Throws OUT_OF_MEMORY. */
+    void holdMemory(long extraBytes) {
+        memory.hold(bytesInStatement(changes) + extraBytes);
     }
 }

@@ -18,7 +18,7 @@ import org.tarndb.txn.recovery.Checkpointer;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionStatus;
 
-/** What all transactions of a database share. Thread-safe. */
+/** The services and ID generators that all transactions of a database share. Thread-safe. */
 final class TransactionContext {
     final Env env;
     final CommitPipeline pipeline;
@@ -28,8 +28,8 @@ final class TransactionContext {
     final SortSpace sorts;
     private final VersionHistory history;
     private final @Nullable Checkpointer checkpointer;
-    /** Which opening of the database this is. */
-    private final long open;
+    /** See {@link TransactionId}. */
+    private final long epoch;
 
     private final AtomicLong lastTransactionNumber = new AtomicLong();
     private final AtomicLong lastObjectId;
@@ -37,7 +37,7 @@ final class TransactionContext {
 
     TransactionContext(
             Env env,
-            long open,
+            long epoch,
             CommitPipeline pipeline,
             LockTable locks,
             long lockTimeoutNanos,
@@ -50,7 +50,7 @@ final class TransactionContext {
         this.sorts = sorts;
         this.history = history;
         this.env = env;
-        this.open = open;
+        this.epoch = epoch;
         this.pipeline = pipeline;
         this.locks = locks;
         this.lockTimeoutNanos = lockTimeoutNanos;
@@ -65,26 +65,26 @@ final class TransactionContext {
     }
 
     TransactionId nextTransactionId() {
-        return new TransactionId(open, lastTransactionNumber.incrementAndGet());
+        return new TransactionId(epoch, lastTransactionNumber.incrementAndGet());
     }
 
     TransactionStatus status(TransactionId id) {
-        return pipeline.status(id, open, lastTransactionNumber.get());
+        return pipeline.status(id, epoch, lastTransactionNumber.get());
     }
 
-    /** An id for a schema object; never given twice, also when its transaction rolls back. */
+    /** Returns a new catalog object ID. IDs are not reused after a rollback. */
     long nextObjectId() {
         return lastObjectId.incrementAndGet();
     }
 
-    /** A hidden row id: greater than that of every row the table has. */
+    /** Returns a new hidden row ID, greater than every existing one in the table. */
     long nextRowId(long tableId) {
         return lastRowIds
                 .computeIfAbsent(tableId, id -> new AtomicLong(highestRowId(id)))
                 .incrementAndGet();
     }
 
-    /** For a table that gets row ids in the place of a primary key: they go on after this one. */
+    /** Restarts the row ID sequence of a table whose primary key was dropped. */
     void setLastRowId(long tableId, long lastRowId) {
         lastRowIds.put(tableId, new AtomicLong(lastRowId));
     }

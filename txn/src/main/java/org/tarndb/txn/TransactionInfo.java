@@ -5,14 +5,13 @@ import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.status.TransactionId;
 
 /**
- * A transaction in progress, as it was when it was looked at.
+ * A monitoring snapshot of a transaction in progress.
  *
- * @param ageNanos since it began
- * @param statement that it runs or ran last, and that writes; empty for none
- * @param changedRows that it would commit now
- * @param snapshotCsn of the version that it reads; null where each statement reads a newer one
- * @param awaitedCsn of the prepared commit whose fate it waits for; null for none
- * @param owner of its locks
+ * @param statement the current or most recent writing statement, or an empty string
+ * @param changedRows the number of rows in the write set
+ * @param snapshotCsn the CSN of the read snapshot, or null if there is none
+ * @param awaitedCsn the CSN of the prepared commit that the transaction is waiting for, or null
+ * @param owner the transaction's identity in the lock table
  */
 public record TransactionInfo(
         TransactionId id,
@@ -25,10 +24,10 @@ public record TransactionInfo(
         @Nullable Long snapshotCsn,
         @Nullable Long awaitedCsn,
         LockOwner owner) {
-    /** How far it is. */
+    /** Whether the transaction can still commit. */
     public enum State {
         IN_PROGRESS,
-        /** It has read what was rolled back, or the database closes: it can only roll back. */
+        /** The transaction can only roll back, because it read a rolled-back commit or the database is closing. */
         DOOMED
     }
 }

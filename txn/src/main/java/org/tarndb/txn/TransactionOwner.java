@@ -6,9 +6,9 @@ import org.tarndb.txn.status.TransactionId;
 /** A transaction in the lock table. */
 final class TransactionOwner extends LockOwner {
     private final TransactionId transactionId;
-    /** Written by the transaction's thread, read by those that wait for it. */
+    /** Written by the transaction's thread and read by other threads for monitoring and error messages. */
     private volatile String statement = "";
-    /** As above; -1 for none. */
+
     private volatile long awaitedCsn = -1;
 
     TransactionOwner(TransactionId transactionId) {
@@ -28,7 +28,7 @@ final class TransactionOwner extends LockOwner {
         statement = sql;
     }
 
-    /** The prepared commit whose fate it waits for, or -1. */
+    /** Returns the CSN of the prepared commit that the transaction is waiting for, or -1. */
     long awaitedCsn() {
         return awaitedCsn;
     }

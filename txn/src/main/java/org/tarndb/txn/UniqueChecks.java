@@ -6,7 +6,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
@@ -18,9 +17,9 @@ import org.tarndb.txn.view.Delta;
 import org.tarndb.txn.view.ReadView;
 
 /**
- * The unique keys that a statement took, checked at its end. Their locks are held, so no other transaction in progress
- * can take them; a prepared one may hold them, then its fate is waited for. The check is made again at prepare, which
- * also sees indexes registered later.
+ * The uniqueness checks that run at the end of a statement. The keys are locked, so only a prepared or confirmed row
+ * can conflict; for a prepared row the check waits for the outcome. Prepare repeats the check to cover indexes
+ * registered later.
  */
 final class UniqueChecks {
     private record Taken(TableDef table, IndexEntries index, byte[] key, byte[] rowKey) {}
@@ -28,7 +27,7 @@ final class UniqueChecks {
     private final Transaction transaction;
     private final ReadView view;
     private final StatementWaits waits;
-    private final List<Taken> taken = new ArrayList<>(0);
+    private final List<Taken> addedKeys = new ArrayList<>(0);
 
     UniqueChecks(Transaction transaction, ReadView view, StatementWaits waits) {
         this.transaction = transaction;
@@ -37,92 +36,92 @@ final class UniqueChecks {
     }
 
     void add(TableDef table, IndexEntries index, byte[] key, byte[] rowKey) {
-        taken.add(new Taken(table, index, key, rowKey));
+        addedKeys.add(new Taken(table, index, key, rowKey));
     }
 
-    /** @throws TarnException UNIQUE_VIOLATION */
+    /** Checks all added keys. Throws UNIQUE_VIOLATION. */
     void run() {
-        for (Taken each : taken) {
-            Tree<byte[]> own = transaction.changes().delta().changesOf(each.table.id());
-            byte[] row = own.get(each.rowKey);
-            if (row == null || row == Delta.DELETED || !Arrays.equals(each.index.keyIfComputable(row), each.key)) {
-                continue; // a later row of the statement changed it again
+        for (Taken added : addedKeys) {
+            Tree<byte[]> own = transaction.changes().delta().changesOf(added.table.id());
+            byte[] row = own.get(added.rowKey);
+            if (row == null || row == Delta.DELETED || !Arrays.equals(added.index.keyIfComputable(row), added.key)) {
+                continue; // The statement has since changed the row again.
             }
-            checkOwn(each, own);
-            checkOthers(each, own);
+            checkOwn(added, own);
+            checkOthers(added, own);
         }
     }
 
-    private void checkOwn(Taken each, Tree<byte[]> own) {
+    private void checkOwn(Taken added, Tree<byte[]> own) {
         if (own.size() > 1) {
-            Tree<byte[]> entries = transaction.deltaIndexes().computable(each.index, own);
-            byte[] holder = Duplicates.otherHolder(entries, each.index, each.key, each.rowKey);
+            Tree<byte[]> entries = transaction.deltaIndexes().computable(added.index, own);
+            byte[] holder = Duplicates.otherHolder(entries, added.index, added.key, added.rowKey);
             if (holder != null) {
-                throw Duplicates.ofIndex(each.table, each.index, each.key, holder);
+                throw Duplicates.ofIndex(added.table, added.index, added.key, holder);
             }
         }
     }
 
-    private void checkOthers(Taken each, Tree<byte[]> own) {
+    private void checkOthers(Taken added, Tree<byte[]> own) {
         while (true) {
             DatabaseVersion tip = waits.tip();
-            byte[] holder = holder(tip, each, own);
+            byte[] holder = findConflict(tip, added, own);
             if (holder == null) {
-                noteFreed(tip, each, own);
+                advanceIfFreed(tip, added, own);
                 return;
             }
-            byte[] row = StatementRun.rowIn(tip, each.table, holder);
-            if (row != null && isConfirmed(each, holder, row)) {
-                StatementRun.requireSeen(transaction, view, each.table, holder, row);
-                throw Duplicates.ofIndex(each.table, each.index, each.key, holder);
+            byte[] row = StatementRun.rowIn(tip, added.table, holder);
+            if (row != null && isConfirmed(added, holder, row)) {
+                StatementRun.requireSeen(transaction, view, added.table, holder, row);
+                throw Duplicates.ofIndex(added.table, added.index, added.key, holder);
             }
             waits.awaitDecided(tip);
-            // A row right of a build cursor is found through the limbo alone, which it has left now.
-            byte[] now = StatementRun.rowIn(waits.tip(), each.table, holder);
-            if (now != null && now == row && isConfirmed(each, holder, now)) {
-                StatementRun.requireSeen(transaction, view, each.table, holder, now);
-                throw Duplicates.ofIndex(each.table, each.index, each.key, holder);
+            // Check the row directly: beyond a build cursor it has no index entry, and it has now left the limbo.
+            byte[] now = StatementRun.rowIn(waits.tip(), added.table, holder);
+            if (now != null && now == row && isConfirmed(added, holder, now)) {
+                StatementRun.requireSeen(transaction, view, added.table, holder, now);
+                throw Duplicates.ofIndex(added.table, added.index, added.key, holder);
             }
         }
     }
 
-    /** A key that only a prepared transaction has freed: what is read from now on must have it free. */
-    private void noteFreed(DatabaseVersion tip, Taken each, Tree<byte[]> own) {
+    /** If an unconfirmed commit freed the key, makes later statements read that commit too. */
+    private void advanceIfFreed(DatabaseVersion tip, Taken added, Tree<byte[]> own) {
         DatabaseVersion confirmed = transaction.context().pipeline.confirmed();
-        if (confirmed.csn() < tip.csn() && indexed(confirmed, each, own) != null) {
+        if (confirmed.csn() < tip.csn() && findInIndex(confirmed, added, own) != null) {
             transaction.buildOn(tip);
         }
     }
 
-    private boolean isConfirmed(Taken each, byte[] holder, byte[] row) {
-        return StatementRun.rowIn(transaction.context().pipeline.confirmed(), each.table, holder) == row;
+    private boolean isConfirmed(Taken added, byte[] holder, byte[] row) {
+        return StatementRun.rowIn(transaction.context().pipeline.confirmed(), added.table, holder) == row;
     }
 
-    /** Another row with the key, that this transaction has not changed. */
-    private byte @Nullable [] holder(DatabaseVersion tip, Taken each, Tree<byte[]> own) {
-        byte[] holder = indexed(tip, each, own);
-        return holder != null || each.index.index().isPublic()
+    /** Returns the row key of another row with the unique key, ignoring rows in the write set, or null. */
+    private byte @Nullable [] findConflict(DatabaseVersion tip, Taken added, Tree<byte[]> own) {
+        byte[] holder = findInIndex(tip, added, own);
+        return holder != null || added.index.index().isPublic()
                 ? holder
-                : transaction.context().pipeline.preparedHolder(each.table, each.index, each.key, each.rowKey, own);
+                : transaction.context().pipeline.preparedHolder(added.table, added.index, added.key, added.rowKey, own);
     }
 
-    private byte @Nullable [] indexed(DatabaseVersion version, Taken each, Tree<byte[]> own) {
-        Cursor<byte[]> entries = entries(version, each).cursor(KeyRange.prefix(each.key));
+    private byte @Nullable [] findInIndex(DatabaseVersion version, Taken added, Tree<byte[]> own) {
+        Cursor<byte[]> entries = entries(version, added).cursor(KeyRange.prefix(added.key));
         while (entries.next()) {
-            byte[] holder = each.index.rowKey(entries);
-            if (!Arrays.equals(holder, each.rowKey) && own.get(holder) == null) {
+            byte[] holder = added.index.rowKey(entries);
+            if (!Arrays.equals(holder, added.rowKey) && own.get(holder) == null) {
                 return holder;
             }
         }
         return null;
     }
 
-    private Tree<byte[]> entries(DatabaseVersion in, Taken each) {
-        long indexId = each.index.index().id();
-        if (transaction.changes().isRewritten(each.table.id())) {
-            return Tree.empty(); // all rows are own ones
+    private Tree<byte[]> entries(DatabaseVersion database, Taken added) {
+        long indexId = added.index.index().id();
+        if (transaction.changes().isRewritten(added.table.id())) {
+            return Tree.empty(); // All rows are in the write set.
         }
-        TableVersion table = in.table(each.table.id());
+        TableVersion table = database.table(added.table.id());
         IndexVersion version = table == null ? null : table.index(indexId);
         if (version != null) {
             return version.entries();

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a check found; a line each.
+ * The findings of a {@link DirectoryCheck}, one message per item.
  *
- * @param checked what was looked at and is right
- * @param notes what is no damage but worth knowing, such as an incomplete last write
- * @param problems what is wrong, with file and offset where there are any
+ * @param checked the items that passed
+ * @param notes harmless findings, such as an incomplete last write
+ * @param problems the corruption found, with file and offset where known
  */
 public record CheckReport(List<String> checked, List<String> notes, List<String> problems) {
     public CheckReport {

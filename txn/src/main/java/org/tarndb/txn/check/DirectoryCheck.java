@@ -24,8 +24,8 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.recovery.Recovery;
 
 /**
- * Verifies the files of a database that is closed: each on its own, as far as that goes, and then what a recovery makes of
- * them. Changes nothing but the text in the lock file.
+ * An integrity check of a closed database. Verifies the individual files, then recovers the database in memory and
+ * checks its tables. Modifies only the lock file.
  */
 public final class DirectoryCheck {
     private final Env env;
@@ -37,23 +37,23 @@ public final class DirectoryCheck {
     }
 
     /**
-     * Checks a directory.
+     * Checks a database directory. Corruption is returned in the report rather than thrown.
      *
-     * @throws TarnException DATABASE_IN_USE while it is open; CANNOT_CONNECT where there is no database; IO_ERROR;
-     *     FILE_FORMAT_UNKNOWN when another release of Tarn wrote a file, which this one can't judge
+     * @throws TarnException DATABASE_IN_USE if the database is open, CANNOT_CONNECT if there is none,
+     *     FILE_FORMAT_UNKNOWN if a file has an unsupported format version, or IO_ERROR
      */
     public static CheckReport run(Env env, Path directory) {
         CheckReport.Builder report = new CheckReport.Builder();
         DirectoryCheck check = new DirectoryCheck(env, report);
         check.attempt(() -> {
             try (DatabaseFiles files = DatabaseFiles.openExisting(env, directory)) {
-                check.files(files);
+                check.checkFiles(files);
             }
         });
         return report.build();
     }
 
-    /** Notes damage as a problem, and goes on. */
+    /** Runs a step and returns whether it passed. Adds any corruption error to the report. */
     private boolean attempt(Runnable step) {
         try {
             step.run();
@@ -67,52 +67,54 @@ public final class DirectoryCheck {
         }
     }
 
-    private void files(DatabaseFiles files) {
+    private void checkFiles(DatabaseFiles files) {
         report.checked("identity: database " + files.databaseId());
         attempt(() -> files.verifyOpenings(env.files()));
         CheckpointStore[] found = new CheckpointStore[1];
         if (!attempt(() -> found[0] = CheckpointStore.open(env, files.checkpointDirectory(), files.databaseId()))) {
-            return; // which records of the journal are needed is not known
+            return; // Without the checkpoint's CSN, the journal cannot be checked.
         }
         CheckpointStore checkpoints = found[0];
-        checkpoints.unneeded().forEach(path -> report.note("no longer needed, deleted at the next opening: " + path));
-        if (checkpoint(checkpoints.newest())) {
-            attempt(() -> recovery(files, checkpoints));
+        checkpoints
+                .unneeded()
+                .forEach(path -> report.note("obsolete file, deleted when the database is next opened: " + path));
+        if (checkCheckpoint(checkpoints.newest())) {
+            attempt(() -> checkRecovery(files, checkpoints));
         } else {
             long csn = checkpoints.newest().map(Checkpoint::csn).orElse(0L);
-            attempt(() -> journal(files, csn));
+            attempt(() -> checkJournal(files, csn));
         }
     }
 
-    /** Whether all runs of the checkpoint are whole. */
-    private boolean checkpoint(Optional<Checkpoint> newest) {
+    /** Returns whether all run files of the checkpoint are intact. */
+    private boolean checkCheckpoint(Optional<Checkpoint> newest) {
         if (newest.isEmpty()) {
             report.checked("checkpoint: none");
             return true;
         }
         Checkpoint checkpoint = newest.get();
-        boolean whole = true;
+        boolean intact = true;
         long entries = 0;
         for (TreeRef tree : checkpoint.trees()) {
-            whole &= attempt(() -> run(checkpoint, tree));
+            intact &= attempt(() -> checkRun(checkpoint, tree));
             entries += checkpoint.entries(tree);
         }
-        if (whole) {
+        if (intact) {
             report.checked("checkpoint: CSN " + checkpoint.csn() + ", "
                     + checkpoint.trees().size() + " runs, " + entries + " entries");
         }
-        return whole;
+        return intact;
     }
 
-    /** Reads every block, whose checksums are checked then, and compares the order and number of entries. */
-    private static void run(Checkpoint checkpoint, TreeRef tree) {
+    /** Verifies the block checksums, key order and entry count of a run file. */
+    private static void checkRun(Checkpoint checkpoint, TreeRef tree) {
         Path path = checkpoint.file(tree);
         try (RunReader run = checkpoint.open(tree)) {
             long count = 0;
             byte[] last = null;
             for (EntrySource entries = run.cursor(); entries.next(); count++) {
                 if (last != null && Arrays.compareUnsigned(last, entries.key()) >= 0) {
-                    throw Damage.at(path, 0, "the key of entry " + count + " is not greater than the one before");
+                    throw Damage.at(path, 0, "key of entry " + count + " is out of order");
                 }
                 last = entries.key();
             }
@@ -120,34 +122,34 @@ public final class DirectoryCheck {
                 throw Damage.at(
                         path,
                         0,
-                        "it has " + count + " entries, not " + run.summary().entries());
+                        "found " + count + " entries, expected " + run.summary().entries());
             }
             if (last != null && !Arrays.equals(last, run.lastKey())) {
-                throw Damage.at(path, 0, "its last key is not the one that its index names");
+                throw Damage.at(path, 0, "last key does not match the block index");
             }
         }
     }
 
-    private void journal(DatabaseFiles files, long afterCsn) {
+    private void checkJournal(DatabaseFiles files, long afterCsn) {
         long records = 0;
         try (JournalReader journal =
                 JournalReader.open(env.files(), files.journalDirectory(), files.databaseId(), afterCsn)) {
             while (journal.next()) {
                 records++;
             }
-            journalEnd(journal.end(), records);
+            reportJournalEnd(journal.end(), records);
         }
     }
 
-    private void journalEnd(JournalEnd end, long records) {
+    private void reportJournalEnd(JournalEnd end, long records) {
         report.checked("journal: " + records + " records after the checkpoint, up to CSN " + end.lastCsn());
         end.tornTail().ifPresent(tail -> report.note(tail.note()));
     }
 
-    private void recovery(DatabaseFiles files, CheckpointStore checkpoints) {
+    private void checkRecovery(DatabaseFiles files, CheckpointStore checkpoints) {
         Recovery.Recovered recovered = Recovery.run(
                 env, files, checkpoints, SortFiles.inSystemDirectory(env.files(), env.entropy()::nextUuid));
-        journalEnd(recovered.journalEnd(), recovered.records());
+        reportJournalEnd(recovered.journalEnd(), recovered.records());
         DatabaseVersion version = recovered.origin().version();
         for (TableDef table : version.catalog().tables()) {
             for (CheckResult result : TableCheck.check(version, table, Cancellation.never())) {

@@ -1,7 +1,4 @@
-/**
- * Verifies the files of a closed database: {@code tarn check}. Reads them as a recovery does, but goes on after damage, so
- * that all of it is told.
- */
+/** The offline integrity check behind {@code tarn check}. Unlike recovery, it continues after finding corruption. */
 @NullMarked
 package org.tarndb.txn.check;
 

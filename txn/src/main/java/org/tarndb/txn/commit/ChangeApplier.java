@@ -15,24 +15,23 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.view.Delta;
 
-/** Makes the next version from one: first the changes of the schema, then those of the rows. */
+/** Applies a transaction's changes to a database version: first the catalog changes, then the row changes. */
 public final class ChangeApplier {
     private ChangeApplier() {}
 
     /**
-     * The version with the changes; its CSN is left as it is.
+     * Returns {@code base} with the changes applied and its CSN unchanged.
      *
-     * @throws TarnException UNIQUE_VIOLATION, SCHEMA_CHANGED; then nothing has happened
+     * @throws TarnException UNIQUE_VIOLATION or SCHEMA_CHANGED
      */
     public static DatabaseVersion apply(DatabaseVersion base, Changes changes, KeyGuard guard) {
         return apply(base, changes, guard, SortSpace.HEAP);
     }
 
     /**
-     * As {@link #apply(DatabaseVersion, Changes, KeyGuard)}.
+     * Applies the changes, sorting in {@code sorts} when an index has no prebuilt entries.
      *
-     * @param sorts for indexes that were not built before
-     * @throws TarnException also DISK_FULL, IO_ERROR
+     * @throws TarnException UNIQUE_VIOLATION, SCHEMA_CHANGED, DISK_FULL or IO_ERROR
      */
     public static DatabaseVersion apply(DatabaseVersion base, Changes changes, KeyGuard guard, SortSpace sorts) {
         DatabaseVersion version = base;
@@ -41,7 +40,7 @@ public final class ChangeApplier {
         }
         requireUnreferenced(version.catalog(), changes);
         Delta delta = changes.delta();
-        Set<Long> made = changes.madeIndexIds();
+        Set<Long> builtIndexIds = changes.madeIndexIds();
         for (int i = 0; i < delta.tables(); i++) {
             Tree<byte[]> rows = delta.changes(i);
             TableDef table = version.catalog().table(delta.tableId(i));
@@ -50,18 +49,18 @@ public final class ChangeApplier {
             }
             if (table == null) {
                 throw new TarnException(
-                        ErrorCode.SCHEMA_CHANGED, "a table that this transaction wrote to has been dropped");
+                        ErrorCode.SCHEMA_CHANGED, "a table modified by this transaction was dropped concurrently");
             }
             TableVersion before = version.table(table.id());
             if (before == null) {
                 throw TarnException.internal("table " + table + " is in the catalog but not in the version");
             }
-            version = version.withTable(table.id(), TableChanges.apply(table, before, rows, made, guard));
+            version = version.withTable(table.id(), TableChanges.apply(table, before, rows, builtIndexIds, guard));
         }
         return version;
     }
 
-    /** Looked at when all tables are dropped, since they may refer to each other. */
+    /** Checks for dangling foreign keys. Runs after all drops, because dropped tables may reference each other. */
     private static void requireUnreferenced(Catalog catalog, Changes changes) {
         for (CatalogChange change : changes.catalogChanges()) {
             if (change instanceof CatalogChange.DropTable drop) {
@@ -93,8 +92,9 @@ public final class ChangeApplier {
             TableDef table = catalog.table(alter.alteredId());
             return table == null ? changed : changed.withTable(table.id(), emptyTable(table));
         }
-        if (change instanceof CatalogChange.PublishIndex publish) {
-            return changed.withTable(publish.index().tableId(), published(version, publish.index(), changes, sorts));
+        if (change instanceof CatalogChange.PublishIndex activate) {
+            return changed.withTable(
+                    activate.index().tableId(), activateIndex(version, activate.index(), changes, sorts));
         }
         if (change instanceof CatalogChange.DropIndex drop) {
             IndexDef index = drop.index();
@@ -104,7 +104,7 @@ public final class ChangeApplier {
                     index.tableId(), replacement == null ? table : table.withoutIndex(replacement.id()));
         }
         if (change instanceof CatalogChange.Reindex reindex) {
-            return changed.withTable(reindex.changedId(), reindexed(changed, reindex, changes, sorts));
+            return changed.withTable(reindex.changedId(), reindex(changed, reindex, changes, sorts));
         }
         return changed;
     }
@@ -132,13 +132,13 @@ public final class ChangeApplier {
         return table == null ? null : table.replacementOf(index.id());
     }
 
-    private static TableVersion reindexed(
+    private static TableVersion reindex(
             DatabaseVersion version, CatalogChange.Reindex reindex, Changes changes, SortSpace sorts) {
         TableVersion table = requireTable(version, reindex.changedId());
         TableDef def = version.catalog().table(reindex.changedId());
         IndexDef index = def == null ? null : def.index(reindex.indexId());
         if (index == null) {
-            throw TarnException.internal("index " + reindex.indexId() + " has no entries to be made anew");
+            throw TarnException.internal("index " + reindex.indexId() + " to be rebuilt is not in the catalog");
         }
         Tree<byte[]> built = changes.builtIndexes().get(index.id());
         return table.withIndex(new IndexVersion(
@@ -147,8 +147,9 @@ public final class ChangeApplier {
                 BuildCursor.END));
     }
 
-    /** A recovering database meets the publication without the steps before it, and makes the index at once. */
-    private static TableVersion published(DatabaseVersion version, IndexDef index, Changes changes, SortSpace sorts) {
+    /** Activates an index. Build steps are not journaled, so during recovery the whole index is built here. */
+    private static TableVersion activateIndex(
+            DatabaseVersion version, IndexDef index, Changes changes, SortSpace sorts) {
         TableVersion table = requireTable(version, index.tableId());
         IndexVersion building = table.index(index.id());
         IndexVersion complete = building != null && building.isComplete()

@@ -12,15 +12,15 @@ import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.view.Delta;
 
 /**
- * All that a transaction changes.
+ * The catalog changes and row changes of a transaction. Immutable.
  *
- * @param catalogChanges in the order they were made; applied before the rows
- * @param builtIndexes entries of the indexes among {@code catalogChanges}, of the table's rows without {@code delta}. A row
- *     that {@code delta} changes has none when an expression of the index has no value for it. Where an index is missing
- *     it is built when the changes are applied
+ * @param catalogChanges the catalog changes in statement order; applied before the row changes
+ * @param builtIndexes prebuilt entries, by index ID, of indexes that the transaction creates or rebuilds. They cover
+ *     the table's rows before the write set is applied, except for rows that the write set replaces and whose index
+ *     expression fails. An index that is absent here is built when the changes are applied.
  */
 public record Changes(List<CatalogChange> catalogChanges, Delta delta, Map<Long, Tree<byte[]>> builtIndexes) {
-    /** About what an entry takes in the tree of an index: its key, with the row's, and its share of a node. */
+    /** The estimated heap size of an index entry: the index key, the row key and a share of a tree node. */
     public static final long INDEX_ENTRY_BYTES = 64;
 
     public static final Changes NONE = new Changes(List.of(), Delta.EMPTY, Map.of());
@@ -38,7 +38,7 @@ public record Changes(List<CatalogChange> catalogChanges, Delta delta, Map<Long,
         return new Changes(List.of(), delta, Map.of());
     }
 
-    /** The tables that are created, dropped, indexed or written to. */
+    /** Returns the IDs of the tables whose definition or rows change. */
     Set<Long> tableIds() {
         Set<Long> ids = new HashSet<>();
         for (CatalogChange change : catalogChanges) {
@@ -50,7 +50,7 @@ public record Changes(List<CatalogChange> catalogChanges, Delta delta, Map<Long,
         return ids;
     }
 
-    /** An estimate of the heap they take. */
+    /** Returns the estimated heap size. */
     public long bytes() {
         long bytes = delta.bytes();
         for (Tree<byte[]> entries : builtIndexes.values()) {
@@ -63,21 +63,21 @@ public record Changes(List<CatalogChange> catalogChanges, Delta delta, Map<Long,
         return new Changes(catalogChanges, changed, builtIndexes);
     }
 
-    /** With one more change of the schema. */
+    /** Returns a copy with a catalog change appended. */
     public Changes with(CatalogChange change) {
-        List<CatalogChange> more = new ArrayList<>(catalogChanges);
-        more.add(change);
-        return new Changes(more, delta, builtIndexes);
+        List<CatalogChange> extended = new ArrayList<>(catalogChanges);
+        extended.add(change);
+        return new Changes(extended, delta, builtIndexes);
     }
 
-    /** With one more change of the schema, by which an index has these entries. */
+    /** Returns a copy with a catalog change appended, together with the index entries built for it. */
     public Changes withEntries(CatalogChange change, long indexId, Tree<byte[]> entries) {
         Map<Long, Tree<byte[]>> built = new HashMap<>(builtIndexes);
         built.put(indexId, entries);
         return new Changes(with(change).catalogChanges, delta, built);
     }
 
-    /** A catalog with the changes of the schema: that of a version, or a newer one's. */
+    /** Returns the catalog with the catalog changes applied. */
     public Catalog applyTo(Catalog catalog) {
         Catalog changed = catalog;
         for (CatalogChange change : catalogChanges) {
@@ -86,7 +86,7 @@ public record Changes(List<CatalogChange> catalogChanges, Delta delta, Map<Long,
         return changed;
     }
 
-    /** Whether a table's rows are all written anew: then they are the delta's, and none of the version it is applied to. */
+    /** Returns whether the table is rewritten, in which case all of its rows are in the write set. */
     public boolean isRewritten(long tableId) {
         return catalogChanges.stream()
                 .anyMatch(change -> change instanceof CatalogChange.AlterTable alter
@@ -94,7 +94,7 @@ public record Changes(List<CatalogChange> catalogChanges, Delta delta, Map<Long,
                         && alter.isRewrite());
     }
 
-    /** The ids of the indexes whose entries are made by these changes. */
+    /** Returns the IDs of the indexes that are created or rebuilt. */
     Set<Long> madeIndexIds() {
         Set<Long> ids = new HashSet<>();
         for (CatalogChange change : catalogChanges) {

@@ -13,49 +13,50 @@ import org.tarndb.txn.view.Delta;
 import org.tarndb.txn.view.DeltaIndexes;
 
 /**
- * Prepares a transaction's changes. Few rows are applied under the latch; many are applied to a tip beforehand, and put on
- * top of the newest one under the latch, so that a large transaction does not stall the others. What a serializable
- * transaction has read is validated in the same way: against a tip beforehand, and under the latch for what was prepared
- * meanwhile.
+ * The preparation of a transaction's changes.
+ *
+ * <p>A small write set is applied under the commit latch. A large one is applied to the tip outside the latch and then
+ * {@linkplain Rebase rebased} under it, so that it does not stall other commits. A serializable transaction's read set
+ * is likewise validated outside the latch first, and under it only against the commits prepared in between.
  */
 final class ChangesPreparation implements Preparation {
-    /** Up to this many rows are applied under the latch: about a tenth of a millisecond. */
+    /** The largest write set that is applied under the latch, which takes about 0.1 ms. */
     static final long SMALL_ROWS = 64;
-    /** How many entries of other transactions are moved over under the latch. */
+    /** The maximum number of concurrently changed tree entries that a rebase copies under the latch. */
     private static final long REBASE_BUDGET = 256;
-    /** Rounds outside the latch before the changes are applied under it after all. */
-    private static final int ROUNDS = 8;
+    /** The number of optimistic rounds after which all the work is done under the latch. */
+    private static final int MAX_ROUNDS = 8;
 
     private final Changes changes;
     private final CommitMode mode;
     private final @Nullable TransactionId id;
     private final boolean synchronous;
     private final @Nullable ReadSet reads;
-    /** Whose foreign keys the changes keep; null where they were checked for all that there can be. */
-    private final @Nullable Catalog checkedFor;
+    /** The catalog whose foreign keys the changes were checked against, or null to ignore newly added keys. */
+    private final @Nullable Catalog checkedCatalog;
 
     private final @Nullable JournalRecord record;
     private final boolean small;
-    /** Made outside the latch, for a large transaction. */
+    /** The index entries of a large write set, computed outside the latch. */
     private @Nullable DeltaIndexes entries;
 
     private @Nullable DatabaseVersion base;
-    private @Nullable DatabaseVersion mine;
+    private @Nullable DatabaseVersion applied;
     private boolean lastRound;
 
     private ChangesPreparation(
             CommitPipeline pipeline,
             Changes changes,
             CommitMode mode,
-            @Nullable Dependent dependent,
+            @Nullable Dependent transaction,
             @Nullable ReadSet reads,
-            @Nullable Catalog checkedFor) {
+            @Nullable Catalog checkedCatalog) {
         this.changes = changes;
         this.mode = mode;
         this.reads = reads;
-        this.checkedFor = checkedFor;
+        this.checkedCatalog = checkedCatalog;
         this.small = changes.delta().size() <= SMALL_ROWS;
-        this.id = dependent == null ? null : dependent.id();
+        this.id = transaction == null ? null : transaction.id();
         this.synchronous = pipeline.hasQuorum()
                 && Synchrony.isSynchronous(mode.synchronous(), pipeline.tip().catalog(), changes);
         this.record =
@@ -66,12 +67,13 @@ final class ChangesPreparation implements Preparation {
             CommitPipeline pipeline,
             Changes changes,
             CommitMode mode,
-            @Nullable Dependent dependent,
+            @Nullable Dependent transaction,
             @Nullable ReadSet reads,
-            @Nullable Catalog checkedFor) {
-        ChangesPreparation preparation = new ChangesPreparation(pipeline, changes, mode, dependent, reads, checkedFor);
+            @Nullable Catalog checkedCatalog) {
+        ChangesPreparation preparation =
+                new ChangesPreparation(pipeline, changes, mode, transaction, reads, checkedCatalog);
         for (int round = 0; ; round++) {
-            preparation.lastRound = round == ROUNDS;
+            preparation.lastRound = round == MAX_ROUNDS;
             if (reads != null) {
                 reads.validate(pipeline.tip());
             }
@@ -79,9 +81,9 @@ final class ChangesPreparation implements Preparation {
                 preparation.applyOutsideLatch(pipeline);
             }
             try {
-                return pipeline.prepare(preparation, dependent);
+                return pipeline.prepare(preparation, transaction);
             } catch (TipMovedException e) {
-                // The next round starts from the tip as it is now.
+                // Retry from the current tip.
                 continue;
             }
         }
@@ -89,21 +91,26 @@ final class ChangesPreparation implements Preparation {
 
     private void applyOutsideLatch(CommitPipeline pipeline) {
         DatabaseVersion from = base;
-        DatabaseVersion made = mine;
+        DatabaseVersion computed = applied;
         DatabaseVersion tip = pipeline.tip();
-        DeltaIndexes ownEntries = makeEntries(tip);
-        DatabaseVersion moved = from == null || made == null
+        DeltaIndexes ownEntries = computeEntries(tip);
+        DatabaseVersion rebased = from == null || computed == null
                 ? null
                 : Rebase.onto(
-                        from, made, tip, changes, ownEntries, changes.delta().size());
-        mine = moved != null ? moved : ChangeApplier.apply(tip, changes, pipeline.keyGuard());
+                        from,
+                        computed,
+                        tip,
+                        changes,
+                        ownEntries,
+                        changes.delta().size());
+        applied = rebased != null ? rebased : ChangeApplier.apply(tip, changes, pipeline.keyGuard());
         base = tip;
     }
 
-    /** Makes those that others look into under the latch, once this commit is prepared. */
-    private DeltaIndexes makeEntries(DatabaseVersion tip) {
-        DeltaIndexes made = entries == null ? new DeltaIndexes() : entries;
-        entries = made;
+    /** Precomputes the entries that later commits search under the latch while a unique index is being built. */
+    private DeltaIndexes computeEntries(DatabaseVersion tip) {
+        DeltaIndexes computed = entries == null ? new DeltaIndexes() : entries;
+        entries = computed;
         Delta delta = changes.delta();
         Catalog catalog = changes.applyTo(tip.catalog());
         for (int i = 0; i < delta.tables(); i++) {
@@ -111,33 +118,33 @@ final class ChangesPreparation implements Preparation {
             if (table != null) {
                 for (IndexEntries index : table.entries()) {
                     if (index.index().unique() && !index.index().isPublic()) {
-                        made.computable(index, delta.changes(i));
+                        computed.computable(index, delta.changes(i));
                     }
                 }
             }
         }
-        return made;
+        return computed;
     }
 
     @Override
     public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
-        requireChecked(tip);
+        requireNoLateForeignKeys(tip);
         validate(tip);
         DatabaseVersion from = base;
-        DatabaseVersion made = mine;
+        DatabaseVersion computed = applied;
         DeltaIndexes ownEntries = entries;
-        if (small || lastRound || from == null || made == null || ownEntries == null) {
+        if (small || lastRound || from == null || computed == null || ownEntries == null) {
             return ChangeApplier.apply(tip, changes, guard);
         }
-        DatabaseVersion moved = Rebase.onto(from, made, tip, changes, ownEntries, REBASE_BUDGET);
-        if (moved == null) {
+        DatabaseVersion rebased = Rebase.onto(from, computed, tip, changes, ownEntries, REBASE_BUDGET);
+        if (rebased == null) {
             throw new TipMovedException();
         }
-        return moved;
+        return rebased;
     }
 
-    private void requireChecked(DatabaseVersion tip) {
-        Catalog checked = checkedFor;
+    private void requireNoLateForeignKeys(DatabaseVersion tip) {
+        Catalog checked = checkedCatalog;
         if (checked != null
                 && checked != tip.catalog()
                 && !LateKeys.between(checked, tip.catalog(), changes.delta()).isEmpty()) {
@@ -186,7 +193,7 @@ final class ChangesPreparation implements Preparation {
         return changes.delta();
     }
 
-    /** Too much has changed since the changes were applied, or the reads validated, outside the latch. */
+    /** Signals that the tip changed too much since the work done outside the latch. */
     private static final class TipMovedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

@@ -5,29 +5,29 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The commit latch, which may be entered again by its holder. Whoever comes takes it past those who wait, for a hand-over to a thread
- * that sleeps costs more than most holds; but once a thread has waited for {@link #PATIENCE_NANOS}, all newcomers queue behind it
- * until it has had its turn. A queue that is always passed would let one busy thread keep another out for a hundred
- * milliseconds; one that is never passed would make every commit pay for waking the next.
+ * The reentrant, eventually fair lock that serializes commits.
  *
- * <p>The idea of a lock that becomes fair in time is that of WebKit's {@code ParkingLot} (F. Pizlo, "Locking in WebKit",
- * 2016). Waiting ignores interrupts and keeps them.
+ * <p>Arriving threads may overtake waiting ones, because waking a parked thread costs more than a typical critical
+ * section. To prevent starvation, once a thread has waited for {@link #PATIENCE_NANOS}, all arriving threads queue
+ * behind it. The idea comes from WebKit's {@code ParkingLot} (F. Pizlo, "Locking in WebKit", 2016).
+ *
+ * <p>Waiting is uninterruptible and preserves the interrupt status.
  */
 final class CommitLatch {
     static final long PATIENCE_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
-    /** Some ten microseconds: two or three holds. */
+    /** Roughly ten microseconds of spinning, or two to three critical sections. */
     private static final int SPINS = Runtime.getRuntime().availableProcessors() > 1 ? 200 : 0;
 
     private final ReentrantLock lock = new ReentrantLock(true);
-    private final AtomicInteger impatient = new AtomicInteger();
+    private final AtomicInteger starving = new AtomicInteger();
 
     void lock() {
         if (!tryWithoutQueue() && !tryInQueue()) {
-            impatient.incrementAndGet();
+            starving.incrementAndGet();
             try {
                 lock.lock();
             } finally {
-                impatient.decrementAndGet();
+                starving.decrementAndGet();
             }
         }
     }
@@ -36,18 +36,18 @@ final class CommitLatch {
         lock.unlock();
     }
 
-    /** How often the calling thread holds it: 0 when it does not. */
+    /** Returns the number of holds by the current thread. */
     int holdCount() {
         return lock.getHoldCount();
     }
 
-    /** Threads that have waited for longer than {@link #PATIENCE_NANOS}. */
+    /** Returns the number of threads that have waited longer than {@link #PATIENCE_NANOS}. */
     int impatientThreads() {
-        return impatient.get();
+        return starving.get();
     }
 
     private boolean tryWithoutQueue() {
-        for (int i = 0; i <= SPINS && impatient.get() == 0; i++) {
+        for (int i = 0; i <= SPINS && starving.get() == 0; i++) {
             if (lock.tryLock()) {
                 return true;
             }

@@ -7,15 +7,15 @@ import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.txn.quorum.Quorum;
 
 /**
- * Where records go: to the journal, and from there to the replicas of the quorum; and the CSNs that order them. Not
- * thread-safe: the commit latch guards it.
+ * The source of commit sequence numbers (CSNs) and the sink for records, which go to the journal and are announced to
+ * the quorum. Guarded by the commit latch.
  */
 final class CommitLog {
     private final @Nullable Journal journal;
     private final @Nullable Quorum quorum;
     private long lastCsn;
 
-    /** @param lastCsn the highest CSN given so far */
+    /** @param lastCsn the highest CSN assigned so far */
     CommitLog(@Nullable Journal journal, @Nullable Quorum quorum, long lastCsn) {
         this.journal = journal;
         this.quorum = quorum;
@@ -38,7 +38,7 @@ final class CommitLog {
         return ++lastCsn;
     }
 
-    /** Hands a record over; does nothing where there is none. Throws as {@link Journal#append} does. */
+    /** Appends the record, if any, and notifies the quorum. Throws the errors of {@link Journal#append}. */
     void append(long csn, @Nullable JournalRecord record, Durability durability) {
         if (journal != null && record != null) {
             journal.append(csn, record, durability);
@@ -48,7 +48,7 @@ final class CommitLog {
         }
     }
 
-    /** Appends a decision, which is forced whatever the journal's policy: replicas may act on it. */
+    /** Appends a decision. It is forced to disk under every sync policy, because replicas may act on it. */
     void append(long csn, JournalEntry decision) {
         append(csn, CommitRecord.encode(decision), Durability.SYNC);
     }

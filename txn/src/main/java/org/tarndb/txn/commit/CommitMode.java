@@ -4,13 +4,13 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.journal.Durability;
 
 /**
- * What a transaction asks of its commit.
+ * The guarantees that a transaction requests for its commit.
  *
- * @param durability what it takes for the commit to be confirmed
- * @param synchronous whether it waits for the quorum; null: as the options of the tables it writes to and the database say
+ * @param durability when the journal record counts as durable
+ * @param synchronous whether to wait for the quorum, or null to follow the table and database options
  */
 public record CommitMode(Durability durability, @Nullable Boolean synchronous) {
-    /** As the database's options say. */
+    /** Follows the table and database options. */
     public static final CommitMode DEFAULT = new CommitMode(Durability.DEFAULT, null);
 
     public CommitMode withDurability(Durability changed) {

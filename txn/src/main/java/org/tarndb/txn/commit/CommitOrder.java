@@ -15,10 +15,10 @@ import org.tarndb.txn.status.TransactionOutcomes;
 import org.tarndb.txn.status.TransactionStatus;
 
 /**
- * The commits from the confirmed version to the tip, and all that moves either: one is added, confirmed, decided by the
- * quorum, or rolled back with all after it.
+ * The state machine behind {@link CommitPipeline}: the confirmed version, the tip, the limbo between them, and the
+ * transitions that add, confirm and roll back commits.
  *
- * <p>Not thread-safe: the commit latch guards it. The volatile fields are read without it.
+ * <p>Guarded by the commit latch. The volatile fields may be read without it.
  */
 final class CommitOrder {
     private final CommitLog log;
@@ -27,25 +27,25 @@ final class CommitOrder {
     private final TakenBack takenBack = new TakenBack();
     private final Dependents dependents;
     private final TransactionOutcomes outcomes;
-    private final Consumer<DatabaseVersion> whenConfirmed;
+    private final Consumer<DatabaseVersion> onConfirmed;
 
-    private volatile @Nullable TarnException refusal;
+    private volatile @Nullable TarnException writeError;
     private volatile DatabaseVersion tip;
     private volatile DatabaseVersion confirmed;
 
     /**
-     * Counts beginnings and ends of cascades, so it is odd while one is under way: who reads the tip without the latch
-     * looks at it before and after.
+     * A sequence lock for readers of the tip. Incremented before and after each cascading rollback, so it is odd while
+     * a rollback is running.
      */
-    private volatile long cascades;
+    private volatile long rollbackSequence;
 
-    CommitOrder(Origin origin, CommitLog log, Dependents dependents, Consumer<DatabaseVersion> whenConfirmed) {
-        this.tip = origin.version();
-        this.confirmed = origin.version();
-        this.outcomes = origin.outcomes();
+    CommitOrder(Origin initial, CommitLog log, Dependents dependents, Consumer<DatabaseVersion> onConfirmed) {
+        this.tip = initial.version();
+        this.confirmed = initial.version();
+        this.outcomes = initial.outcomes();
         this.log = log;
         this.dependents = dependents;
-        this.whenConfirmed = whenConfirmed;
+        this.onConfirmed = onConfirmed;
     }
 
     DatabaseVersion tip() {
@@ -57,20 +57,20 @@ final class CommitOrder {
     }
 
     long cascades() {
-        return cascades;
+        return rollbackSequence;
     }
 
-    /** Why nothing can be prepared any more: a failed journal, or an orderly close. */
+    /** Returns why writes are rejected (journal failure or shutdown), or null if they are accepted. */
     @Nullable
     TarnException refusal() {
-        return refusal;
+        return writeError;
     }
 
     Limbo limbo() {
         return limbo;
     }
 
-    /** Puts a commit of the preparation behind the others. Throws what the preparation and the journal throw. */
+    /** Prepares a commit at the end of the limbo. Propagates errors from the preparation and the journal. */
     PendingCommit add(Preparation preparation, KeyGuard guard, long nowNanos, PendingCommit.Expiry expiry) {
         DatabaseVersion before = tip;
         DatabaseVersion version = preparation.applyTo(before, guard).withCsn(log.nextCsn());
@@ -83,7 +83,7 @@ final class CommitOrder {
         return commit;
     }
 
-    /** The journal may refuse; then the commit must not be confirmed by a later record (I7). */
+    /** Appends the record. On failure, removes the commit so that a later durable record cannot confirm it. */
     private void append(PendingCommit commit, @Nullable JournalRecord record, Durability durability) {
         boolean appended = false;
         try {
@@ -96,30 +96,29 @@ final class CommitOrder {
         }
     }
 
-    /** All records up to this CSN are durable. */
+    /** Records that the journal is durable up to the CSN and confirms the eligible commits. */
     void durable(long csn) {
         limbo.durable(csn);
         decisions.durable(csn);
         takenBack.durable(csn);
-        confirmWhatCanBe();
+        confirmEligible();
     }
 
-    /** The quorum has all records up to this CSN; what follows from it is left to {@link #settle}. */
+    /** Records a quorum acknowledgment, which takes effect in {@link #settle}. */
     void reached(long csn) {
         decisions.reached(Math.min(csn, log.lastCsn()));
     }
 
-    /** Decides and confirms what can be. */
+    /** Writes any pending quorum decision and confirms the eligible commits. */
     void settle() {
         decide();
-        confirmWhatCanBe();
+        confirmEligible();
     }
 
-    private void confirmWhatCanBe() {
+    private void confirmEligible() {
         for (PendingCommit commit; (commit = limbo.pollConfirmable(decisions.settledCsn())) != null; ) {
             if (commit.csn() <= confirmed.csn()) {
-                throw TarnException.internal(
-                        "CSN " + commit.csn() + " is confirmed after " + confirmed.csn() + " (I1)");
+                throw TarnException.internal("CSN " + commit.csn() + " is confirmed after CSN " + confirmed.csn());
             }
             confirmed = commit.version();
             try {
@@ -127,20 +126,20 @@ final class CommitOrder {
                 if (id != null) {
                     outcomes.committed(id);
                 }
-                whenConfirmed.accept(confirmed);
+                onConfirmed.accept(confirmed);
             } finally {
-                // Also when memory runs out: it has left the limbo, nobody else would tell its caller.
+                // Wake the committer even after an OutOfMemoryError: the commit has already left the limbo.
                 commit.confirm();
             }
         }
     }
 
     /**
-     * Makes what the quorum has reached a decision: one record for all commits that it covers. The quorum may answer while
-     * it is handed that record, and have reached more.
+     * Writes one decision record for all acknowledged commits. Loops because the quorum may acknowledge more commits
+     * while that record is being appended.
      */
     private void decide() {
-        while (refusal == null && decisions.pollDue()) {
+        while (writeError == null && decisions.pollDue()) {
             PendingCommit last = limbo.lastSynchronousUpTo(decisions.reachedCsn());
             if (last != null && last.csn() > decisions.decidedCsn()) {
                 decideUpTo(last.csn());
@@ -148,7 +147,7 @@ final class CommitOrder {
         }
     }
 
-    /** Noted before the record is handed over: a decision that the journal has must not be unknown here (I7). */
+    /** Tracks the decision before appending it, so that a commit with a journaled decision is never rolled back. */
     private void decideUpTo(long csn) {
         if (!log.isJournaled()) {
             decisions.settle(csn);
@@ -167,25 +166,24 @@ final class CommitOrder {
         }
     }
 
-    /** As {@link org.tarndb.storage.journal.Journal.Listener#failed}. */
+    /** Handles a journal failure; see {@link org.tarndb.storage.journal.Journal.Listener#failed}. */
     void failed(long fromCsn, boolean permanent, TarnException cause) {
         if (fromCsn <= limbo.durableCsn()) {
             throw TarnException.internal(
-                    "the journal refuses CSN " + fromCsn + " but " + limbo.durableCsn() + " is durable (I1)");
+                    "journal rejected CSN " + fromCsn + " although CSN " + limbo.durableCsn() + " is durable");
         }
-        if (permanent && refusal == null) {
-            refusal = new TarnException(
-                    ErrorCode.DATABASE_READ_ONLY,
-                    "the database is read-only since its journal failed: " + cause.getMessage()
-                            + ". Close it, mend the cause and open it again",
-                    cause);
+        if (permanent && writeError == null) {
+            writeError = cause.wrap(
+                            ErrorCode.DATABASE_READ_ONLY,
+                            "database is read-only after a journal failure: " + cause.primaryMessage())
+                    .withHint("Close the database, fix the cause, and reopen it.");
         }
-        // What has no decision in the journal holds nowhere, whatever is found of its record.
+        // Recovery discards synchronous commits without a decision, so their rollback is certain.
         long certainFrom = csnOf(limbo.firstSynchronousAfter(decisions.decidedCsn()));
         decisions.refused(fromCsn);
-        // A journal that goes on can still take a decision.
+        // After a permanent failure, no further decision can be written.
         long undecidable = permanent ? csnOf(limbo.firstSynchronousAfter(decisions.decidedCsn())) : Long.MAX_VALUE;
-        cascade(Math.min(fromCsn, undecidable), cause, certainFrom);
+        rollBackFrom(Math.min(fromCsn, undecidable), cause, certainFrom);
         takenBack.refused(fromCsn).forEach(this::takeBack);
         settle();
     }
@@ -195,74 +193,74 @@ final class CommitOrder {
     }
 
     /**
-     * Rolls back what is prepared from a CSN on, newest first, and dooms who read it.
+     * Rolls back the prepared commits from a CSN onward, newest first, and aborts the transactions that read them.
      *
-     * @param certainFrom from here on it is certain that the commits do not hold, even where the cause is OUTCOME_UNKNOWN
+     * @param certainFrom the first CSN whose rollback is certain even if the cause is OUTCOME_UNKNOWN
      */
-    private void cascade(long fromCsn, TarnException cause, long certainFrom) {
+    private void rollBackFrom(long fromCsn, TarnException cause, long certainFrom) {
         TarnException certain = cause.code() == ErrorCode.OUTCOME_UNKNOWN
-                ? new TarnException(
+                ? cause.wrap(
                         ErrorCode.COMMIT_ROLLED_BACK,
-                        "the quorum had not decided on it when the journal failed: " + cause.getMessage(),
-                        cause)
+                        "journal failed before the quorum decided: " + cause.primaryMessage())
                 : cause;
-        cascades++;
+        rollbackSequence++;
         try {
             for (PendingCommit commit; (commit = limbo.lastFrom(fromCsn)) != null; ) {
                 tip = commit.before();
                 rollBack(commit, commit.csn() >= certainFrom ? certain : cause, commit.csn() != fromCsn);
                 limbo.removeLast();
             }
-            // Commits without a record may be confirmed beyond the last record that is durable.
+            // Commits without a record may already be confirmed beyond the last durable record.
             dependents.doomFrom(Math.max(fromCsn, confirmed.csn() + 1), cause);
         } finally {
-            cascades++;
+            rollbackSequence++;
         }
     }
 
-    private void rollBack(PendingCommit commit, TarnException cause, boolean withEarlier) {
+    private void rollBack(PendingCommit commit, TarnException cause, boolean cascaded) {
         TransactionId id = commit.transactionId();
         if (id != null && cause.code() == ErrorCode.OUTCOME_UNKNOWN) {
             outcomes.unknown(id);
         }
-        commit.rollBack(cause, withEarlier);
+        commit.rollBack(cause, cascaded);
     }
 
-    /** Takes back the first synchronous commit that is not decided, and all after it; then says so in the journal. */
-    private void takeBackUndecided(TarnException cause) {
+    /** Rolls back the first undecided synchronous commit and all later commits, and journals the rollback. */
+    private void rollBackUndecided(TarnException cause) {
         PendingCommit first = limbo.firstSynchronousAfter(decisions.decidedCsn());
         if (first == null) {
             return;
         }
         long lastCsn = log.lastCsn();
-        cascade(first.csn(), cause, first.csn());
+        rollBackFrom(first.csn(), cause, first.csn());
         takeBack(new JournalEntry.TakeBack(first.csn(), lastCsn));
     }
 
-    /** Need not be durable before anything else is: without it, the next opening takes the same back. */
+    /** Appends a rollback record without waiting. If a crash loses it, recovery discards the same commits anyway. */
     void takeBack(JournalEntry.TakeBack entry) {
-        if (log.isJournaled() && refusal == null) {
+        if (log.isJournaled() && writeError == null) {
             long recordCsn = log.nextCsn();
             takenBack.appended(recordCsn, entry);
             log.append(recordCsn, entry);
         }
     }
 
-    /** The quorum takes too long for a commit: unless it is decided, that is rolled back, and what must go with it. */
+    /** Handles a quorum timeout by starting a cascading rollback, unless the commit is already decided. */
     void expire(PendingCommit commit, TarnException cause) {
         if (!commit.isDecided() && commit.csn() > decisions.decidedCsn()) {
-            takeBackUndecided(cause);
+            rollBackUndecided(cause);
         }
     }
 
-    /** Refuses all further changes; rolls back what waits for the quorum. */
-    void close(TarnException why) {
-        takeBackUndecided(new TarnException(
-                ErrorCode.COMMIT_ROLLED_BACK, "the quorum had not acknowledged it when " + why.getMessage(), why));
-        refusal = why;
+    /** Rolls back the commits that are waiting for the quorum and rejects further writes. */
+    void close(TarnException reason) {
+        rollBackUndecided(new TarnException(
+                ErrorCode.COMMIT_ROLLED_BACK,
+                "no quorum acknowledgment before shutdown: " + reason.primaryMessage(),
+                reason));
+        writeError = reason;
     }
 
-    /** What {@link CommitPipeline#limbo} tells. */
     List<LimboEntry> describe(long nowNanos) {
         List<LimboEntry> entries = new ArrayList<>(limbo.size());
         limbo.iterator()
@@ -273,11 +271,11 @@ final class CommitOrder {
                         commit.isStep(),
                         nowNanos - commit.preparedNanos(),
                         commit.delta().size(),
-                        awaited(commit))));
+                        waitReason(commit))));
         return entries;
     }
 
-    private LimboEntry.Awaited awaited(PendingCommit commit) {
+    private LimboEntry.Awaited waitReason(PendingCommit commit) {
         if (!limbo.isDurable(commit)) {
             return LimboEntry.Awaited.JOURNAL;
         }
@@ -287,25 +285,24 @@ final class CommitOrder {
         return commit.csn() <= decisions.decidedCsn() ? LimboEntry.Awaited.DECISION : LimboEntry.Awaited.QUORUM;
     }
 
-    /** Notes that a transaction that changed nothing has committed. */
     void committedNothing(TransactionId id) {
         outcomes.committed(id);
     }
 
-    /** As {@link CommitPipeline#status}. */
-    TransactionStatus status(TransactionId id, long open, long lastNumber) {
+    /** See {@link CommitPipeline#status}. */
+    TransactionStatus status(TransactionId id, long epoch, long lastNumber) {
         for (Iterator<PendingCommit> commits = limbo.iterator(); commits.hasNext(); ) {
             if (id.equals(commits.next().transactionId())) {
                 return TransactionStatus.UNKNOWN;
             }
         }
-        // One that prepares or commits meanwhile needs the latch; one that rolls back was registered until now.
+        // No race: preparing needs the latch, and a transaction stays registered until it has prepared or rolled back.
         boolean inProgress = dependents.contains(id);
-        TransactionStatus status = outcomes.of(id, open, lastNumber);
+        TransactionStatus status = outcomes.of(id, epoch, lastNumber);
         return inProgress && status == TransactionStatus.ROLLED_BACK ? TransactionStatus.IN_PROGRESS : status;
     }
 
-    /** The confirmed version and the outcomes that belong to it; neither changes any more. */
+    /** Returns a snapshot of the confirmed version and the matching transaction outcomes. */
     Origin state() {
         return new Origin(confirmed, log.lastCsn(), outcomes.copy());
     }

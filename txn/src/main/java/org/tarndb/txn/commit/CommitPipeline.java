@@ -23,11 +23,11 @@ import org.tarndb.txn.status.TransactionOutcomes;
 import org.tarndb.txn.status.TransactionStatus;
 
 /**
- * The total order of commits: the tip and the confirmed version, and the limbo between them. See the package comment for
- * the invariants. Thread-safe.
+ * The total order of commits: the confirmed version, the tip, and the limbo between them. See the package documentation
+ * for the protocol.
  *
- * <p>Threads: anybody prepares; the journal's thread confirms and rolls back. All of it happens under the commit latch;
- * the two versions are read without it.
+ * <p>Thread-safe. Application threads prepare commits, and the journal thread confirms them or rolls them back, all
+ * under the commit latch. The tip and the confirmed version are read without the latch.
  */
 public final class CommitPipeline implements Journal.Listener {
     private final CommitLatch latch = new CommitLatch();
@@ -38,13 +38,13 @@ public final class CommitPipeline implements Journal.Listener {
     private final Dependents dependents = new Dependents();
     private final Expiry expiry = new Expiry();
 
-    /** Its tip, confirmed version, refusal and count of cascades are read without the latch. */
+    /** Guarded by the latch, except for its volatile fields. */
     private final CommitOrder order;
 
     /**
-     * A pipeline without a quorum.
+     * Creates a pipeline without a quorum.
      *
-     * @param lastCsn the highest CSN given so far, at least the version's
+     * @param lastCsn the highest CSN assigned so far, at least that of {@code start}
      */
     public CommitPipeline(DatabaseVersion start, long lastCsn, @Nullable Journal journal) {
         this(
@@ -55,55 +55,55 @@ public final class CommitPipeline implements Journal.Listener {
     }
 
     /**
-     * A pipeline that goes on from a version.
+     * Creates a pipeline that continues from a confirmed state and takes ownership of its outcomes.
      *
-     * @param journal to be started by the caller; null for a database in memory
-     * @param whenConfirmed told of each version, in order, under the latch: must be quick and must not fail
+     * @param journal the journal, which the caller must start, or null for an in-memory database
+     * @param onConfirmed called under the latch with each confirmed version in order; must be fast and must not throw
      */
     public CommitPipeline(
-            Origin origin, @Nullable Journal journal, QuorumOptions options, Consumer<DatabaseVersion> whenConfirmed) {
-        CommitLog log = new CommitLog(journal, options.quorum(), origin.lastCsn());
-        this.order = new CommitOrder(origin, log, dependents, whenConfirmed);
+            Origin initial, @Nullable Journal journal, QuorumOptions options, Consumer<DatabaseVersion> onConfirmed) {
+        CommitLog log = new CommitLog(journal, options.quorum(), initial.lastCsn());
+        this.order = new CommitOrder(initial, log, dependents, onConfirmed);
         this.journaled = journal != null;
         this.hasQuorum = options.quorum() != null;
         this.clock = options.clock();
         this.quorumTimeoutNanos = options.timeoutNanos();
     }
 
-    /** The newest prepared version. */
+    /** Returns the newest prepared version. */
     public DatabaseVersion tip() {
         return order.tip();
     }
 
-    /** The newest confirmed version. */
+    /** Returns the newest confirmed version. */
     public DatabaseVersion confirmed() {
         return order.confirmed();
     }
 
-    /** Why no change can be made, or null while changes can be made. */
+    /** Returns why writes are rejected, or null if they are accepted. */
     public @Nullable TarnException refusal() {
         return order.refusal();
     }
 
-    /** From now on {@link #tipFor} counts for this transaction; until {@link #unregister}. */
-    public void register(Dependent dependent) {
-        dependents.add(dependent);
+    /** Registers a transaction so that a cascading rollback or a shutdown can abort it. */
+    public void register(Dependent transaction) {
+        dependents.add(transaction);
     }
 
-    public void unregister(Dependent dependent) {
-        dependents.remove(dependent);
+    public void unregister(Dependent transaction) {
+        dependents.remove(transaction);
     }
 
-    /** Transactions that would be told of a cascade: 0 when none is active. */
+    /** Returns the number of registered transactions. */
     public int dependentCount() {
         return dependents.count();
     }
 
     /**
-     * The tip, for a registered transaction that lets it decide what it does: should that version or an earlier one
-     * roll back, the transaction is doomed.
+     * Returns the tip and records that the registered transaction depends on it. The transaction is aborted if that
+     * version is rolled back.
      */
-    public DatabaseVersion tipFor(Dependent dependent) {
+    public DatabaseVersion tipFor(Dependent transaction) {
         while (true) {
             long before = order.cascades();
             if ((before & 1) != 0) {
@@ -112,8 +112,8 @@ public final class CommitPipeline implements Journal.Listener {
                 continue;
             }
             DatabaseVersion version = order.tip();
-            dependent.dependOn(version.csn());
-            // A cascade that began after the first look either saw the CSN just noted, or is seen here.
+            transaction.dependOn(version.csn());
+            // A concurrent rollback either saw the dependency or has changed the sequence.
             if (order.cascades() == before) {
                 return version;
             }
@@ -121,18 +121,18 @@ public final class CommitPipeline implements Journal.Listener {
     }
 
     /**
-     * Prepares: applies the changes to the tip and puts the commit into the limbo. On return the record, if any, is
-     * buffered by the journal.
+     * Applies a preparation to the tip and adds the commit to the limbo. On return the journal has buffered the record,
+     * if any, but it may not be durable yet.
      *
-     * @param dependent of the transaction that commits, or null
-     * @throws TarnException what the preparation threw; DEPENDENCY_ROLLED_BACK; DATABASE_READ_ONLY, DATABASE_CLOSED
+     * @param transaction the committing transaction, or null
+     * @throws TarnException the preparation's error, DEPENDENCY_ROLLED_BACK, DATABASE_READ_ONLY or DATABASE_CLOSED
      */
-    public PendingCommit prepare(Preparation preparation, @Nullable Dependent dependent) {
+    public PendingCommit prepare(Preparation preparation, @Nullable Dependent transaction) {
         latch.lock();
         try {
             throwIfRefused();
-            if (dependent != null) {
-                dependent.doom().throwIfCancelled();
+            if (transaction != null) {
+                transaction.doom().throwIfCancelled();
             }
             return order.add(preparation, this::checkPreparedKeys, clock.nanoTime(), expiry);
         } finally {
@@ -141,8 +141,8 @@ public final class CommitPipeline implements Journal.Listener {
     }
 
     /**
-     * Keeps everybody from preparing, confirming and rolling back until {@link #releaseLatch}, by the same thread: for a
-     * build that must have its share of time, for slices of less than a millisecond.
+     * Acquires the commit latch until the same thread calls {@link #releaseLatch}. An index build uses this to catch up
+     * with fast writers, and holds the latch for less than a millisecond at a time.
      */
     public void holdLatch() {
         latch.lock();
@@ -153,44 +153,41 @@ public final class CommitPipeline implements Journal.Listener {
     }
 
     /**
-     * Prepares a transaction's changes; a large one for the most part outside the latch.
+     * Prepares a transaction's changes. Most of the work for a large transaction is done outside the latch.
      *
-     * @param reads what must be in the version that the changes are applied to as it was when it was read; null for
-     *     nothing
-     * @throws TarnException SERIALIZATION_FAILURE, UNIQUE_VIOLATION, SCHEMA_CHANGED, and as {@link
-     *     #prepare(Preparation, Dependent)}
+     * @param reads the read set to validate against the tip, or null
+     * @throws TarnException SERIALIZATION_FAILURE, UNIQUE_VIOLATION, SCHEMA_CHANGED, or an error of
+     *     {@link #prepare(Preparation, Dependent)}
      */
     public PendingCommit prepare(
-            Changes changes, CommitMode mode, @Nullable Dependent dependent, @Nullable ReadSet reads) {
-        return ChangesPreparation.prepare(this, changes, mode, dependent, reads, null);
+            Changes changes, CommitMode mode, @Nullable Dependent transaction, @Nullable ReadSet reads) {
+        return ChangesPreparation.prepare(this, changes, mode, transaction, reads, null);
     }
 
     /**
-     * As the other method, for changes that were checked against the foreign keys of a catalog.
+     * Prepares changes that were checked against the foreign keys of {@code checkedCatalog}.
      *
-     * @throws LateKeys.AddedException when the version that the changes are applied to has others that concern them; nothing
-     *     has happened
+     * @throws LateKeys.AddedException if the tip enforces additional foreign keys on the changed tables; nothing is
+     *     prepared
      */
     public PendingCommit prepare(
             Changes changes,
             CommitMode mode,
-            @Nullable Dependent dependent,
+            @Nullable Dependent transaction,
             @Nullable ReadSet reads,
-            Catalog checkedFor) {
-        return ChangesPreparation.prepare(this, changes, mode, dependent, reads, checkedFor);
+            Catalog checkedCatalog) {
+        return ChangesPreparation.prepare(this, changes, mode, transaction, reads, checkedCatalog);
     }
 
-    /** As the other method, for changes that depend on no reads. */
-    public PendingCommit prepare(Changes changes, CommitMode mode, @Nullable Dependent dependent) {
-        return prepare(changes, mode, dependent, null);
+    /** Prepares changes without validating a read set. */
+    public PendingCommit prepare(Changes changes, CommitMode mode, @Nullable Dependent transaction) {
+        return prepare(changes, mode, transaction, null);
     }
 
-    /** Whether commits wait for a journal. */
     boolean isJournaled() {
         return journaled;
     }
 
-    /** Whether synchronous commits wait for a quorum. */
     boolean hasQuorum() {
         return hasQuorum;
     }
@@ -209,12 +206,12 @@ public final class CommitPipeline implements Journal.Listener {
         }
     }
 
-    /** A quorum has all records up to this CSN. Called by any thread; also by one that hands the quorum a record. */
+    /** Reports that a quorum holds all records up to the CSN. May be called reentrantly during an append. */
     public void quorumReached(long csn) {
         latch.lock();
         try {
             order.reached(csn);
-            if (latch.holdCount() == 1) { // otherwise a record is on its way to its place, and settled from there
+            if (latch.holdCount() == 1) { // If reentrant, the outer call advances after its append.
                 order.settle();
             }
         } finally {
@@ -232,10 +229,7 @@ public final class CommitPipeline implements Journal.Listener {
         }
     }
 
-    /**
-     * Says in the journal that records which recovery found, and that nobody decided on, are taken back. To be called
-     * before anything is prepared.
-     */
+    /** Journals the rollback of the undecided commits that recovery found. Must precede the first prepare. */
     public void takeBackLeftovers(long fromCsn, long toCsn) {
         latch.lock();
         try {
@@ -260,8 +254,7 @@ public final class CommitPipeline implements Journal.Listener {
                         commit,
                         new TarnException(
                                 ErrorCode.COMMIT_ROLLED_BACK,
-                                "the quorum did not acknowledge it within "
-                                        + TimeUnit.NANOSECONDS.toMillis(quorumTimeoutNanos)
+                                "no quorum acknowledgment within " + TimeUnit.NANOSECONDS.toMillis(quorumTimeoutNanos)
                                         + " ms (limbo_timeout)"));
             } finally {
                 latch.unlock();
@@ -269,29 +262,26 @@ public final class CommitPipeline implements Journal.Listener {
         }
     }
 
-    /**
-     * Refuses all further changes with this error, rolls back what waits for the quorum, and dooms the transactions in
-     * progress.
-     */
-    public void close(TarnException why) {
+    /** Rejects further writes, rolls back commits that are waiting for the quorum, and aborts active transactions. */
+    public void close(TarnException reason) {
         latch.lock();
         try {
-            order.close(why);
-            dependents.doomAll(why);
+            order.close(reason);
+            dependents.doomAll(reason);
         } finally {
             latch.unlock();
         }
     }
 
-    /** @throws TarnException DATABASE_READ_ONLY or DATABASE_CLOSED when nothing can be prepared any more */
+    /** Throws DATABASE_READ_ONLY or DATABASE_CLOSED if writes are rejected. */
     public void throwIfRefused() {
-        TarnException why = order.refusal();
-        if (why != null) {
-            throw new TarnException(why.code(), String.valueOf(why.getMessage()), why);
+        TarnException reason = order.refusal();
+        if (reason != null) {
+            throw reason.wrap(reason.code(), reason.primaryMessage());
         }
     }
 
-    /** The last commit of the limbo with a CSN up to this one, or null when all up to it are decided. */
+    /** Returns the newest commit in the limbo with a CSN of at most {@code csn}, or null. */
     public @Nullable PendingCommit lastPendingUpTo(long csn) {
         latch.lock();
         try {
@@ -309,7 +299,7 @@ public final class CommitPipeline implements Journal.Listener {
         }
     }
 
-    /** The versions from the confirmed one to the tip: what the invariants speak of. */
+    /** Returns all versions from the confirmed version to the tip, for checking invariants. */
     public List<DatabaseVersion> openVersions() {
         latch.lock();
         try {
@@ -317,7 +307,7 @@ public final class CommitPipeline implements Journal.Listener {
             versions.add(order.confirmed());
             order.limbo().iterator().forEachRemaining(commit -> versions.add(commit.version()));
             if (versions.get(versions.size() - 1) != order.tip()) {
-                throw TarnException.internal("the limbo does not end at the tip (I2)");
+                throw TarnException.internal("limbo does not end at the tip");
             }
             return versions;
         } finally {
@@ -326,10 +316,11 @@ public final class CommitPipeline implements Journal.Listener {
     }
 
     /**
-     * The prepared row, other than this one, that holds a key of an index that does not show it, or null. A row counts
-     * if the tip still has it with that key.
+     * Searches the prepared commits for another row with a key of a unique index that is being built. The index itself
+     * does not contain rows beyond its build cursor. A row counts only if it is unchanged in the tip.
      *
-     * @param ownChanges of the table by the transaction that asks; rows among them do not count
+     * @param ownChanges the caller's changes to the table; these rows are ignored
+     * @return the row key of the conflicting row, or null
      */
     public byte @Nullable [] preparedHolder(
             TableDef table, IndexEntries index, byte[] key, byte[] rowKey, Tree<byte[]> ownChanges) {
@@ -342,7 +333,7 @@ public final class CommitPipeline implements Journal.Listener {
         } finally {
             latch.unlock();
         }
-        // Prepared rows may be of a schema that came after the asker's definition of the table.
+        // Prepared rows may use a newer row layout than the caller's table definition.
         TableDef current = version.catalog().table(table.id());
         IndexDef def = current == null ? null : current.index(index.index().id());
         return current == null || def == null
@@ -358,7 +349,7 @@ public final class CommitPipeline implements Journal.Listener {
         }
     }
 
-    /** The number of prepared commits whose fate is open. */
+    /** Returns the number of prepared, unconfirmed commits. */
     public int limboSize() {
         latch.lock();
         try {
@@ -368,7 +359,7 @@ public final class CommitPipeline implements Journal.Listener {
         }
     }
 
-    /** The prepared commits whose fate is open, in CSN order, as they are now. */
+    /** Returns a monitoring snapshot of the limbo in CSN order. */
     public List<LimboEntry> limbo() {
         latch.lock();
         try {
@@ -378,12 +369,12 @@ public final class CommitPipeline implements Journal.Listener {
         }
     }
 
-    /** The transactions in progress that have registered. */
+    /** Returns the registered transactions. */
     public List<Dependent> dependents() {
         return dependents.all();
     }
 
-    /** Notes that a transaction that changed nothing has committed, for {@link #status}; no record tells of it. */
+    /** Records the commit of a transaction without changes for {@link #status}. The outcome is not journaled. */
     public void committedNothing(TransactionId id) {
         latch.lock();
         try {
@@ -394,21 +385,21 @@ public final class CommitPipeline implements Journal.Listener {
     }
 
     /**
-     * What became of a transaction.
+     * Returns the status of a transaction.
      *
-     * @param open the opening that this is
-     * @param lastNumber the last number of a transaction given in it
+     * @param epoch the current epoch; see {@link TransactionId}
+     * @param lastNumber the last transaction number assigned in that epoch
      */
-    public TransactionStatus status(TransactionId id, long open, long lastNumber) {
+    public TransactionStatus status(TransactionId id, long epoch, long lastNumber) {
         latch.lock();
         try {
-            return order.status(id, open, lastNumber);
+            return order.status(id, epoch, lastNumber);
         } finally {
             latch.unlock();
         }
     }
 
-    /** The newest confirmed version and the outcomes that belong to it, which do not change any more. */
+    /** Returns a snapshot of the confirmed version and the matching transaction outcomes. */
     public Origin confirmedState() {
         latch.lock();
         try {

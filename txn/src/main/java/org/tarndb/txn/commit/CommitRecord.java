@@ -17,28 +17,29 @@ import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.Delta;
 
 /**
- * A transaction's changes as the journal keeps them: by object ids and row bytes, never as SQL, so reading them back binds
- * no name and runs no expression. Index entries are not in it. The format is in docs/FILE_FORMAT.md.
+ * The binary encoding of {@link JournalEntry}, specified in docs/internals/file-format.md. Records contain object IDs
+ * and row bytes rather than SQL, so decoding needs no name resolution or expression evaluation. Index entries are not
+ * recorded.
  */
 public final class CommitRecord {
     private static final int VERSION = 3;
 
-    // What a record is.
+    // Record kinds.
     private static final int COMMIT = 1;
     private static final int CONFIRM = 2;
-    private static final int TAKE_BACK = 3;
+    private static final int ROLLBACK = 3;
 
-    // Flags of a commit.
+    // Commit flags.
     private static final int HAS_ID = 1;
     private static final int AWAITS_DECISION = 2;
 
-    // What a change of the schema is.
+    // Catalog change kinds.
     private static final int CREATE_SCHEMA = 1;
     private static final int DROP_SCHEMA = 2;
     private static final int CREATE_TABLE = 3;
     private static final int DROP_TABLE = 4;
     private static final int CREATE_INDEX = 5;
-    private static final int PUBLISH_INDEX = 6;
+    private static final int ACTIVATE_INDEX = 6;
     private static final int DROP_INDEX = 7;
     private static final int SET_PROPERTY = 8;
     private static final int SET_TABLE_OPTIONS = 9;
@@ -47,7 +48,7 @@ public final class CommitRecord {
     private static final int ADD_FOREIGN_KEY = 12;
     private static final int DROP_FOREIGN_KEY = 13;
     private static final int SET_INDEX_OPTIONS = 14;
-    private static final int PUBLISH_FOREIGN_KEY = 15;
+    private static final int ACTIVATE_FOREIGN_KEY = 15;
     private static final int REINDEX = 16;
     private static final int SET_PUBLICATION = 17;
     private static final int DROP_PUBLICATION = 18;
@@ -56,12 +57,12 @@ public final class CommitRecord {
 
     private CommitRecord() {}
 
-    /** A commit that is no transaction's and waits for nothing but the journal. */
+    /** Encodes an asynchronous commit that has no transaction ID. */
     public static JournalRecord encode(Changes changes) {
         return encode(new JournalEntry.Commit(null, false, changes));
     }
 
-    /** In parts, so that a large transaction needs no array of its size. */
+    /** Encodes an entry in bounded parts, so that a large transaction does not need one large array. */
     public static JournalRecord encode(JournalEntry entry) {
         ByteWriter writer = new ByteWriter(JournalRecord.MAX_PART_BYTES);
         writer.putByte(VERSION);
@@ -70,8 +71,8 @@ public final class CommitRecord {
             write(writer, commit);
         } else if (entry instanceof JournalEntry.Confirm confirm) {
             writer.putByte(CONFIRM).putUnsigned(confirm.upToCsn());
-        } else if (entry instanceof JournalEntry.TakeBack takeBack) {
-            writer.putByte(TAKE_BACK).putUnsigned(takeBack.fromCsn()).putUnsigned(takeBack.toCsn());
+        } else if (entry instanceof JournalEntry.TakeBack rollback) {
+            writer.putByte(ROLLBACK).putUnsigned(rollback.fromCsn()).putUnsigned(rollback.toCsn());
         }
         return JournalRecord.ofParts(writer.toParts());
     }
@@ -106,10 +107,10 @@ public final class CommitRecord {
     }
 
     /**
-     * Reads a record back.
+     * Decodes a record.
      *
-     * @param source where it is from, for messages
-     * @throws org.tarndb.storage.error.TarnException FILE_CORRUPTED, FILE_FORMAT_UNKNOWN
+     * @param source the record's location, for error messages
+     * @throws org.tarndb.storage.error.TarnException FILE_CORRUPTED or FILE_FORMAT_UNKNOWN
      */
     public static JournalEntry decode(JournalRecord record, String source) {
         ByteReader reader = new ByteReader(record.parts(), source);
@@ -118,8 +119,8 @@ public final class CommitRecord {
         JournalEntry entry = switch (kind) {
             case COMMIT -> readCommit(reader);
             case CONFIRM -> new JournalEntry.Confirm(reader.getUnsigned());
-            case TAKE_BACK -> new JournalEntry.TakeBack(reader.getUnsigned(), reader.getUnsigned());
-            default -> throw reader.damaged("it has the unknown kind " + kind);
+            case ROLLBACK -> new JournalEntry.TakeBack(reader.getUnsigned(), reader.getUnsigned());
+            default -> throw reader.damaged("unknown record kind " + kind);
         };
         reader.requireEnd();
         return entry;
@@ -128,19 +129,19 @@ public final class CommitRecord {
     private static JournalEntry readCommit(ByteReader reader) {
         int flags = reader.getByte();
         if ((flags & ~(HAS_ID | AWAITS_DECISION)) != 0) {
-            throw reader.damaged("it has the unknown flags " + flags);
+            throw reader.damaged("unknown commit flags " + flags);
         }
         TransactionId id = (flags & HAS_ID) == 0 ? null : readId(reader);
         return new JournalEntry.Commit(id, (flags & AWAITS_DECISION) != 0, readChanges(reader));
     }
 
     private static TransactionId readId(ByteReader reader) {
-        long open = reader.getUnsigned();
+        long epoch = reader.getUnsigned();
         long number = reader.getUnsigned();
-        if (open <= 0 || number <= 0) {
-            throw reader.damaged("no transaction has the id " + open + "-" + number);
+        if (epoch <= 0 || number <= 0) {
+            throw reader.damaged("invalid transaction ID " + epoch + "-" + number);
         }
-        return new TransactionId(open, number);
+        return new TransactionId(epoch, number);
     }
 
     private static Changes readChanges(ByteReader reader) {
@@ -162,7 +163,7 @@ public final class CommitRecord {
         for (int i = reader.getCount(); i > 0; i--) {
             byte[] key = reader.getBytes();
             if (last != null && Arrays.compareUnsigned(last, key) >= 0) {
-                throw reader.damaged("the keys of its rows are not in order");
+                throw reader.damaged("row keys are not in order");
             }
             last = key;
             rows.add(key, reader.getBoolean() ? Delta.DELETED : reader.getBytes());
@@ -181,8 +182,8 @@ public final class CommitRecord {
             writer.putByte(DROP_TABLE).putUnsigned(drop.droppedId());
         } else if (change instanceof CatalogChange.CreateIndex create) {
             CatalogCodec.writeIndex(writer.putByte(CREATE_INDEX), create.index());
-        } else if (change instanceof CatalogChange.PublishIndex publish) {
-            CatalogCodec.writeIndex(writer.putByte(PUBLISH_INDEX), publish.index());
+        } else if (change instanceof CatalogChange.PublishIndex activate) {
+            CatalogCodec.writeIndex(writer.putByte(ACTIVATE_INDEX), activate.index());
         } else if (change instanceof CatalogChange.DropIndex drop) {
             CatalogCodec.writeIndex(writer.putByte(DROP_INDEX), drop.index());
         } else if (change instanceof CatalogChange.AlterTable alter) {
@@ -214,8 +215,10 @@ public final class CommitRecord {
             writer.putByte(DROP_CHECK).putUnsigned(drop.changedId()).putString(drop.name());
         } else if (change instanceof CatalogChange.AddForeignKey add) {
             CatalogCodec.writeForeignKey(writer.putByte(ADD_FOREIGN_KEY).putUnsigned(add.changedId()), add.key());
-        } else if (change instanceof CatalogChange.PublishForeignKey publish) {
-            writer.putByte(PUBLISH_FOREIGN_KEY).putUnsigned(publish.changedId()).putUnsigned(publish.keyId());
+        } else if (change instanceof CatalogChange.PublishForeignKey activate) {
+            writer.putByte(ACTIVATE_FOREIGN_KEY)
+                    .putUnsigned(activate.changedId())
+                    .putUnsigned(activate.keyId());
         } else if (change instanceof CatalogChange.Reindex reindex) {
             writer.putByte(REINDEX).putUnsigned(reindex.changedId()).putUnsigned(reindex.indexId());
         } else if (change instanceof CatalogChange.DropForeignKey drop) {
@@ -231,7 +234,7 @@ public final class CommitRecord {
             case CREATE_TABLE -> new CatalogChange.CreateTable(CatalogCodec.readTable(reader));
             case DROP_TABLE -> new CatalogChange.DropTable(reader.getUnsigned());
             case CREATE_INDEX -> new CatalogChange.CreateIndex(CatalogCodec.readIndex(reader));
-            case PUBLISH_INDEX -> new CatalogChange.PublishIndex(CatalogCodec.readIndex(reader));
+            case ACTIVATE_INDEX -> new CatalogChange.PublishIndex(CatalogCodec.readIndex(reader));
             case ALTER_TABLE -> new CatalogChange.AlterTable(reader.getUnsigned(), TableChangeCodec.read(reader));
             case DROP_INDEX -> new CatalogChange.DropIndex(CatalogCodec.readIndex(reader));
             case SET_PROPERTY ->
@@ -248,9 +251,10 @@ public final class CommitRecord {
             case ADD_FOREIGN_KEY ->
                 new CatalogChange.AddForeignKey(reader.getUnsigned(), CatalogCodec.readForeignKey(reader));
             case DROP_FOREIGN_KEY -> new CatalogChange.DropForeignKey(reader.getUnsigned(), reader.getUnsigned());
-            case PUBLISH_FOREIGN_KEY -> new CatalogChange.PublishForeignKey(reader.getUnsigned(), reader.getUnsigned());
+            case ACTIVATE_FOREIGN_KEY ->
+                new CatalogChange.PublishForeignKey(reader.getUnsigned(), reader.getUnsigned());
             case REINDEX -> new CatalogChange.Reindex(reader.getUnsigned(), reader.getUnsigned());
-            default -> throw reader.damaged("a change of schema has the unknown kind " + kind);
+            default -> throw reader.damaged("unknown catalog change kind " + kind);
         };
     }
 }

@@ -4,42 +4,39 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * How far the quorum has decided on synchronous commits. What it <em>reached</em> is only what it told; a commit is
- * <em>decided</em> when the record that says so, {@link JournalEntry.Confirm}, has been appended, and from then on is not
- * taken back; it is <em>settled</em> when that record is durable. What is not settled when the database is opened again is
- * rolled back: presumed abort, as in C. Mohan, B. Lindsay and R. Obermarck, "Transaction Management in the R* Distributed
- * Database Management System", ACM TODS 11 (1986).
+ * The progress of the decisions on synchronous commits. Guarded by the commit latch.
  *
- * <p>Settled &lt;= decided &lt;= reached, as CSNs. Not thread-safe: the commit latch guards it.
+ * <p>A commit is <em>acknowledged</em> when the quorum reports it, <em>decided</em> when a {@link JournalEntry.Confirm}
+ * record for it has been appended, and <em>settled</em> when that record is durable. A decided commit can no longer
+ * time out. Recovery rolls back commits that are not settled. This is the presumed-abort protocol of C. Mohan, B.
+ * Lindsay and R. Obermarck, "Transaction Management in the R* Distributed Database Management System", ACM TODS 11
+ * (1986).
  */
 final class Decisions {
     private record Appended(long csn, long upToCsn) {}
 
     private final Deque<Appended> appended = new ArrayDeque<>();
-    private long reachedCsn = Long.MIN_VALUE;
+    private long acknowledgedCsn = Long.MIN_VALUE;
     private long settledCsn = Long.MIN_VALUE;
     private boolean due;
 
-    /** Notes that the quorum has all up to this CSN. */
+    /** Records that the quorum holds all records up to the CSN. */
     void reached(long csn) {
-        if (csn > reachedCsn) {
-            reachedCsn = csn;
+        if (csn > acknowledgedCsn) {
+            acknowledgedCsn = csn;
             due = true;
         }
     }
 
-    /**
-     * Whether there may be something to decide that there was not when this was last asked: commits are prepared beyond
-     * what the quorum has reached.
-     */
+    /** Returns whether a new decision may have become necessary since the last call. */
     boolean pollDue() {
-        boolean was = due;
+        boolean wasDue = due;
         due = false;
-        return was;
+        return wasDue;
     }
 
     long reachedCsn() {
-        return reachedCsn;
+        return acknowledgedCsn;
     }
 
     long decidedCsn() {
@@ -50,24 +47,24 @@ final class Decisions {
         return settledCsn;
     }
 
-    /** Notes that a record with this CSN decides all up to another. */
+    /** Records that the record at {@code csn} decides all commits up to {@code upToCsn}. */
     void appended(long csn, long upToCsn) {
         appended.addLast(new Appended(csn, upToCsn));
     }
 
-    /** Settles without a record, where there is no journal. */
+    /** Settles commits directly, for a database without a journal. */
     void settle(long upToCsn) {
         settledCsn = upToCsn;
     }
 
-    /** Notes that all records up to this CSN are durable. */
+    /** Records that the journal is durable up to the CSN. */
     void durable(long csn) {
         while (!appended.isEmpty() && appended.getFirst().csn <= csn) {
             settledCsn = appended.removeFirst().upToCsn;
         }
     }
 
-    /** Notes that the records from this CSN on will never be durable. */
+    /** Forgets the confirm records from the CSN onward, which the journal has lost. */
     void refused(long fromCsn) {
         while (!appended.isEmpty() && appended.getLast().csn >= fromCsn) {
             appended.removeLast();

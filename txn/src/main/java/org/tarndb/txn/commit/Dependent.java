@@ -6,12 +6,12 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.status.TransactionId;
 
 /**
- * An in-progress transaction that may have read prepared versions, and has to abort when one of those rolls back.
+ * A transaction in progress, as the pipeline tracks it. It is aborted if a prepared version that it read rolls back.
  */
 public class Dependent {
     private final TransactionId id;
-    private final Cancellation doom = new Cancellation();
-    /** The newest tip that was read; -1 for none. Written by the transaction's thread only. */
+    private final Cancellation abortSignal = new Cancellation();
+    /** Written only by the transaction's thread. */
     private volatile long newestCsn = -1;
 
     public Dependent(TransactionId id) {
@@ -22,17 +22,17 @@ public class Dependent {
         return id;
     }
 
-    /** Cancelled when the transaction can no longer commit. */
+    /** Returns the signal that is canceled when the transaction can no longer commit. */
     public final Cancellation doom() {
-        return doom;
+        return abortSignal;
     }
 
-    /** The CSN of the newest tip that was read, or -1. */
+    /** Returns the CSN of the newest tip that the transaction read, or -1. */
     public final long newestCsn() {
         return newestCsn;
     }
 
-    /** Called between two looks at the count of cascades; see {@link CommitPipeline#tipFor}. */
+    /** Records a read of a prepared version; see {@link CommitPipeline#tipFor}. */
     void dependOn(long csn) {
         if (csn > newestCsn) {
             newestCsn = csn;
@@ -41,14 +41,14 @@ public class Dependent {
 
     void doomIfDependsOn(long fromCsn, TarnException cause) {
         if (newestCsn >= fromCsn) {
-            doom.cancel(failure(cause));
+            abortSignal.cancel(failure(cause));
         }
     }
 
     static TarnException failure(TarnException cause) {
-        return new TarnException(
-                ErrorCode.DEPENDENCY_ROLLED_BACK,
-                "the transaction read changes of one that was rolled back (" + cause.getMessage() + "); run it again",
-                cause);
+        return cause.wrap(
+                        ErrorCode.DEPENDENCY_ROLLED_BACK,
+                        "transaction read changes that were rolled back: " + cause.primaryMessage())
+                .withHint("Retry the transaction.");
     }
 }

@@ -10,16 +10,11 @@ import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
 
-/** Finding and reporting duplicates of unique keys. */
+/** Duplicate key detection and error reporting for unique indexes. */
 public final class Duplicates {
     private Duplicates() {}
 
-    /**
-     * The key of another row with this index key, or null.
-     *
-     * @param entries the index's entries
-     * @param rowKey the row that may hold the index key
-     */
+    /** Returns the row key of a row other than {@code rowKey} that has the index key, or null. */
     public static byte @Nullable [] otherHolder(Tree<byte[]> entries, IndexEntries index, byte[] key, byte[] rowKey) {
         Cursor<byte[]> cursor = entries.cursor(KeyRange.prefix(key));
         while (cursor.next()) {
@@ -31,20 +26,21 @@ public final class Duplicates {
         return null;
     }
 
-    /** The error of a writer that repeats a key of a unique index or constraint. */
+    /** Creates the error for a write that duplicates the unique key of the row {@code holder}. */
     public static TarnException ofIndex(TableDef table, IndexEntries index, byte[] key, byte[] holder) {
         return new TarnException(
-                ErrorCode.UNIQUE_VIOLATION,
-                "duplicate key in unique " + (index.index().constraint() ? "constraint " : "index ")
-                        + index.index().name() + " of table " + table.name() + ": " + index.describe(key)
-                        + " is held by the row " + table.describeKey(holder));
+                        ErrorCode.UNIQUE_VIOLATION,
+                        "duplicate key value violates unique " + (index.index().constraint() ? "constraint" : "index")
+                                + " \"" + index.index().name() + "\"")
+                .withDetail("Key " + index.describe(key) + " already exists in row " + table.describeKey(holder)
+                        + " of table \"" + table.name() + "\".");
     }
 
-    /** The error of a writer that repeats a primary key. */
+    /** Creates the error for a write that duplicates a primary key. */
     public static TarnException ofPrimaryKey(TableDef table, byte[] rowKey) {
         return new TarnException(
-                ErrorCode.UNIQUE_VIOLATION,
-                "duplicate key in primary key " + table.primaryKeyName() + " of table " + table.name() + ": "
-                        + table.describeKey(rowKey) + " exists");
+                        ErrorCode.UNIQUE_VIOLATION,
+                        "duplicate key value violates unique constraint \"" + table.primaryKeyName() + "\"")
+                .withDetail("Key " + table.describeKey(rowKey) + " already exists in table \"" + table.name() + "\".");
     }
 }

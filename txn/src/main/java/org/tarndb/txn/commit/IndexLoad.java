@@ -20,22 +20,22 @@ import org.tarndb.storage.tree.TreeEditor;
 import org.tarndb.txn.memory.SortMemory;
 
 /**
- * Makes the entries of an index from rows, at once: sorted, then loaded into a tree. It may use temporary files until it is
- * closed. For one thread.
+ * A bulk loader that derives index entries from rows, sorts them, and builds a tree. Holds sort memory and temporary
+ * files until closed. Not thread-safe.
  */
 public final class IndexLoad implements AutoCloseable {
-    /** Entries that are put into a tree many times as large one by one. */
-    private static final int FEW = 1024;
+    /** Up to this many entries are inserted individually if the tree is {@link #MIN_SIZE_RATIO} times larger. */
+    private static final int MAX_POINT_INSERTS = 1024;
 
-    private static final int MUCH_LARGER = 8;
+    private static final int MIN_SIZE_RATIO = 8;
 
-    /** Two rows with one key of a unique index, the lesser entry first. */
+    /** Two entries with the same unique key, in ascending order. */
     public record Duplicate(byte[] entry, byte[] next) {}
 
     private final IndexEntries index;
     private final boolean withValues;
-    private final Runnable check;
-    /** Row keys of rows that are changed before anybody sees the index: they may have no key. */
+    private final Runnable cancellationCheck;
+    /** The rows that are replaced before the index becomes visible. Expression errors in them are ignored. */
     private final Tree<byte[]> changed;
 
     private final SortMemory memory;
@@ -51,15 +51,15 @@ public final class IndexLoad implements AutoCloseable {
             long rows,
             long sortBytes,
             RowGate gate,
-            Runnable check) {
+            Runnable cancellationCheck) {
         this.index = index;
         this.changed = changed;
         this.withValues = index.includedLayout() != null;
-        this.check = check;
+        this.cancellationCheck = cancellationCheck;
         this.memory = space.take(rows, sortBytes);
         try {
             this.sorter = new EntrySorter(
-                    new SortOptions(memory.bytes(), space.files(), check, gate::spilled), rows, withValues);
+                    new SortOptions(memory.bytes(), space.files(), cancellationCheck, gate::spilled), rows, withValues);
         } catch (RuntimeException | Error e) {
             memory.close();
             throw e;
@@ -67,29 +67,33 @@ public final class IndexLoad implements AutoCloseable {
     }
 
     /**
-     * Reads rows and begins to sort their entries. The cursor stays at the last row read.
+     * Reads rows and feeds their entries to the sorter, leaving the cursor on the last row read.
      *
-     * @param most rows that the cursor gives at most
-     * @param sortBytes of memory that the sort may take
-     * @param gate paces the reading, and may end it early; told of what the sort spills, then and later
-     * @param check called every {@link RowGate#CHECK_ROWS} entries or so while they are sorted and loaded; throws to end it
-     * @throws UncomputableKeyException at the first row for which an expression of the index has no value
-     * @throws TarnException DISK_FULL, IO_ERROR; what gate and check throw
+     * @param maxRows the maximum number of rows to read
+     * @param sortBytes the memory budget of the sort
+     * @param gate paces the scan, may stop it early, and is notified of spills
+     * @param cancellationCheck called about every {@link RowGate#CHECK_ROWS} entries while sorting and loading; throws to cancel
+     * @throws UncomputableKeyException if an index expression fails for a row
+     * @throws TarnException DISK_FULL, IO_ERROR, or an error from a callback
      */
     public static IndexLoad read(
             IndexEntries index,
             Cursor<byte[]> cursor,
-            long most,
+            long maxRows,
             SortSpace space,
             long sortBytes,
             RowGate gate,
-            Runnable check) {
-        return read(new IndexLoad(index, Tree.empty(), space, most, sortBytes, gate, check), cursor, most, gate);
+            Runnable cancellationCheck) {
+        return read(
+                new IndexLoad(index, Tree.empty(), space, maxRows, sortBytes, gate, cancellationCheck),
+                cursor,
+                maxRows,
+                gate);
     }
 
-    private static IndexLoad read(IndexLoad load, Cursor<byte[]> cursor, long most, RowGate gate) {
+    private static IndexLoad read(IndexLoad load, Cursor<byte[]> cursor, long maxRows, RowGate gate) {
         try {
-            load.read(cursor, most, gate);
+            load.read(cursor, maxRows, gate);
             return load;
         } catch (RuntimeException | Error e) {
             load.close();
@@ -98,14 +102,13 @@ public final class IndexLoad implements AutoCloseable {
     }
 
     /**
-     * The entries of all rows, whatever keys they have.
+     * Builds the entries for all rows without checking uniqueness.
      *
-     * @param changed by row key, what is changed of the rows together with the index: a row among it that has no key has no
-     *     entry
-     * @param sortBytes of memory that the sort may take
-     * @param check called now and then; throws to end it
-     * @throws TarnException of SQLSTATE class 22 naming the row for which an expression of the index has no value;
-     *     DISK_FULL, IO_ERROR; what the check throws
+     * @param changed the rows changed by the same transaction; such a row is skipped if an index expression fails for
+     *     it
+     * @param sortBytes the memory budget of the sort
+     * @param cancellationCheck called periodically; throws to cancel
+     * @throws TarnException SQLSTATE class 22 if an index expression fails for a row, DISK_FULL or IO_ERROR
      */
     public static Tree<byte[]> entries(
             IndexEntries index,
@@ -113,21 +116,21 @@ public final class IndexLoad implements AutoCloseable {
             Tree<byte[]> changed,
             SortSpace space,
             long sortBytes,
-            Runnable check) {
+            Runnable cancellationCheck) {
         Cursor<byte[]> cursor = rows.cursor(KeyRange.all());
-        RowGate gate = RowGate.reporting(read -> check.run());
-        IndexLoad begun = new IndexLoad(index, changed, space, rows.size(), sortBytes, gate, check);
-        try (IndexLoad load = read(begun, cursor, rows.size(), gate)) {
+        RowGate gate = RowGate.reporting(read -> cancellationCheck.run());
+        IndexLoad loader = new IndexLoad(index, changed, space, rows.size(), sortBytes, gate, cancellationCheck);
+        try (IndexLoad load = read(loader, cursor, rows.size(), gate)) {
             return load.all();
         } catch (UncomputableKeyException e) {
             throw UncomputableKeyException.cannotBeMade(index, e.rowKey(), e.reason());
         }
     }
 
-    private void read(Cursor<byte[]> cursor, long most, RowGate gate) {
+    private void read(Cursor<byte[]> cursor, long maxRows, RowGate gate) {
         KeyWriter writer = new KeyWriter();
         long admitted = 0;
-        while (rowsRead < most) {
+        while (rowsRead < maxRows) {
             if (rowsRead == admitted) {
                 admitted += gate.admit(rowsRead);
             }
@@ -158,69 +161,69 @@ public final class IndexLoad implements AutoCloseable {
         }
     }
 
-    /** The number of rows read; some may have no entry. */
+    /** Returns the number of rows read, including rows that have no entry. */
     public long rowsRead() {
         return rowsRead;
     }
 
     /**
-     * The tree of the entries read, whatever keys they have. Can be called once, as {@link #into}.
+     * Builds a tree of the entries without checking uniqueness. Call either this method or {@link #into}, once.
      *
-     * @throws TarnException DISK_FULL, IO_ERROR; what the check throws
+     * @throws TarnException DISK_FULL, IO_ERROR, or the cancellation error
      */
     public Tree<byte[]> all() {
         return load(sorter.sort(), false);
     }
 
     /**
-     * A tree with the entries read and those of another.
+     * Merges the entries into an existing tree.
      *
-     * @param before none of whose entries was read
-     * @return null if the index is unique and two entries have one key: see {@link #duplicate}
-     * @throws TarnException DISK_FULL, IO_ERROR; what the check throws
+     * @param existing a tree that contains none of the new entries
+     * @return the merged tree, or null if uniqueness is violated; see {@link #duplicate}
+     * @throws TarnException DISK_FULL, IO_ERROR, or the cancellation error
      */
-    public @Nullable Tree<byte[]> into(Tree<byte[]> before) {
+    public @Nullable Tree<byte[]> into(Tree<byte[]> existing) {
         SortedEntries sorted = sorter.sort();
         boolean unique = index.index().unique();
         Tree<byte[]> tree;
-        if (before.isEmpty()) {
+        if (existing.isEmpty()) {
             tree = load(sorted, unique);
-        } else if (entriesRead <= FEW && entriesRead < before.size() / MUCH_LARGER) {
-            tree = putOneByOne(sorted, before, unique);
+        } else if (entriesRead <= MAX_POINT_INSERTS && entriesRead < existing.size() / MIN_SIZE_RATIO) {
+            tree = putOneByOne(sorted, existing, unique);
         } else {
-            tree = merge(sorted, before, unique);
+            tree = merge(sorted, existing, unique);
         }
         return duplicate == null ? tree : null;
     }
 
-    /** Two entries that kept {@link #into} from making a tree, or null. */
+    /** Returns the duplicate that {@link #into} found, or null. */
     public @Nullable Duplicate duplicate() {
         return duplicate;
     }
 
     private Tree<byte[]> load(SortedEntries sorted, boolean unique) {
-        Loading loading = new Loading(unique);
+        Loading appender = new Loading(unique);
         while (duplicate == null && sorted.next()) {
-            loading.add(sorted.bytes(), sorted.start(), sorted.end(), value(sorted));
+            appender.add(sorted.bytes(), sorted.start(), sorted.end(), value(sorted));
         }
-        return loading.builder.build();
+        return appender.builder.build();
     }
 
-    private Tree<byte[]> merge(SortedEntries sorted, Tree<byte[]> before, boolean unique) {
-        Loading loading = new Loading(unique);
-        Cursor<byte[]> old = before.cursor(KeyRange.all());
+    private Tree<byte[]> merge(SortedEntries sorted, Tree<byte[]> existing, boolean unique) {
+        Loading appender = new Loading(unique);
+        Cursor<byte[]> old = existing.cursor(KeyRange.all());
         boolean hasOld = old.next();
         boolean hasNew = sorted.next();
         while (duplicate == null && (hasOld || hasNew)) {
             if (hasOld && (!hasNew || compare(old, sorted) < 0)) {
-                loading.add(old.keyBytes(), old.keyStart(), old.keyEnd(), old.value());
+                appender.add(old.keyBytes(), old.keyStart(), old.keyEnd(), old.value());
                 hasOld = old.next();
             } else {
-                loading.add(sorted.bytes(), sorted.start(), sorted.end(), value(sorted));
+                appender.add(sorted.bytes(), sorted.start(), sorted.end(), value(sorted));
                 hasNew = sorted.next();
             }
         }
-        return loading.builder.build();
+        return appender.builder.build();
     }
 
     private static int compare(Cursor<byte[]> old, SortedEntries sorted) {
@@ -228,24 +231,24 @@ public final class IndexLoad implements AutoCloseable {
                 old.keyBytes(), old.keyStart(), old.keyEnd(), sorted.bytes(), sorted.start(), sorted.end());
     }
 
-    private Tree<byte[]> putOneByOne(SortedEntries sorted, Tree<byte[]> before, boolean unique) {
+    private Tree<byte[]> putOneByOne(SortedEntries sorted, Tree<byte[]> existing, boolean unique) {
         List<byte[]> added = new ArrayList<>();
-        TreeEditor<byte[]> editor = before.edit();
+        TreeEditor<byte[]> editor = existing.edit();
         while (sorted.next()) {
-            checkAt(added.size());
+            pollCancellation(added.size());
             byte[] entry = Arrays.copyOfRange(sorted.bytes(), sorted.start(), sorted.end());
             editor.put(entry, value(sorted));
             added.add(entry);
         }
         Tree<byte[]> tree = editor.build();
         for (int i = 0; unique && duplicate == null && i < added.size(); i++) {
-            checkAt(i);
-            findOtherHolder(tree, added.get(i));
+            pollCancellation(i);
+            findDuplicate(tree, added.get(i));
         }
         return tree;
     }
 
-    private void findOtherHolder(Tree<byte[]> tree, byte[] entry) {
+    private void findDuplicate(Tree<byte[]> tree, byte[] entry) {
         byte[] key = Arrays.copyOf(entry, index.keyLength(entry));
         byte[] holder =
                 index.isConstrained(entry) ? Duplicates.otherHolder(tree, index, key, index.rowKey(entry)) : null;
@@ -256,9 +259,9 @@ public final class IndexLoad implements AutoCloseable {
         }
     }
 
-    private void checkAt(long done) {
+    private void pollCancellation(long done) {
         if (done % RowGate.CHECK_ROWS == 0) {
-            check.run();
+            cancellationCheck.run();
         }
     }
 
@@ -267,14 +270,14 @@ public final class IndexLoad implements AutoCloseable {
         return value == null ? IndexEntries.NO_VALUE : value;
     }
 
-    /** Never fails, and leaves no memory taken. */
+    /** Releases the sort memory and temporary files. Never throws. */
     @Override
     public void close() {
         sorter.close();
         memory.close();
     }
 
-    /** Entries that come in order into a tree; of a unique index it finds neighbours with one key. */
+    /** A tree builder that takes sorted entries and, for a unique index, detects adjacent duplicates. */
     private final class Loading {
         private final TreeBuilder<byte[]> builder = Tree.builder();
         private final boolean unique;
@@ -293,7 +296,7 @@ public final class IndexLoad implements AutoCloseable {
                 }
                 keepLast(bytes, start, end);
             }
-            checkAt(builder.size());
+            pollCancellation(builder.size());
             builder.add(bytes, start, end, value);
         }
 
@@ -314,28 +317,25 @@ public final class IndexLoad implements AutoCloseable {
         }
     }
 
-    /** The error of two rows that keep a unique index from being made. */
+    /** Creates the error for a duplicate found while creating a unique index. */
     public static TarnException cannotBeUnique(TableDef table, IndexEntries index, byte[] entry, byte[] other) {
         String kind = index.index().constraint() ? "constraint" : "index";
-        return new TarnException(
-                ErrorCode.UNIQUE_VIOLATION,
-                "unique " + kind + " " + index + " of table " + table.name() + " cannot be made: the rows "
-                        + table.describeKey(index.rowKey(entry)) + " and "
-                        + table.describeKey(index.rowKey(other)) + " have the same key "
-                        + index.describe(entry) + "; change one of them and create the " + kind + " again");
+        return new TarnException(ErrorCode.UNIQUE_VIOLATION, "could not create unique " + kind + " \"" + index + "\"")
+                .withDetail("Key " + index.describe(entry) + " is duplicated in rows "
+                        + table.describeKey(index.rowKey(entry)) + " and " + table.describeKey(index.rowKey(other))
+                        + " of table \"" + table.name() + "\".");
     }
 
-    /** What REINDEX finds wrong with a unique index: it has let two rows have one key. */
+    /** Creates the error for a duplicate that REINDEX finds in an existing unique index. */
     public static TarnException damaged(TableDef table, IndexEntries index, byte[] entry, byte[] other) {
-        return new TarnException(
-                ErrorCode.INDEX_CORRUPTED,
-                "unique index " + index + " of table " + table.name() + " is damaged: the rows "
-                        + table.describeKey(index.rowKey(entry)) + " and "
-                        + table.describeKey(index.rowKey(other)) + " have the same key "
-                        + index.describe(entry) + "; delete or change one of them and run REINDEX again");
+        return new TarnException(ErrorCode.INDEX_CORRUPTED, "unique index \"" + index + "\" is corrupted")
+                .withDetail("Key " + index.describe(entry) + " is duplicated in rows "
+                        + table.describeKey(index.rowKey(entry)) + " and " + table.describeKey(index.rowKey(other))
+                        + " of table \"" + table.name() + "\".")
+                .withHint("Delete or update one of the rows and run REINDEX again.");
     }
 
-    /** Whether two entries have one index key that only one row may have. */
+    /** Returns whether two entries have the same index key and that key is subject to uniqueness. */
     public static boolean haveSameKey(IndexEntries index, byte[] a, byte[] b) {
         int mismatch = Arrays.mismatch(a, b);
         if (mismatch < 0) {

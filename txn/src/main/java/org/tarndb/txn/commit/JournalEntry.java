@@ -3,19 +3,19 @@ package org.tarndb.txn.commit;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.txn.status.TransactionId;
 
-/** What one record of the journal says. */
+/** The decoded content of a journal record. */
 public sealed interface JournalEntry {
     /**
-     * A commit.
+     * A prepared commit.
      *
-     * @param id null for one that is no transaction's: a move of an index build
-     * @param awaitsDecision whether it holds only with a {@link Confirm} behind it
+     * @param id the transaction, or null for a catalog change by an online build
+     * @param awaitsDecision whether the commit takes effect only if a {@link Confirm} follows
      */
     record Commit(@Nullable TransactionId id, boolean awaitsDecision, Changes changes) implements JournalEntry {}
 
-    /** The decision of the quorum that all synchronous commits up to a CSN hold, unless they were taken back before. */
+    /** The decision to confirm all synchronous commits up to a CSN that have not been rolled back. */
     record Confirm(long upToCsn) implements JournalEntry {}
 
-    /** Commits that are taken back, those with these CSNs and all between; where one is missing it never was. */
+    /** The rollback of all commits in an inclusive range of CSNs. The range may contain unused CSNs. */
     record TakeBack(long fromCsn, long toCsn) implements JournalEntry {}
 }

@@ -5,19 +5,19 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.tree.Tree;
 
 /**
- * Asked for each key that is written while a unique index is being built: the index may not show it, for its row is right
- * of the build cursor, but another prepared transaction may have written it.
+ * An additional uniqueness check for an index that is being built. Rows beyond the build cursor have no entries yet, so
+ * their keys must be looked up in the prepared commits.
  */
 @FunctionalInterface
 public interface KeyGuard {
-    /** Used where there is no limbo. */
+    /** Accepts every key. Used when there are no prepared commits to check. */
     KeyGuard NONE = (table, index, key, rowKey, ownChanges) -> {};
 
     /**
-     * Checks one key.
+     * Checks that no prepared row other than {@code rowKey} has the key.
      *
-     * @param ownChanges of the table by the transaction that writes the key; rows among them do not count
-     * @throws org.tarndb.storage.error.TarnException UNIQUE_VIOLATION when the key is held by another row
+     * @param ownChanges the writer's changes to the table; these rows are ignored
+     * @throws org.tarndb.storage.error.TarnException UNIQUE_VIOLATION
      */
     void check(TableDef table, IndexEntries index, byte[] key, byte[] rowKey, Tree<byte[]> ownChanges);
 }

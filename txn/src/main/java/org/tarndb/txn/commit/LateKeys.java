@@ -8,11 +8,11 @@ import org.tarndb.storage.catalog.Reference;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.view.Delta;
 
-/** Which foreign keys that concern a transaction's rows came to be enforced while it was in progress. */
+/** Detection of foreign keys that were added online while a transaction was in progress. */
 public final class LateKeys {
     private LateKeys() {}
 
-    /** Ids of the keys of or to the delta's tables that are enforced in a later catalog and not in an earlier one. */
+    /** Returns the IDs of the foreign keys from or to the written tables that only {@code now} enforces. */
     public static Set<Long> between(Catalog before, Catalog now, Delta delta) {
         Set<Long> late = new HashSet<>();
         if (before == now) {
@@ -42,7 +42,7 @@ public final class LateKeys {
         }
     }
 
-    /** Ends the attempt to prepare: there are keys to be checked that were not enforced when the checks were made. */
+    /** Signals that the transaction must check newly enforced foreign keys and then prepare again. */
     public static final class AddedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

@@ -6,11 +6,9 @@ import java.util.LinkedList;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 
-/**
- * The queue of prepared commits whose fate is open, in CSN order. Not thread-safe: the commit latch guards it.
- */
+/** The queue of prepared, unconfirmed commits in CSN order. Guarded by the commit latch. */
 final class Limbo {
-    /** Linked, since an array that can't grow for want of memory would have lost its place among the others. */
+    /** A linked list, because an OutOfMemoryError while an ArrayDeque grows would corrupt the queue. */
     @SuppressWarnings("JdkObsolete")
     private final Deque<PendingCommit> queue = new LinkedList<>();
     /** All records up to this CSN are durable. */
@@ -20,7 +18,6 @@ final class Limbo {
         return queue.size();
     }
 
-    /** In CSN order. */
     Iterator<PendingCommit> iterator() {
         return queue.iterator();
     }
@@ -28,18 +25,16 @@ final class Limbo {
     void add(PendingCommit commit) {
         PendingCommit last = queue.peekLast();
         if (last != null && last.version() != commit.before()) {
-            throw TarnException.internal("commit " + commit.csn() + " was not made from the last version of the limbo,"
-                    + " " + last.csn() + " (I2)");
+            throw TarnException.internal(
+                    "commit " + commit.csn() + " is not based on the last version in the limbo, CSN " + last.csn());
         }
         queue.addLast(commit);
     }
 
-    /** Takes out the last commit: it was not handed to the journal and nobody has seen it, or it is rolled back. */
     void removeLast() {
         queue.pollLast();
     }
 
-    /** Notes that all records up to this CSN are durable. */
     void durable(long csn) {
         durableCsn = Math.max(durableCsn, csn);
     }
@@ -48,15 +43,15 @@ final class Limbo {
         return durableCsn;
     }
 
-    /** Whether the journal has all that it must have of a commit. */
+    /** Returns whether the commit's record is durable or the commit has no record. */
     boolean isDurable(PendingCommit commit) {
         return !commit.isJournaled() || commit.csn() <= durableCsn;
     }
 
     /**
-     * Takes the first commit if nothing keeps it from being confirmed.
+     * Removes and returns the oldest commit if it can be confirmed; otherwise returns null.
      *
-     * @param settledCsn synchronous commits up to this one are decided, durably
+     * @param settledCsn the CSN up to which synchronous commits have a durable decision
      */
     @Nullable
     PendingCommit pollConfirmable(long settledCsn) {
@@ -66,7 +61,6 @@ final class Limbo {
         return confirmable ? queue.pollFirst() : null;
     }
 
-    /** The first synchronous commit after a CSN; null when there is none. */
     @Nullable
     PendingCommit firstSynchronousAfter(long csn) {
         for (PendingCommit commit : queue) {
@@ -77,7 +71,6 @@ final class Limbo {
         return null;
     }
 
-    /** The last synchronous commit up to a CSN; null when there is none. */
     @Nullable
     PendingCommit lastSynchronousUpTo(long csn) {
         PendingCommit last = null;
@@ -90,7 +83,7 @@ final class Limbo {
         return last;
     }
 
-    /** The last commit if it has this CSN or a later one; else null. */
+    /** Returns the newest commit if its CSN is at least {@code csn}; otherwise returns null. */
     @Nullable
     PendingCommit lastFrom(long csn) {
         PendingCommit last = queue.peekLast();

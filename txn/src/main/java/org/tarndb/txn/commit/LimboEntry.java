@@ -4,13 +4,13 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.txn.status.TransactionId;
 
 /**
- * A prepared commit as it was when it was looked at.
+ * A monitoring snapshot of a prepared commit.
  *
- * @param transaction null for a move of an index build
- * @param synchronous whether the quorum decides on it
- * @param step whether it is a step of an index build, which the journal does not see
- * @param ageNanos since it was prepared
- * @param rows that it changes
+ * @param transaction the transaction, or null for a commit by an online build
+ * @param synchronous whether the commit needs the quorum
+ * @param step whether the commit is an index build step, which is not journaled
+ * @param ageNanos the time since the commit was prepared
+ * @param rows the number of changed rows
  */
 public record LimboEntry(
         long csn,
@@ -20,15 +20,15 @@ public record LimboEntry(
         long ageNanos,
         long rows,
         Awaited awaited) {
-    /** What keeps a commit in the limbo: the first of these that it lacks. */
+    /** The reason why a commit is not confirmed yet. The first applicable reason is reported. */
     public enum Awaited {
-        /** Its record is not durable. */
+        /** The commit record is not durable. */
         JOURNAL,
-        /** The quorum has not acknowledged it. */
+        /** The quorum has not acknowledged the commit. */
         QUORUM,
         /** The record of the quorum's decision is not durable. */
         DECISION,
-        /** Nothing but a commit before it. */
+        /** An earlier commit is still in the limbo. */
         EARLIER_COMMIT
     }
 }

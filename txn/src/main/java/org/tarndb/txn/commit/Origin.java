@@ -4,11 +4,10 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.status.TransactionOutcomes;
 
 /**
- * What a pipeline goes on from.
+ * A confirmed version with the state needed to checkpoint it or to start a commit pipeline from it.
  *
- * @param version confirmed
- * @param lastCsn the highest CSN given so far, at least the version's
- * @param outcomes of the transactions in the version; belong to the pipeline from then on
+ * @param lastCsn the highest CSN assigned so far, at least that of the version
+ * @param outcomes the transaction outcomes up to the version
  */
 public record Origin(DatabaseVersion version, long lastCsn, TransactionOutcomes outcomes) {
     public static Origin of(DatabaseVersion version) {

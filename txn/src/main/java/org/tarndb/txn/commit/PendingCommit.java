@@ -13,9 +13,7 @@ import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.Delta;
 import org.tarndb.txn.view.DeltaIndexes;
 
-/**
- * A prepared commit: an element of the limbo. Its fate is decided once; any thread may wait for that.
- */
+/** A prepared commit in the limbo. Its outcome is decided once, and any thread may wait for it. */
 public final class PendingCommit {
     private final DatabaseVersion before;
     private final DatabaseVersion version;
@@ -24,25 +22,25 @@ public final class PendingCommit {
     private final long preparedNanos;
     private final Expiry expiry;
     private final Signal decided = new Signal();
-    /** Signals of waiters that may also be cancelled; a waiter adds its own before it looks at {@code decided}. */
+    /** A waiter adds its signal here before it checks {@code decided}, so no wakeup is lost. */
     private final Queue<Signal> cancellableWaiters = new ConcurrentLinkedQueue<>();
-    /** If it was not given, made when first asked for; if two threads make it, either will do. */
+    /** Lazily initialized. The race is benign because the value is only a cache. */
     private volatile @Nullable DeltaIndexes entries;
 
     /** Written under the commit latch before the signal is set. */
     private volatile @Nullable TarnException rollbackCause;
 
     /** Written under the commit latch before the signal is set. */
-    private volatile boolean rolledBackWithEarlier;
+    private volatile boolean cascadingRollback;
 
     private volatile boolean confirmed;
 
-    /** Ends the wait for a quorum that takes too long. */
+    /** The timeout policy for synchronous commits. */
     interface Expiry {
-        /** On the scale of the clock that times the commits; {@link Waits#NO_DEADLINE} for none. */
+        /** Returns the deadline on the pipeline's clock, or {@link Waits#NO_DEADLINE}. */
         long deadlineNanos(PendingCommit commit);
 
-        /** The deadline has passed: rolls the commit back, unless its fate is decided or about to be. */
+        /** Rolls the commit back, unless its decision has already been appended. */
         void expire(PendingCommit commit);
     }
 
@@ -66,12 +64,12 @@ public final class PendingCommit {
         return version.csn();
     }
 
-    /** The version that this commit made. */
+    /** Returns the version that this commit produced. */
     public DatabaseVersion version() {
         return version;
     }
 
-    /** The tip that it was applied to, and that a rollback returns to. */
+    /** Returns the previous tip, which a rollback restores. */
     DatabaseVersion before() {
         return before;
     }
@@ -80,12 +78,11 @@ public final class PendingCommit {
         return preparation.delta();
     }
 
-    /** The transaction that commits; null for a move of an index build. */
+    /** Returns the committing transaction, or null for a commit by an online build. */
     public @Nullable TransactionId transactionId() {
         return preparation.transactionId();
     }
 
-    /** Whether the quorum decides on it. */
     boolean isSynchronous() {
         return preparation.isSynchronous();
     }
@@ -94,22 +91,22 @@ public final class PendingCommit {
         return preparation.isStep();
     }
 
-    /** When it was prepared, on the scale of the clock that times the commits. */
+    /** Returns the time of the prepare on the pipeline's clock. */
     long preparedNanos() {
         return preparedNanos;
     }
 
-    /** The index entries of the rows it wrote. */
+    /** Returns the index entries of the write set. */
     DeltaIndexes entries() {
-        DeltaIndexes made = entries;
-        if (made == null) {
-            made = new DeltaIndexes();
-            entries = made;
+        DeltaIndexes cached = entries;
+        if (cached == null) {
+            cached = new DeltaIndexes();
+            entries = cached;
         }
-        return made;
+        return cached;
     }
 
-    /** Whether the journal decides; otherwise it is confirmed when all before it is. */
+    /** Returns whether the commit has a journal record to wait for. */
     boolean isJournaled() {
         return journaled;
     }
@@ -122,12 +119,12 @@ public final class PendingCommit {
         return decided.isSet();
     }
 
-    /** Why it was rolled back; null while undecided and when confirmed. */
+    /** Returns the cause of the rollback, or null if the commit is undecided or confirmed. */
     public @Nullable TarnException rollbackCause() {
         return rollbackCause;
     }
 
-    /** Set when the fate is decided. */
+    /** Returns the signal that is set when the commit is confirmed or rolled back. */
     public Signal decided() {
         return decided;
     }
@@ -137,13 +134,13 @@ public final class PendingCommit {
         decide();
     }
 
-    /** Whether it was rolled back because one before it was, through no fault of its own. */
+    /** Returns whether the commit was rolled back only because an earlier commit was. */
     public boolean isRolledBackWithEarlier() {
-        return rolledBackWithEarlier;
+        return cascadingRollback;
     }
 
-    void rollBack(TarnException cause, boolean withEarlier) {
-        rolledBackWithEarlier = withEarlier;
+    void rollBack(TarnException cause, boolean cascaded) {
+        cascadingRollback = cascaded;
         rollbackCause = cause;
         decide();
     }
@@ -154,10 +151,10 @@ public final class PendingCommit {
     }
 
     /**
-     * Waits until the commit is confirmed. An interrupt does not end the wait, for the fate would be unknown to the
-     * caller; the thread's flag is set again on return.
+     * Waits until the commit is confirmed. The wait is uninterruptible, so that the caller always learns the outcome;
+     * the interrupt status is preserved.
      *
-     * @throws TarnException COMMIT_ROLLED_BACK, or OUTCOME_UNKNOWN where the journal can't tell
+     * @throws TarnException COMMIT_ROLLED_BACK, or OUTCOME_UNKNOWN if the record may or may not be on disk
      */
     public void awaitConfirmed(Waits waits) {
         awaitDecided(waits);
@@ -168,9 +165,9 @@ public final class PendingCommit {
     }
 
     /**
-     * As {@link #awaitConfirmed}, for a transaction that has read this commit's changes and made none itself.
+     * Waits like {@link #awaitConfirmed}, for a transaction that read this commit and has no changes of its own.
      *
-     * @throws TarnException DEPENDENCY_ROLLED_BACK, or OUTCOME_UNKNOWN where the journal can't tell
+     * @throws TarnException DEPENDENCY_ROLLED_BACK or OUTCOME_UNKNOWN
      */
     public void awaitConfirmedForReader(Waits waits) {
         awaitDecided(waits);
@@ -180,7 +177,7 @@ public final class PendingCommit {
         }
     }
 
-    /** Waits until the fate is decided, either way; an interrupt is treated as {@link #awaitConfirmed} does. */
+    /** Waits uninterruptibly for either outcome, and enforces the quorum timeout. */
     public void awaitDecided(Waits waits) {
         long deadlineNanos = expiry.deadlineNanos(this);
         if (deadlineNanos != Waits.NO_DEADLINE && !waits.awaitUninterruptibly(decided, deadlineNanos)) {
@@ -190,11 +187,10 @@ public final class PendingCommit {
     }
 
     /**
-     * Waits until the fate is decided, either way.
+     * Waits for either outcome until a deadline.
      *
-     * @param deadlineNanos on the clock's scale
-     * @return whether it is decided
-     * @throws TarnException the cancellation's reason, or INTERRUPTED
+     * @return false if the deadline passed first
+     * @throws TarnException INTERRUPTED or the cancellation error
      */
     public boolean awaitDecided(Waits waits, long deadlineNanos, Cancellation cancellation) {
         Signal wake = new Signal();
@@ -206,7 +202,7 @@ public final class PendingCommit {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new TarnException(
-                    ErrorCode.INTERRUPTED, "the thread was interrupted while it waited for another commit", e);
+                    ErrorCode.INTERRUPTED, "interrupted while waiting for another transaction to commit", e);
         } finally {
             cancellableWaiters.remove(wake);
         }
@@ -220,17 +216,12 @@ public final class PendingCommit {
         TransactionId id = transactionId();
         String name = id == null ? "the change" : "transaction " + id;
         if (cause.code() != ErrorCode.OUTCOME_UNKNOWN) {
-            return new TarnException(
-                    ErrorCode.COMMIT_ROLLED_BACK,
-                    name + " was rolled back because its commit could not be confirmed: " + cause.getMessage(),
-                    cause);
+            return cause.wrap(ErrorCode.COMMIT_ROLLED_BACK, name + " was rolled back: " + cause.primaryMessage());
         }
-        String advice = id == null
-                ? "Open the database again and look before you repeat it"
-                : "Open the database again and ask, before you repeat it: SELECT tarn_transaction_status('" + id + "')";
-        return new TarnException(
-                ErrorCode.OUTCOME_UNKNOWN,
-                "whether " + name + " is committed is not known: " + cause.getMessage() + ". " + advice,
-                cause);
+        String hint = id == null
+                ? "Before retrying, reopen the database and check whether the change took effect."
+                : "Before retrying, reopen the database and run SELECT tarn_transaction_status('" + id + "').";
+        return cause.wrap(ErrorCode.OUTCOME_UNKNOWN, "outcome of " + name + " is unknown: " + cause.primaryMessage())
+                .withHint(hint);
     }
 }

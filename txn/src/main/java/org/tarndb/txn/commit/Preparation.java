@@ -8,49 +8,46 @@ import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.Delta;
 import org.tarndb.txn.view.DeltaIndexes;
 
-/** What is to be prepared. All methods are called under the commit latch: they must be quick and must not wait. */
+/** A change to be committed. All methods run under the commit latch, so they must be fast and must not block. */
 @FunctionalInterface
 public interface Preparation {
     /**
-     * Makes the next version.
+     * Returns the tip with the change applied and its CSN unchanged.
      *
-     * @param guard see {@link KeyGuard}
-     * @return the tip with the changes, its CSN left as it is
-     * @throws org.tarndb.storage.error.TarnException when the changes do not fit the tip; then nothing has happened
+     * @throws org.tarndb.storage.error.TarnException if the change conflicts with the tip; nothing is prepared
      */
     DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard);
 
-    /** What the journal has to keep; null for nothing, then the commit is confirmed when all before it are. */
+    /** Returns the journal record, or null if the commit only has to wait for earlier commits. */
     default @Nullable JournalRecord record() {
         return null;
     }
 
-    /** What it takes for the record to be durable. */
     default Durability durability() {
         return Durability.DEFAULT;
     }
 
-    /** The transaction that commits; null for a move of an index build. */
+    /** Returns the committing transaction, or null for a commit by an online build. */
     default @Nullable TransactionId transactionId() {
         return null;
     }
 
-    /** Whether the quorum decides on it; only where there is one. */
+    /** Returns whether the commit waits for the quorum. Must be false if there is no quorum. */
     default boolean isSynchronous() {
         return false;
     }
 
-    /** Whether it is a step of an index build. */
+    /** Returns whether this is an index build step. */
     default boolean isStep() {
         return false;
     }
 
-    /** The rows it changes, for those who must know which keys are prepared. */
+    /** Returns the changed rows, which later commits search for unique keys. */
     default Delta delta() {
         return Delta.EMPTY;
     }
 
-    /** The index entries of those rows, where they have been made. */
+    /** Returns the index entries of the write set if they are precomputed, or null. */
     default @Nullable DeltaIndexes entries() {
         return null;
     }

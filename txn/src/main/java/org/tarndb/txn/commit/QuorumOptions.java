@@ -5,9 +5,9 @@ import org.tarndb.storage.env.Clock;
 import org.tarndb.txn.quorum.Quorum;
 
 /**
- * What synchronous commits wait for, and for how long.
+ * The configuration of synchronous commits.
  *
- * @param quorum null for none: the local journal is a quorum of one, and synchronous commits are as others are
- * @param timeoutNanos after which a synchronous commit that the quorum has not decided is rolled back
+ * @param quorum the quorum, or null to treat synchronous commits as asynchronous
+ * @param timeoutNanos the time after which an undecided synchronous commit is rolled back
  */
 public record QuorumOptions(@Nullable Quorum quorum, long timeoutNanos, Clock clock) {}

@@ -14,13 +14,12 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.view.DeltaIndexes;
 
 /**
- * Puts a version that was made outside the latch on top of a tip that has moved on since. What others changed meanwhile
- * is disjoint from the transaction's own rows, since its locks are still held; so the others' difference is applied to the
- * trees already made.
+ * A three-way merge that moves a version built outside the commit latch onto a newer tip. The transaction still holds
+ * its row locks, so concurrent changes are disjoint from its own and can be copied into its trees.
  */
 final class Rebase {
     private final DatabaseVersion base;
-    private final DatabaseVersion mine;
+    private final DatabaseVersion applied;
     private final DatabaseVersion tip;
     private final Changes changes;
     private final DeltaIndexes entries;
@@ -28,7 +27,7 @@ final class Rebase {
 
     private Rebase(
             DatabaseVersion base,
-            DatabaseVersion mine,
+            DatabaseVersion applied,
             DatabaseVersion tip,
             Changes changes,
             DeltaIndexes entries,
@@ -36,52 +35,52 @@ final class Rebase {
         this.changes = changes;
         this.entries = entries;
         this.base = base;
-        this.mine = mine;
+        this.applied = applied;
         this.tip = tip;
         this.budget = budget;
     }
 
     /**
-     * The tip with what {@code mine} has over {@code base}.
+     * Returns the tip with the differences between {@code base} and {@code applied} applied.
      *
-     * @param changes what was applied to {@code base} to make {@code mine}
-     * @param entries of the rows among {@code changes}
-     * @param budget how many entries may have to be copied
-     * @return null when there are more, when an index has come, gone or moved its build cursor meanwhile, when both sides
-     *     have changed the catalog or taken one key of a unique index
+     * @param changes the changes that turned {@code base} into {@code applied}
+     * @param entries the index entries of the write set
+     * @param budget the maximum number of tree entries to copy
+     * @return null if the budget is exceeded, an index was added or dropped, a build cursor moved, or both sides
+     *     changed the catalog or wrote the same unique key
      */
     static @Nullable DatabaseVersion onto(
             DatabaseVersion base,
-            DatabaseVersion mine,
+            DatabaseVersion applied,
             DatabaseVersion tip,
             Changes changes,
             DeltaIndexes entries,
             long budget) {
-        return new Rebase(base, mine, tip, changes, entries, budget).run();
+        return new Rebase(base, applied, tip, changes, entries, budget).run();
     }
 
     private @Nullable DatabaseVersion run() {
         DatabaseVersion result = tip;
-        if (mine.catalog() != base.catalog()) {
+        if (applied.catalog() != base.catalog()) {
             if (tip.catalog() != base.catalog()) {
                 return null;
             }
-            result = tip.withCatalog(mine.catalog());
+            result = tip.withCatalog(applied.catalog());
         }
         for (long tableId : changes.tableIds()) {
             TableVersion from = base.table(tableId);
-            TableVersion own = mine.table(tableId);
+            TableVersion own = applied.table(tableId);
             TableVersion to = tip.table(tableId);
             if (from != to && (from == null || own == null || to == null)) {
                 return null;
             }
-            TableVersion moved = from == null || own == null || to == null || from == to
+            TableVersion merged = from == null || own == null || to == null || from == to
                     ? own
                     : table(result.catalog().table(tableId), from, own, to);
-            if (moved == null && own != null) {
+            if (merged == null && own != null) {
                 return null;
             }
-            result = moved == null ? result.withoutTable(tableId) : result.withTable(tableId, moved);
+            result = merged == null ? result.withoutTable(tableId) : result.withTable(tableId, merged);
         }
         return result;
     }
@@ -91,14 +90,14 @@ final class Rebase {
         if (table == null) {
             return null;
         }
-        if (hasLostIndex(from, to)) {
+        if (hasRemovedIndex(from, to)) {
             return null;
         }
-        Tree<byte[]> rows = tree(from.rows(), own.rows(), to.rows());
+        Tree<byte[]> rows = mergeTree(from.rows(), own.rows(), to.rows());
         if (rows == null) {
             return null;
         }
-        checkKeysRightOfCursors(table, from, to); // looks at the same rows, which the budget allowed
+        checkKeysBeyondCursors(table, from, to); // Scans the same rows, so it stays within the budget.
         TableVersion result = to.withRows(rows);
         for (IndexVersion index : to.indexes()) {
             IndexVersion fromIndex = from.index(index.indexId());
@@ -106,7 +105,7 @@ final class Rebase {
             if (fromIndex == null || ownIndex == null || fromIndex.cursor() != index.cursor()) {
                 return null;
             }
-            Tree<byte[]> entries = tree(fromIndex.entries(), ownIndex.entries(), index.entries());
+            Tree<byte[]> entries = mergeTree(fromIndex.entries(), ownIndex.entries(), index.entries());
             if (entries == null || hasNewDuplicate(table, fromIndex, index, entries)) {
                 return null;
             }
@@ -116,10 +115,10 @@ final class Rebase {
     }
 
     /**
-     * An index that is gone may have left its tree to another one, as REINDEX ONLINE does: that shares no node with the tree
-     * before, so a look for their difference would go through all of both, within any budget.
+     * Returns whether an index was removed. REINDEX ONLINE removes its replacement index and gives that tree to the
+     * original. The old and new trees share no nodes, so a diff would scan both without using up the budget.
      */
-    private static boolean hasLostIndex(TableVersion from, TableVersion to) {
+    private static boolean hasRemovedIndex(TableVersion from, TableVersion to) {
         for (IndexVersion index : from.indexes()) {
             if (to.index(index.indexId()) == null) {
                 return true;
@@ -129,8 +128,8 @@ final class Rebase {
     }
 
     /**
-     * Keys are disjoint where their locks were taken, but the statements came before the registration of an index that
-     * is being built and locked none of its keys: there the others may have taken one of the transaction's keys.
+     * Returns whether a concurrent commit wrote one of the transaction's unique keys. Key locks normally prevent this,
+     * but statements that ran before an index was registered did not lock its keys.
      */
     private static boolean hasNewDuplicate(TableDef table, IndexVersion from, IndexVersion to, Tree<byte[]> entries) {
         IndexDef def = table.index(to.indexId());
@@ -152,10 +151,10 @@ final class Rebase {
     }
 
     /**
-     * A key that another transaction wrote right of a build cursor is in no tree, and neither lock nor prepare may have
-     * met it if the index was registered between the statements of the two: it is looked for among own keys.
+     * Checks rows written concurrently beyond a build cursor against the transaction's unique keys. These rows have no
+     * index entries, and key locks miss the conflict if the index was registered between the two writes.
      */
-    private void checkKeysRightOfCursors(TableDef table, TableVersion from, TableVersion to) {
+    private void checkKeysBeyondCursors(TableDef table, TableVersion from, TableVersion to) {
         for (IndexEntries index : table.entries()) {
             IndexVersion version = to.index(index.index().id());
             if (index.index().unique() && version != null && !version.isComplete()) {
@@ -179,7 +178,7 @@ final class Rebase {
         }
     }
 
-    private @Nullable Tree<byte[]> tree(Tree<byte[]> from, Tree<byte[]> own, Tree<byte[]> to) {
+    private @Nullable Tree<byte[]> mergeTree(Tree<byte[]> from, Tree<byte[]> own, Tree<byte[]> to) {
         if (from == to) {
             return own;
         }

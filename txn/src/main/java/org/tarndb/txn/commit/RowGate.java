@@ -2,31 +2,27 @@ package org.tarndb.txn.commit;
 
 import java.util.function.LongConsumer;
 
-/** Asked while rows are read for an index: it paces the reading, and ends it. Called by the thread that reads. */
+/** A callback that throttles or stops the row scan of an index load. Called on the scanning thread. */
 @FunctionalInterface
 public interface RowGate {
-    /** Rows between two looks at a cancellation. */
+    /** The number of rows between cancellation checks. */
     int CHECK_ROWS = 1024;
 
     /**
-     * Lets the next rows pass; may wait, and may throw to end the work.
+     * Admits the next rows. May block, or throw to cancel the load.
      *
-     * @param read rows read so far
-     * @return how many more are read before it is asked again; 0 to stop behind the last one read
+     * @param read the number of rows read so far
+     * @return the number of rows to read before the next call, or 0 to stop
      */
     long admit(long read);
 
-    /**
-     * Told of what was written to a temporary file.
-     *
-     * @param bytes that came since it was told last
-     */
+    /** Reports the number of bytes written to temporary files since the previous call. */
     default void spilled(long bytes) {}
 
     /**
-     * One that stops nothing.
+     * Returns a gate that admits all rows.
      *
-     * @param onRows told now and then how many rows have been read; may throw to end the work
+     * @param onRows called periodically with the number of rows read; may throw to cancel the load
      */
     static RowGate reporting(LongConsumer onRows) {
         return read -> {

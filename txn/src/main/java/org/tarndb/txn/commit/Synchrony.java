@@ -13,15 +13,14 @@ final class Synchrony {
     private Synchrony() {}
 
     /**
-     * What the transaction asks for; else whether one of the tables it changes is synchronous, by its option or by the
-     * database's default.
+     * Returns whether a commit waits for the quorum. The transaction's setting takes precedence, then the options of
+     * the changed tables, then the database default.
      *
-     * @param tip the catalog that the changes are made to; who holds the locks of the changes will find the same options
-     *     in any later one
+     * @param tip the current catalog; the transaction's locks keep the table options from changing
      */
-    static boolean isSynchronous(@Nullable Boolean asked, Catalog tip, Changes changes) {
-        if (asked != null) {
-            return asked;
+    static boolean isSynchronous(@Nullable Boolean requested, Catalog tip, Changes changes) {
+        if (requested != null) {
+            return requested;
         }
         Catalog catalog = tip;
         for (CatalogChange change : changes.catalogChanges()) {

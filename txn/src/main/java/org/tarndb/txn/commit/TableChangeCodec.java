@@ -11,7 +11,7 @@ import org.tarndb.storage.codec.ByteReader;
 import org.tarndb.storage.codec.ByteWriter;
 import org.tarndb.txn.ddl.TableChange;
 
-/** Changes of a table's definition as bytes. The format is in docs/FILE_FORMAT.md. */
+/** The binary encoding of {@link TableChange}, specified in docs/internals/file-format.md. */
 final class TableChangeCodec {
     private static final int ADD_COLUMN = 1;
     private static final int DROP_COLUMN = 2;
@@ -63,7 +63,7 @@ final class TableChangeCodec {
             case REWRITE -> readRewrite(reader);
             case RENAME_INDEX -> new TableChange.RenameIndex(reader.getUnsigned(), reader.getString());
             case RENAME_CONSTRAINT -> new TableChange.RenameConstraint(reader.getString(), reader.getString());
-            default -> throw reader.damaged("a change of a table has the unknown kind " + kind);
+            default -> throw reader.damaged("unknown table change kind " + kind);
         };
     }
 

@@ -16,25 +16,26 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.view.Delta;
 
 /**
- * Applies changed rows to one version of a table and maintains every index that the table has in it: public ones for all
- * rows (I3), building ones for rows up to the cursor of that version (I4). All removals come before the insertions, so a
- * transaction may move a unique key from one row to another.
+ * Applies row changes to one table version and maintains its indexes: active indexes for all rows, and indexes being
+ * built for rows up to the build cursor. Entries are removed before any are added, so a transaction can move a unique
+ * key between rows.
  */
 final class TableChanges {
     private final TableDef table;
     private final TableVersion before;
     private final Tree<byte[]> changes;
-    private final Set<Long> made;
+    private final Set<Long> builtIndexIds;
     private final KeyGuard guard;
     private final byte[][] keys;
     private final byte[] @Nullable [] oldRows;
     private final byte[] @Nullable [] newRows;
 
-    private TableChanges(TableDef table, TableVersion before, Tree<byte[]> changes, Set<Long> made, KeyGuard guard) {
+    private TableChanges(
+            TableDef table, TableVersion before, Tree<byte[]> changes, Set<Long> builtIndexIds, KeyGuard guard) {
         this.table = table;
         this.before = before;
         this.changes = changes;
-        this.made = made;
+        this.builtIndexIds = builtIndexIds;
         this.guard = guard;
         int count = Math.toIntExact(changes.size());
         this.keys = new byte[count][];
@@ -43,18 +44,18 @@ final class TableChanges {
     }
 
     /**
-     * The table with the changes.
+     * Returns the table version with the changes applied.
      *
-     * @param changes row key -> new row or {@link Delta#DELETED}
-     * @param made ids of the indexes that are made together with the changes: for them alone an old row may have no key
+     * @param changes the new row or {@link Delta#DELETED}, by row key
+     * @param builtIndexIds the indexes built by the same transaction, whose expressions may fail for a replaced row
      * @throws TarnException UNIQUE_VIOLATION
      */
     static TableVersion apply(
-            TableDef table, TableVersion before, Tree<byte[]> changes, Set<Long> made, KeyGuard guard) {
-        TableChanges applied = new TableChanges(table, before, changes, made, guard);
-        TableVersion after = before.withRows(applied.rows());
+            TableDef table, TableVersion before, Tree<byte[]> changes, Set<Long> builtIndexIds, KeyGuard guard) {
+        TableChanges applier = new TableChanges(table, before, changes, builtIndexIds, guard);
+        TableVersion after = before.withRows(applier.rows());
         for (IndexEntries index : table.entries()) {
-            after = after.withIndex(applied.index(index));
+            after = after.withIndex(applier.index(index));
         }
         return after;
     }
@@ -101,10 +102,10 @@ final class TableChanges {
         return version.withEntries(entries);
     }
 
-    /** @param added gets, for each row whose key is new to it, that index key */
+    /** Returns the updated entries, and stores in {@code added} the new index key of each row whose key changed. */
     private Tree<byte[]> edit(IndexEntries index, IndexVersion version, byte[][] added) {
         boolean single = keys.length == 1;
-        boolean isMade = made.contains(index.index().id());
+        boolean newlyBuilt = builtIndexIds.contains(index.index().id());
         Tree<byte[]> tree = version.entries();
         TreeEditor<byte[]> editor = single ? null : tree.edit();
         for (int i = 0; i < keys.length; i++) {
@@ -112,13 +113,13 @@ final class TableChanges {
             byte[] oldRow = oldRows[i];
             byte[] newRow = newRows[i];
             byte[] oldKey =
-                    oldRow == null ? null : covered && !isMade ? index.key(oldRow) : index.keyIfComputable(oldRow);
+                    oldRow == null ? null : covered && !newlyBuilt ? index.key(oldRow) : index.keyIfComputable(oldRow);
             byte[] newKey = newRow == null ? null : WrittenKeys.of(index, keys[i], newRow);
             boolean sameKey = Arrays.equals(oldKey, newKey);
             if (sameKey && (oldRow == null || newRow == null || index.haveSameValue(oldRow, newRow))) {
                 continue;
             }
-            if (sameKey && newRow != null) { // included columns alone: no key is taken
+            if (sameKey && newRow != null) { // Only included columns changed.
                 if (newKey != null && covered) {
                     byte[] entry = IndexEntries.join(newKey, keys[i]);
                     if (editor == null) {
@@ -153,7 +154,7 @@ final class TableChanges {
         return editor == null ? tree : editor.build();
     }
 
-    /** I5; while the index is being built, also against prepared rows right of its cursor, which have no entries. */
+    /** Checks the new keys against the index and, during a build, against prepared rows beyond the cursor. */
     private void checkUnique(IndexEntries index, IndexVersion version, Tree<byte[]> entries, byte[][] added) {
         for (int i = 0; i < keys.length; i++) {
             if (added[i] == null || !index.isConstrained(added[i])) {

@@ -4,8 +4,8 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * An index that is being made meets a row for which one of its expressions has no value, as {@code 10 / B} where B is 0. The
- * row is older than the index: such rows are refused later.
+ * Signals that an index expression failed for an existing row during an index load, for example {@code 10 / b} with
+ * {@code b = 0}. Rows written after the index is registered are rejected by their statement instead.
  */
 public final class UncomputableKeyException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -13,7 +13,6 @@ public final class UncomputableKeyException extends RuntimeException {
     private final transient byte[] rowKey;
     private final TarnException reason;
 
-    /** @param reason what the expression threw */
     UncomputableKeyException(byte[] rowKey, TarnException reason) {
         super(null, reason, false, false);
         this.rowKey = rowKey;
@@ -28,14 +27,13 @@ public final class UncomputableKeyException extends RuntimeException {
         return reason;
     }
 
-    /** The error of the index that can't be made because of the row; its code is the expression's. */
+    /** Creates the user-facing error, with the SQLSTATE of the expression's error. */
     public static TarnException cannotBeMade(IndexEntries index, byte[] rowKey, TarnException reason) {
         return new TarnException(
-                reason.code(),
-                "index " + index + " of table " + index.table().name()
-                        + " cannot be made: an expression of it has no value for the row "
-                        + index.table().describeKey(rowKey) + ": " + reason.getMessage()
-                        + "; change the row and create the index again",
-                reason);
+                        reason.code(), "could not create index \"" + index + "\": " + reason.primaryMessage(), reason)
+                .withDetail(
+                        "An index expression failed for row " + index.table().describeKey(rowKey) + " of table \""
+                                + index.table().name() + "\".")
+                .withHint("Update or delete the row and create the index again.");
     }
 }

@@ -6,12 +6,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 
-/** Which deferrable constraints a transaction has deferred: ISO/IEC 9075-2, subclause 19.4. Immutable. */
+/** A transaction's SET CONSTRAINTS state (ISO/IEC 9075-2, subclause 19.4). Immutable. */
 public final class ConstraintModes {
-    /** Each as it was defined. */
+    /** Every constraint has its declared initial mode. */
     public static final ConstraintModes INITIAL = new ConstraintModes(null, Map.of());
 
-    /** Set for all constraints; null when not set. */
+    /** Whether SET CONSTRAINTS ALL deferred the constraints, or null if it has not been used. */
     private final @Nullable Boolean all;
 
     private final Map<Long, Boolean> byKey;
@@ -21,24 +21,24 @@ public final class ConstraintModes {
         this.byKey = Map.copyOf(byKey);
     }
 
-    /** SET CONSTRAINTS ALL. */
+    /** Returns the modes after SET CONSTRAINTS ALL. */
     public ConstraintModes withAll(boolean deferred) {
         return new ConstraintModes(deferred, Map.of());
     }
 
-    /** SET CONSTRAINTS with names. */
+    /** Returns the modes after SET CONSTRAINTS for specific keys. */
     public ConstraintModes with(Collection<ForeignKeyDef> keys, boolean deferred) {
         Map<Long, Boolean> changed = new HashMap<>(byKey);
         keys.forEach(key -> changed.put(key.id(), deferred));
         return new ConstraintModes(all, changed);
     }
 
-    /** Whether the constraint is checked at the commit, not at the end of the statement. */
+    /** Returns whether the key is checked at commit rather than at the end of each statement. */
     public boolean isDeferred(ForeignKeyDef key) {
         if (!key.deferrable() || !key.isEnforced()) {
             return false;
         }
-        Boolean set = byKey.isEmpty() ? all : byKey.getOrDefault(key.id(), all);
-        return set == null ? key.initiallyDeferred() : set;
+        Boolean override = byKey.isEmpty() ? all : byKey.getOrDefault(key.id(), all);
+        return override == null ? key.initiallyDeferred() : override;
     }
 }

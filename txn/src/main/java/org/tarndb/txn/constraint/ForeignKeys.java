@@ -26,11 +26,11 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.view.Delta;
 
 /**
- * The foreign keys that one run of a statement touches. Told of every change of a row, before it goes to the delta; then
- * runs the actions, round by round; then makes the checks that are not deferred. Used by the statement's thread.
+ * Foreign key enforcement for one statement. The row writer reports each change before applying it. At the end of the
+ * statement it runs the referential actions and then the immediate checks. Not thread-safe.
  */
 public final class ForeignKeys {
-    /** A key to be checked for a constraint; once, however many rows there are. */
+    /** A referenced key value to check, once per foreign key regardless of the number of rows. */
     private record Key(long foreignKeyId, LockKey lock) {}
 
     private final StatementAccess access;
@@ -38,8 +38,8 @@ public final class ForeignKeys {
     private final RowOrigins origins;
     private final ReferentialActions actions;
     private final Map<Long, KeyMapping> mappings = new HashMap<>(4);
-    private final Map<Key, KeyMapping> taken = new LinkedHashMap<>(4);
-    private final Map<Key, KeyMapping> left = new LinkedHashMap<>(4);
+    private final Map<Key, KeyMapping> addedReferences = new LinkedHashMap<>(4);
+    private final Map<Key, KeyMapping> removedKeys = new LinkedHashMap<>(4);
 
     public ForeignKeys(StatementAccess access) {
         this.access = access;
@@ -48,13 +48,13 @@ public final class ForeignKeys {
         this.actions = new ReferentialActions(access, origins);
     }
 
-    /** Whether changes of a table's rows matter here. */
+    /** Returns whether the table has a foreign key or is referenced by one. */
     public static boolean concern(Catalog catalog, TableDef table) {
         return !table.foreignKeys().isEmpty()
                 || !catalog.referencesTo(table.id()).isEmpty();
     }
 
-    /** Whether changes of these rows are to be checked at the commit. */
+    /** Returns whether any written table is involved in a deferred foreign key. */
     public static boolean areDeferred(Catalog catalog, Delta delta, ConstraintModes modes) {
         for (int i = 0; i < delta.tables(); i++) {
             TableDef table = catalog.table(delta.tableId(i));
@@ -69,36 +69,35 @@ public final class ForeignKeys {
     }
 
     public void inserting(TableDef table, byte[] row) {
-        referring(table, null, row);
+        trackReferences(table, null, row);
     }
 
-    /** @throws org.tarndb.storage.error.TarnException FOREIGN_KEY_VIOLATION: RESTRICT */
+    /** Records an update. Throws FOREIGN_KEY_VIOLATION if a RESTRICT rule forbids it. */
     public void updating(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
-        leaving(table, key, oldRow, newRow, true);
-        referring(table, oldRow, newRow);
+        trackKeyRemoval(table, key, oldRow, newRow, true);
+        trackReferences(table, oldRow, newRow);
     }
 
     /**
-     * A row is about to be deleted.
+     * Records a deletion. Throws FOREIGN_KEY_VIOLATION if a RESTRICT rule forbids it.
      *
-     * @param withActions false for TRUNCATE, which runs none, but is checked
-     * @throws org.tarndb.storage.error.TarnException FOREIGN_KEY_VIOLATION: RESTRICT
+     * @param withActions false for TRUNCATE, which is checked but runs no referential actions
      */
     public void deleting(TableDef table, byte[] key, byte[] oldRow, boolean withActions) {
-        leaving(table, key, oldRow, null, withActions);
+        trackKeyRemoval(table, key, oldRow, null, withActions);
     }
 
-    /** The key that a row had when the statement began; asked before the row moves. */
+    /** Returns the key that a row had when the statement began. Call before changing its primary key. */
     public byte[] originOf(TableDef table, byte[] key) {
         return origins.originOf(table, key);
     }
 
-    /** A row whose primary key changes has arrived at its new one. */
-    public void moved(TableDef table, byte[] key, byte[] origin) {
-        origins.moved(table, key, origin);
+    /** Records that a row has been reinserted under a new primary key. */
+    public void moved(TableDef table, byte[] key, byte[] originalKey) {
+        origins.moved(table, key, originalKey);
     }
 
-    private void referring(TableDef table, byte @Nullable [] oldRow, byte[] newRow) {
+    private void trackReferences(TableDef table, byte @Nullable [] oldRow, byte[] newRow) {
         for (ForeignKeyDef foreignKey : table.foreignKeys()) {
             if (!foreignKey.isEnforced()) {
                 continue;
@@ -106,12 +105,13 @@ public final class ForeignKeys {
             KeyMapping mapping = mapping(new Reference(table, foreignKey));
             byte[] key = mapping.referencedBy(newRow);
             if (key != null && (oldRow == null || !Arrays.equals(key, mapping.referencedBy(oldRow)))) {
-                taken.put(new Key(foreignKey.id(), mapping.lockKey(key)), mapping);
+                addedReferences.put(new Key(foreignKey.id(), mapping.lockKey(key)), mapping);
             }
         }
     }
 
-    private void leaving(TableDef table, byte[] rowKey, byte[] oldRow, byte @Nullable [] newRow, boolean withActions) {
+    private void trackKeyRemoval(
+            TableDef table, byte[] rowKey, byte[] oldRow, byte @Nullable [] newRow, boolean withActions) {
         for (Reference reference : access.catalog().referencesTo(table.id())) {
             if (!reference.key().isEnforced()) {
                 continue;
@@ -123,20 +123,20 @@ public final class ForeignKeys {
             }
             LockKey lock = mapping.lockKey(key);
             access.lock(lock, LockMode.EXCLUSIVE);
-            left.put(new Key(reference.key().id(), lock), mapping);
+            removedKeys.put(new Key(reference.key().id(), lock), mapping);
             if (withActions) {
                 byte[] before = origins.atStart(table, rowKey, oldRow);
-                byte[] origin = before == null ? null : mapping.keyOf(before);
-                act(new Departure(mapping, key, origin, newRow), rowKey);
+                byte[] originalKey = before == null ? null : mapping.keyOf(before);
+                applyRule(new Departure(mapping, key, originalKey, newRow), rowKey);
             }
         }
     }
 
-    private void act(Departure departure, byte[] rowKey) {
-        if (departure.action() == ReferentialAction.RESTRICT) {
-            checks.wasNotReferenced(departure.mapping(), departure.key(), rowKey);
-        } else if (departure.action() != ReferentialAction.NO_ACTION) {
-            actions.add(departure);
+    private void applyRule(Departure removal, byte[] rowKey) {
+        if (removal.action() == ReferentialAction.RESTRICT) {
+            checks.wasNotReferenced(removal.mapping(), removal.key(), rowKey);
+        } else if (removal.action() != ReferentialAction.NO_ACTION) {
+            actions.add(removal);
         }
     }
 
@@ -144,49 +144,51 @@ public final class ForeignKeys {
         return mappings.computeIfAbsent(reference.key().id(), id -> KeyMapping.of(access.catalog(), reference));
     }
 
-    /** Runs the actions that are due for one foreign key, which may cause others; false when none are due. */
+    /** Runs the pending actions of one foreign key, which may queue more. Returns false if none were pending. */
     public boolean runActions() {
         return actions.runRound();
     }
 
     /**
-     * The end of the statement.
+     * Checks the immediate foreign keys at the end of the statement.
      *
-     * @throws org.tarndb.storage.error.TarnException FOREIGN_KEY_VIOLATION
+     * @throws TarnException FOREIGN_KEY_VIOLATION
      */
     public void check(ConstraintModes modes) {
-        taken.values().removeIf(mapping -> modes.isDeferred(mapping.key()));
-        left.values().removeIf(mapping -> modes.isDeferred(mapping.key()));
-        checkNoted();
+        addedReferences.values().removeIf(mapping -> modes.isDeferred(mapping.key()));
+        removedKeys.values().removeIf(mapping -> modes.isDeferred(mapping.key()));
+        checkCollected();
     }
 
-    private void checkNoted() {
-        taken.forEach((key, mapping) -> checks.keyExists(mapping, key.lock().key()));
-        left.forEach((key, mapping) -> checks.notReferenced(mapping, key.lock().key()));
-    }
-
-    /**
-     * Checks constraints for all that the transaction has changed: those that were deferred, at the commit or when they no
-     * longer are.
-     *
-     * @throws org.tarndb.storage.error.TarnException FOREIGN_KEY_VIOLATION
-     */
-    public void checkAll(Predicate<ForeignKeyDef> which) {
-        noteAll(which);
-        checkNoted();
+    private void checkCollected() {
+        addedReferences.forEach(
+                (key, mapping) -> checks.keyExists(mapping, key.lock().key()));
+        removedKeys.forEach(
+                (key, mapping) -> checks.notReferenced(mapping, key.lock().key()));
     }
 
     /**
-     * Checks, at the commit, constraints that are enforced since the transaction has changed rows: its statements neither
-     * checked them nor took locks for them, nor ran their actions.
+     * Checks the whole write set against the selected foreign keys. Used for deferred constraints.
      *
-     * @throws org.tarndb.storage.error.TarnException FOREIGN_KEY_VIOLATION; SERIALIZATION_FAILURE where an action was due
+     * @throws TarnException FOREIGN_KEY_VIOLATION
      */
-    public void checkLate(Predicate<ForeignKeyDef> which) {
-        noteAll(which);
-        left.keySet().forEach(key -> access.lock(key.lock(), LockMode.EXCLUSIVE));
-        taken.forEach((key, mapping) -> checks.keyExists(mapping, key.lock().key()));
-        left.forEach((key, mapping) -> {
+    public void checkAll(Predicate<ForeignKeyDef> filter) {
+        collectAll(filter);
+        checkCollected();
+    }
+
+    /**
+     * Checks the write set at commit against foreign keys that were added online after the rows were written. The
+     * statements took no locks and ran no actions for these keys.
+     *
+     * @throws TarnException FOREIGN_KEY_VIOLATION, or SERIALIZATION_FAILURE if a referential action was missed
+     */
+    public void checkLate(Predicate<ForeignKeyDef> filter) {
+        collectAll(filter);
+        removedKeys.keySet().forEach(key -> access.lock(key.lock(), LockMode.EXCLUSIVE));
+        addedReferences.forEach(
+                (key, mapping) -> checks.keyExists(mapping, key.lock().key()));
+        removedKeys.forEach((key, mapping) -> {
             try {
                 checks.notReferenced(mapping, key.lock().key());
             } catch (TarnException e) {
@@ -205,44 +207,44 @@ public final class ForeignKeys {
         return action != ReferentialAction.NO_ACTION && action != ReferentialAction.RESTRICT;
     }
 
-    private void noteAll(Predicate<ForeignKeyDef> which) {
+    private void collectAll(Predicate<ForeignKeyDef> filter) {
         Catalog catalog = access.catalog();
         Delta delta = access.changes().delta();
         for (int i = 0; i < delta.tables(); i++) {
             TableDef table = catalog.table(delta.tableId(i));
             if (table != null) {
-                note(catalog, table, delta, key -> key.isEnforced() && which.test(key));
+                collect(catalog, table, delta, key -> key.isEnforced() && filter.test(key));
             }
         }
     }
 
     /**
-     * Checks a new constraint for all rows of its table; nobody else writes to the two tables.
+     * Validates a new foreign key against all rows. Both tables must be locked exclusively.
      *
-     * @throws org.tarndb.storage.error.TarnException FOREIGN_KEY_VIOLATION
+     * @throws TarnException FOREIGN_KEY_VIOLATION
      */
     public void checkTable(Reference reference) {
         checks.allKeysExist(mapping(reference));
     }
 
-    private void note(Catalog catalog, TableDef table, Delta delta, Predicate<ForeignKeyDef> which) {
+    private void collect(Catalog catalog, TableDef table, Delta delta, Predicate<ForeignKeyDef> filter) {
         for (ForeignKeyDef foreignKey : table.foreignKeys()) {
-            if (which.test(foreignKey)) {
-                noteTaken(mapping(new Reference(table, foreignKey)), delta);
+            if (filter.test(foreignKey)) {
+                collectAddedReferences(mapping(new Reference(table, foreignKey)), delta);
             }
         }
         for (Reference reference : catalog.referencesTo(table.id())) {
-            if (which.test(reference.key())) {
-                noteLeft(mapping(reference), delta);
+            if (filter.test(reference.key())) {
+                collectRemovedKeys(mapping(reference), delta);
             }
         }
     }
 
     /**
-     * Rows that may lack a partner since before the key was enforced may go on to, and move: a key that one of the rows had is
-     * not new, and if it is missing it was missing before.
+     * Collects the keys that the written rows reference. While a foreign key is still being validated, keys that these
+     * rows already referenced are skipped: existing orphans are the online build's concern.
      */
-    private void noteTaken(KeyMapping mapping, Delta delta) {
+    private void collectAddedReferences(KeyMapping mapping, Delta delta) {
         Tree<byte[]> changed = delta.changesOf(mapping.referencing().id());
         Set<LockKey> before = mapping.key().isPublic() ? Set.of() : keysBefore(mapping, changed);
         Cursor<byte[]> rows = changed.cursor(KeyRange.all());
@@ -250,12 +252,12 @@ public final class ForeignKeys {
             byte[] key = rows.value() == Delta.DELETED ? null : mapping.referencedBy(rows.value());
             LockKey lock = key == null ? null : mapping.lockKey(key);
             if (lock != null && !before.contains(lock)) {
-                taken.put(new Key(mapping.key().id(), lock), mapping);
+                addedReferences.put(new Key(mapping.key().id(), lock), mapping);
             }
         }
     }
 
-    /** The keys that the changed rows refer to in the tip, which has them as they were before. */
+    /** Returns the keys that the changed rows referenced before this transaction. */
     private Set<LockKey> keysBefore(KeyMapping mapping, Tree<byte[]> changed) {
         Set<LockKey> keys = new HashSet<>();
         TableVersion before = access.tip().table(mapping.referencing().id());
@@ -271,10 +273,10 @@ public final class ForeignKeys {
     }
 
     /**
-     * A row that the transaction has changed is locked, so the tip has it as it was before; to be read as the tip has the
-     * table, for the transaction may have altered it.
+     * Collects the referenced keys that the transaction removed. The changed rows are locked, so the tip has their old
+     * values. These are decoded with the tip's table definition, because the transaction may have altered the table.
      */
-    private void noteLeft(KeyMapping mapping, Delta delta) {
+    private void collectRemovedKeys(KeyMapping mapping, Delta delta) {
         long tableId = mapping.referenced().id();
         DatabaseVersion tip = access.tip();
         TableVersion before = tip.table(tableId);
@@ -283,7 +285,7 @@ public final class ForeignKeys {
         }
         KeyMapping mappingBefore = mappingIn(tip.catalog(), mapping.key().id(), tableId);
         if (mappingBefore == null) {
-            checks.allKeysExist(mapping); // the transaction has added it, and locked both tables for that
+            checks.allKeysExist(mapping); // This transaction added the key and holds both table locks.
             return;
         }
         Cursor<byte[]> rows = delta.changesOf(tableId).cursor(KeyRange.all());
@@ -292,7 +294,7 @@ public final class ForeignKeys {
             byte[] oldKey = oldRow == null ? null : mappingBefore.keyOf(oldRow);
             byte[] newKey = rows.value() == Delta.DELETED ? null : mapping.keyOf(rows.value());
             if (oldKey != null && !Arrays.equals(oldKey, newKey)) {
-                left.put(new Key(mapping.key().id(), mapping.lockKey(oldKey)), mapping);
+                removedKeys.put(new Key(mapping.key().id(), mapping.lockKey(oldKey)), mapping);
             }
         }
     }

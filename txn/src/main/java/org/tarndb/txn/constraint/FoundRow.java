@@ -1,4 +1,4 @@
 package org.tarndb.txn.constraint;
 
-/** A row and its key in its table. */
+/** A row with its row key. */
 record FoundRow(byte[] key, byte[] row) {}

@@ -16,8 +16,8 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.lock.LockKey;
 
 /**
- * How the two tables of a foreign key fit together: which key a row refers to, and where the rows stand that refer to a
- * key. Immutable.
+ * A foreign key resolved against its two tables. Translates between referencing rows and referenced keys, and creates
+ * violation errors. Immutable.
  */
 final class KeyMapping {
     private final TableDef referencing;
@@ -25,8 +25,8 @@ final class KeyMapping {
     private final TableDef referenced;
     private final @Nullable IndexEntries referencedIndex;
     private final KeyCodec referencedCodec;
-    /** Writes a referenced key from the referencing columns. */
-    private final KeyCodec crossing;
+    /** Encodes the referencing columns in the format of the referenced key. */
+    private final KeyCodec referencingCodec;
 
     private final @Nullable IndexEntries supportingIndex;
     private final KeyCodec supportingCodec;
@@ -41,7 +41,7 @@ final class KeyMapping {
         for (int i = 0; i < referencedCodec.parts(); i++) {
             parts.add(referencedCodec.part(i));
         }
-        this.crossing = KeyCodec.of(parts, key.columns());
+        this.referencingCodec = KeyCodec.of(parts, key.columns());
         this.supportingIndex = index(referencing, key.supportingIndexId());
         this.supportingCodec = supportingIndex == null ? referencing.keyCodec() : supportingIndex.codec();
     }
@@ -49,8 +49,7 @@ final class KeyMapping {
     static KeyMapping of(Catalog catalog, Reference reference) {
         TableDef referenced = catalog.table(reference.key().referencedTableId());
         if (referenced == null) {
-            throw TarnException.internal(
-                    "foreign key " + reference.key().name() + " refers to a table that is not there");
+            throw TarnException.internal("foreign key " + reference.key().name() + " references a missing table");
         }
         return new KeyMapping(reference.table(), reference.key(), referenced);
     }
@@ -78,33 +77,32 @@ final class KeyMapping {
         return referenced;
     }
 
-    /** The key that a row refers to; null for none: MATCH SIMPLE. */
+    /** Returns the key that a row references, or null if any of the columns is NULL (MATCH SIMPLE). */
     byte @Nullable [] referencedBy(byte[] referencingRow) {
-        return crossing.hasNull(referencing.layout(), referencingRow)
+        return referencingCodec.hasNull(referencing.layout(), referencingRow)
                 ? null
-                : crossing.keyOf(referencing.layout(), referencingRow);
+                : referencingCodec.keyOf(referencing.layout(), referencingRow);
     }
 
-    /** The key under which others may refer to a row; null when a part of it is NULL. */
+    /** Returns the key of a referenced row, or null if any key column is NULL. */
     byte @Nullable [] keyOf(byte[] referencedRow) {
         return referencedCodec.hasNull(referenced.layout(), referencedRow)
                 ? null
                 : referencedCodec.keyOf(referenced.layout(), referencedRow);
     }
 
-    /** What stands for the key in the lock table. */
     LockKey lockKey(byte[] referencedKey) {
         return referencedIndex == null
                 ? LockKey.primaryKey(referenced.id(), referencedKey)
                 : LockKey.uniqueKey(referencedIndex.index().id(), referencedKey);
     }
 
-    /** The row with the key, of which there is one at most. */
+    /** Returns a lookup for the referenced row with the key. */
     KeyedRows rowsWith(byte[] referencedKey) {
         return new KeyedRows(referenced, referencedIndex, referencedKey);
     }
 
-    /** The rows that refer to the key; null when the referencing columns can't even hold it. */
+    /** Returns a lookup for the rows that reference the key, or null if their column types cannot hold it. */
     @Nullable
     KeyedRows rowsReferringTo(byte[] referencedKey) {
         @Nullable Object[] values = referencedCodec.decode(referencedKey);
@@ -132,7 +130,7 @@ final class KeyMapping {
         };
     }
 
-    /** The columns of a referenced row that the referencing columns refer to, in their order. */
+    /** Returns the key column values of a referenced row, in key order. */
     @Nullable
     Object[] keyValues(byte[] referencedRow) {
         @Nullable Object[] values = new @Nullable Object[referencedCodec.parts()];
@@ -146,15 +144,15 @@ final class KeyMapping {
         return referencedCodec.part(part).type();
     }
 
-    /** The referenced key for messages, as {@code (ID) = (7)}. */
+    /** Formats a key with the referenced column names, such as {@code (id) = (7)}. */
     String describe(byte[] referencedKey) {
         return referencedIndex == null
                 ? referenced.describeKey(referencedKey)
                 : referencedIndex.describe(referencedKey);
     }
 
-    /** The key by the names of the referencing columns, as {@code (CUSTOMER_ID) = (7)}. */
+    /** Formats a key with the referencing column names, such as {@code (customer_id) = (7)}. */
     String describeReferencing(byte[] referencedKey) {
-        return IndexEntries.describe(referencing, crossing, referencedKey);
+        return IndexEntries.describe(referencing, referencingCodec, referencedKey);
     }
 }

@@ -18,12 +18,12 @@ import org.tarndb.txn.view.Delta;
 import org.tarndb.txn.view.DeltaIndexes;
 
 /**
- * The rows of a table whose primary key, or key in an index, starts with given bytes.
+ * A lookup of rows by a prefix of their primary key or of an index key.
  *
- * @param index null for the primary key
+ * @param index the index to search, or null for the primary key
  */
 record KeyedRows(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
-    /** The first row among the transaction's own, or null. */
+    /** Returns the first match in the write set, or null. */
     @Nullable
     FoundRow firstOwn(StatementAccess access) {
         List<FoundRow> found = new ArrayList<>(1);
@@ -31,7 +31,7 @@ record KeyedRows(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
         return found.isEmpty() ? null : found.get(0);
     }
 
-    /** The first row of a version that the transaction has not changed, or null. */
+    /** Returns the first match in the version that the transaction has not changed, or null. */
     @Nullable
     FoundRow firstOfOthers(StatementAccess access, DatabaseVersion version) {
         List<FoundRow> found = new ArrayList<>(1);
@@ -39,7 +39,7 @@ record KeyedRows(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
         return found.isEmpty() ? null : found.get(0);
     }
 
-    /** The first row of a version, or null; of an index that is not complete in it, among those that it has. */
+    /** Returns the first match in the version, or null. An incomplete index may miss rows. */
     @Nullable
     FoundRow firstIn(DatabaseVersion version) {
         TableVersion found = version.table(table.id());
@@ -57,7 +57,7 @@ record KeyedRows(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
         return new FoundRow(key, require(found.rows().get(key)));
     }
 
-    /** Whether a version's index finds them all: one that came since does not. */
+    /** Returns whether the index exists and is fully built in the version. */
     boolean isCompleteIn(DatabaseVersion version) {
         TableVersion found = version.table(table.id());
         IndexVersion entries = found == null || index == null
@@ -66,7 +66,7 @@ record KeyedRows(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
         return index == null || (entries != null && entries.isComplete());
     }
 
-    /** All rows of a version with the transaction's changes on top. */
+    /** Returns all matches in the version merged with the write set. */
     List<FoundRow> all(StatementAccess access, DatabaseVersion version) {
         List<FoundRow> found = new ArrayList<>();
         forEachOwn(access, found::add);
@@ -75,10 +75,10 @@ record KeyedRows(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
     }
 
     /**
-     * The first row as things were when the statement began, or null.
+     * Returns the first match, ignoring the current statement's changes, or null.
      *
-     * @param entriesAtStart of the rows changed before
-     * @param except the key of a row that does not count, or null
+     * @param entriesAtStart the index entries of the write set at the start of the statement
+     * @param except the key of a row to skip, or null
      */
     @Nullable
     FoundRow firstAtStart(
@@ -96,7 +96,7 @@ record KeyedRows(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
         forEachOf(access.changes().delta(), access.ownEntries(), visitor);
     }
 
-    /** @param visitor tells whether to go on */
+    /** Visits the matches in a write set until the visitor returns false. */
     private void forEachOf(Delta delta, DeltaIndexes entries, Predicate<FoundRow> visitor) {
         Tree<byte[]> changed = delta.changesOf(table.id());
         if (changed.isEmpty()) {
@@ -117,7 +117,7 @@ record KeyedRows(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
             StatementAccess access, DatabaseVersion version, Delta except, Predicate<FoundRow> visitor) {
         TableVersion found = version.table(table.id());
         if (found == null || access.changes().isRewritten(table.id())) {
-            return; // all rows are the transaction's own
+            return; // All rows are in the write set.
         }
         Tree<byte[]> changed = except.changesOf(table.id());
         Tree<byte[]> keys = index == null ? found.rows() : entries(access, found, index);
@@ -134,7 +134,7 @@ record KeyedRows(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
         }
     }
 
-    /** Those of an index that this transaction makes, or makes anew, are among the changes. */
+    /** Returns the index entries, preferring those that this transaction built. */
     private static Tree<byte[]> entries(StatementAccess access, TableVersion table, IndexEntries index) {
         Tree<byte[]> built = access.changes().builtIndexes().get(index.index().id());
         if (built != null) {
@@ -146,7 +146,7 @@ record KeyedRows(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
 
     private static byte[] require(byte @Nullable [] row) {
         if (row == null) {
-            throw TarnException.internal("an index has an entry for a row that is not there (I3)");
+            throw TarnException.internal("index entry points to a missing row");
         }
         return row;
     }

@@ -15,8 +15,8 @@ import org.tarndb.txn.view.TableView;
 import org.tarndb.txn.view.VersionReadView;
 
 /**
- * The two checks of a foreign key, on the tip with own changes on top. What makes a check fail may still go: the fate of
- * what is prepared is waited for, and so is a transaction in progress that holds the one row that matters.
+ * Foreign key checks against the tip merged with the write set. Before reporting a violation, a check waits for any
+ * prepared or in-progress transaction that could still resolve it.
  */
 final class ReferenceChecks {
     private final StatementAccess access;
@@ -27,7 +27,7 @@ final class ReferenceChecks {
     }
 
     /**
-     * That a key to which own rows refer is there. Takes the key's lock.
+     * Locks a referenced key in shared mode and checks that it exists.
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
@@ -45,9 +45,9 @@ final class ReferenceChecks {
                 }
                 return;
             }
-            FoundRow referring = ownReferring(mapping, referencedKey);
-            if (referring == null) {
-                return; // the statement has changed those rows again
+            FoundRow referencingRow = findOwnReference(mapping, referencedKey);
+            if (referencingRow == null) {
+                return; // The statement has since removed the reference.
             }
             if (isConfirmed) {
                 access.awaitDecided(tip);
@@ -55,13 +55,13 @@ final class ReferenceChecks {
                 waited = true;
                 access.lock(LockKey.row(mapping.referenced().id(), referencedKey), LockMode.SHARED);
             } else {
-                throw Violations.noSuchKey(mapping, referencedKey, referring);
+                throw Violations.noSuchKey(mapping, referencedKey, referencingRow);
             }
         }
     }
 
     /**
-     * That each row of the referencing table refers to a key that is there. Nobody else writes to the two tables.
+     * Checks every row of the referencing table. Both tables must be locked exclusively.
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
@@ -80,14 +80,13 @@ final class ReferenceChecks {
         }
     }
 
-    private @Nullable FoundRow ownReferring(KeyMapping mapping, byte[] referencedKey) {
+    private @Nullable FoundRow findOwnReference(KeyMapping mapping, byte[] referencedKey) {
         KeyedRows rows = mapping.rowsReferringTo(referencedKey);
         return rows == null ? null : rows.firstOwn(access);
     }
 
     /**
-     * That nothing refers to a key which own changes have taken away. Its lock is held EXCLUSIVE, so nobody new refers to
-     * it.
+     * Checks that no row references a removed key. The caller's exclusive lock on the key prevents new references.
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
@@ -109,35 +108,38 @@ final class ReferenceChecks {
                 return;
             }
             if (exists(mapping, referencedKey, tip)) {
-                return; // another row has the key now
+                return; // Another row now has the key.
             }
             if (own != null) {
                 throw Violations.stillReferenced(mapping, referencedKey, own);
             }
-            waitedFor = await(rows, mapping, referencedKey, other, tip, waitedFor);
+            waitedFor = awaitReferencingRow(rows, mapping, referencedKey, other, tip, waitedFor);
         }
     }
 
-    /** @return the key of the row that was waited for */
-    private byte[] await(
+    /**
+     * Waits for any transaction that is changing the referencing row, and returns the row's key. Reports a violation if
+     * the row is confirmed and has already been waited for.
+     */
+    private byte[] awaitReferencingRow(
             KeyedRows rows,
             KeyMapping mapping,
             byte[] referencedKey,
-            @Nullable FoundRow referring,
+            @Nullable FoundRow referencingRow,
             DatabaseVersion tip,
             byte @Nullable [] waitedFor) {
-        if (referring == null) {
-            throw TarnException.internal("a row refers to a key and does not");
+        if (referencingRow == null) {
+            throw TarnException.internal("expected a referencing row");
         }
-        if (!isConfirmed(rows, referring)) {
+        if (!isConfirmed(rows, referencingRow)) {
             access.awaitDecided(tip);
-            return referring.key();
+            return referencingRow.key();
         }
-        if (Arrays.equals(waitedFor, referring.key())) {
-            throw Violations.stillReferenced(mapping, referencedKey, referring);
+        if (Arrays.equals(waitedFor, referencingRow.key())) {
+            throw Violations.stillReferenced(mapping, referencedKey, referencingRow);
         }
-        access.lock(LockKey.row(rows.table().id(), referring.key()), LockMode.SHARED);
-        return referring.key();
+        access.lock(LockKey.row(rows.table().id(), referencingRow.key()), LockMode.SHARED);
+        return referencingRow.key();
     }
 
     private boolean exists(KeyMapping mapping, byte[] referencedKey, DatabaseVersion tip) {
@@ -151,9 +153,9 @@ final class ReferenceChecks {
     }
 
     /**
-     * That nothing referred to a key when the statement began, be it that the statement changes it too: RESTRICT.
+     * Enforces RESTRICT: no row may have referenced the key when the statement began.
      *
-     * @param except the key of the row that has the key, which may refer to itself
+     * @param except the row key of the referenced row, which may reference itself
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
     void wasNotReferenced(KeyMapping mapping, byte[] referencedKey, byte[] except) {
@@ -165,14 +167,14 @@ final class ReferenceChecks {
         byte[] waitedFor = null;
         while (true) {
             DatabaseVersion tip = access.tip();
-            FoundRow referring = rows.firstAtStart(access, tip, entriesAtStart, isSelf ? except : null);
-            if (referring == null) {
+            FoundRow referencingRow = rows.firstAtStart(access, tip, entriesAtStart, isSelf ? except : null);
+            if (referencingRow == null) {
                 return;
             }
-            if (access.atStart().changesOf(rows.table().id()).get(referring.key()) != null) {
-                throw Violations.stillReferenced(mapping, referencedKey, referring);
+            if (access.atStart().changesOf(rows.table().id()).get(referencingRow.key()) != null) {
+                throw Violations.stillReferenced(mapping, referencedKey, referencingRow);
             }
-            waitedFor = await(rows, mapping, referencedKey, referring, tip, waitedFor);
+            waitedFor = awaitReferencingRow(rows, mapping, referencedKey, referencingRow, tip, waitedFor);
         }
     }
 }

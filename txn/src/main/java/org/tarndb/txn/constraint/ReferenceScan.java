@@ -13,12 +13,10 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 
 /**
- * Looks in one version for rows whose referenced key is not there, without any lock. Used by one thread.
+ * A lock-free scan of one version for rows whose referenced key is missing. Not thread-safe.
  *
- * <p>A key is missing when rows refer to it and no row has it. While the foreign key is enforced no commit makes a key
- * missing: it would have to add a row that refers to it, or take the row that has it. So a key that is not missing in one
- * version is not in any later one, whatever becomes of the rows that refer to it; and when each key that is missing in this
- * version is not in some later one, then none is in the last of those.
+ * <p>Once a foreign key is enforced, no commit can cause a key to be missing. Scanning one version is therefore enough:
+ * if each key missing from it is resolved in some later version, the last of those versions has no violations.
  */
 public final class ReferenceScan {
     private final KeyMapping mapping;
@@ -33,10 +31,10 @@ public final class ReferenceScan {
     }
 
     /**
-     * A scan from the first row; null when the version does not have the key.
+     * Starts a scan, or returns null if the version does not contain the foreign key.
      *
-     * @param version one that has the key enforced
-     * @param tableId of the referencing table
+     * @param version a version in which the foreign key is enforced
+     * @param tableId the referencing table
      */
     public static @Nullable ReferenceScan of(DatabaseVersion version, long tableId, long keyId) {
         KeyMapping mapping = mappingIn(version.catalog(), tableId, keyId);
@@ -50,47 +48,43 @@ public final class ReferenceScan {
         return table == null || key == null ? null : KeyMapping.of(catalog, new Reference(table, key));
     }
 
-    /** Moves to the next row; false when there is none. */
+    /** Advances to the next row, or returns false at the end. */
     public boolean next() {
         return rows.next();
     }
 
-    /** Whether the key that the row refers to is missing in this version. */
+    /** Returns whether the current row's referenced key is missing from the scanned version. */
     public boolean isMissing() {
         byte[] key = mapping.referencedBy(rows.value());
         referencedKey = key;
         return key != null && mapping.rowsWith(key).firstIn(version) == null;
     }
 
-    /**
-     * Whether the key that was found missing is so in another version, a later one.
-     *
-     * @return false also when that version does not have the foreign key
-     */
+    /** Returns whether the key is still referenced and missing in a later version that has the foreign key. */
     public boolean isMissingIn(DatabaseVersion later) {
-        return referring(later) != null;
+        return findOrphan(later) != null;
     }
 
-    private @Nullable FoundRow referring(DatabaseVersion later) {
-        KeyMapping now = mappingIn(
+    private @Nullable FoundRow findOrphan(DatabaseVersion later) {
+        KeyMapping laterMapping = mappingIn(
                 later.catalog(), mapping.referencing().id(), mapping.key().id());
         byte[] key = referencedKey;
-        if (now == null || key == null || now.rowsWith(key).firstIn(later) != null) {
+        if (laterMapping == null || key == null || laterMapping.rowsWith(key).firstIn(later) != null) {
             return null;
         }
-        KeyedRows found = now.rowsReferringTo(key);
+        KeyedRows found = laterMapping.rowsReferringTo(key);
         return found == null ? null : found.firstIn(later);
     }
 
-    /** FOREIGN_KEY_VIOLATION, naming a row of a later version that refers to the missing key. */
+    /** Creates the FOREIGN_KEY_VIOLATION for a version in which {@link #isMissingIn} is true. */
     public TarnException violation(DatabaseVersion later) {
-        KeyMapping now = mappingIn(
+        KeyMapping laterMapping = mappingIn(
                 later.catalog(), mapping.referencing().id(), mapping.key().id());
-        FoundRow row = referring(later);
+        FoundRow row = findOrphan(later);
         byte[] key = referencedKey;
-        if (now == null || row == null || key == null) {
-            throw TarnException.internal("a key is missing and is not");
+        if (laterMapping == null || row == null || key == null) {
+            throw TarnException.internal("expected a foreign key violation");
         }
-        return Violations.noSuchKey(now, key, row);
+        return Violations.noSuchKey(laterMapping, key, row);
     }
 }

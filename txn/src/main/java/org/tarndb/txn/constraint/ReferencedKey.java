@@ -15,31 +15,35 @@ import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 
 /**
- * What a new foreign key refers to.
+ * The primary key or unique index that a new foreign key references.
  *
- * @param indexId of the unique index, or {@link ForeignKeyDef#PRIMARY_KEY}
- * @param columns ordinals of the referencing columns, in the order of the key's
+ * @param indexId the unique index, or {@link ForeignKeyDef#PRIMARY_KEY}
+ * @param columns the ordinals of the referencing columns, in the order of the referenced key
  */
 public record ReferencedKey(TableDef table, long indexId, List<Integer> columns) {
-    /** @throws TarnException UNDEFINED_TABLE, UNDEFINED_COLUMN, INVALID_FOREIGN_KEY, OBJECT_NOT_IN_STATE */
+    /**
+     * Resolves and validates the target of a foreign key.
+     *
+     * @throws TarnException UNDEFINED_TABLE, UNDEFINED_COLUMN, INVALID_FOREIGN_KEY or OBJECT_NOT_IN_STATE
+     */
     public static ReferencedKey find(Catalog catalog, TableDef referencing, ForeignKeySpec spec) {
         TableDef table = catalog.table(spec.referencedTable());
         if (table == null) {
             throw new TarnException(
                     ErrorCode.UNDEFINED_TABLE,
-                    "foreign key " + spec.name() + " refers to table " + spec.referencedTable()
-                            + ", which does not exist");
+                    "table \"" + spec.referencedTable() + "\" referenced in foreign key \"" + spec.name()
+                            + "\" does not exist");
         }
         List<Integer> referenced = spec.referencedColumns().isEmpty() ? primaryKey(table, spec) : ordinals(table, spec);
         if (referenced.size() != spec.columns().size()) {
             throw invalid(
                     spec,
-                    "has " + spec.columns().size() + " columns and refers to " + referenced.size() + " of table "
-                            + table.name());
+                    "It has " + spec.columns().size() + " referencing columns but references " + referenced.size()
+                            + " of table \"" + table.name() + "\".");
         }
         List<Integer> key = table.primaryKey();
         long indexId = ForeignKeyDef.PRIMARY_KEY;
-        if (!haveSame(key, referenced)) {
+        if (!haveSameColumns(key, referenced)) {
             IndexDef index = uniqueIndex(table, referenced, spec);
             indexId = index.id();
             key = ordinalsOf(index);
@@ -47,7 +51,7 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
         List<Integer> columns = new ArrayList<>();
         for (int ordinal : key) {
             int column = spec.columns().get(referenced.indexOf(ordinal));
-            requireFit(referencing, column, table, ordinal, spec);
+            requireCompatible(referencing, column, table, ordinal, spec);
             columns.add(column);
         }
         return new ReferencedKey(table, indexId, columns);
@@ -55,7 +59,7 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
 
     private static List<Integer> primaryKey(TableDef table, ForeignKeySpec spec) {
         if (!table.hasPrimaryKey()) {
-            throw invalid(spec, "names no columns of table " + table.name() + ", which has no primary key");
+            throw invalid(spec, "There is no primary key for referenced table \"" + table.name() + "\".");
         }
         return table.primaryKey();
     }
@@ -67,8 +71,8 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
             if (ordinal < 0) {
                 throw new TarnException(
                         ErrorCode.UNDEFINED_COLUMN,
-                        "foreign key " + spec.name() + " refers to column " + name + ", which table " + table.name()
-                                + " does not have");
+                        "column \"" + name + "\" referenced in foreign key \"" + spec.name()
+                                + "\" does not exist in table \"" + table.name() + "\"");
             }
             ordinals.add(ordinal);
         }
@@ -78,7 +82,7 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
     private static IndexDef uniqueIndex(TableDef table, List<Integer> referenced, ForeignKeySpec spec) {
         boolean isBeingBuilt = false;
         for (IndexDef index : table.indexes()) {
-            if (index.unique() && index.shape().predicate() == null && haveSame(ordinalsOf(index), referenced)) {
+            if (index.unique() && index.shape().predicate() == null && haveSameColumns(ordinalsOf(index), referenced)) {
                 if (index.isPublic()) {
                     return index;
                 }
@@ -87,42 +91,44 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
         }
         if (isBeingBuilt) {
             throw new TarnException(
-                    ErrorCode.OBJECT_NOT_IN_STATE,
-                    "foreign key " + spec.name() + " needs a unique index of table " + table.name()
-                            + " that is still being built; try again when it is there");
+                            ErrorCode.OBJECT_NOT_IN_STATE,
+                            "unique index of table \"" + table.name() + "\" required by foreign key \"" + spec.name()
+                                    + "\" is still being built")
+                    .withHint("Retry after the build has finished.");
         }
         List<String> names = referenced.stream()
                 .map(ordinal -> table.columns().get(ordinal).name())
                 .toList();
         throw invalid(
                 spec,
-                "needs (" + String.join(", ", names) + ") to be the primary key of table " + table.name()
-                        + ", or UNIQUE");
+                "There is no unique constraint matching (" + String.join(", ", names) + ") for referenced table \""
+                        + table.name() + "\".");
     }
 
     private static List<Integer> ordinalsOf(IndexDef index) {
         return index.columns().stream().map(IndexColumn::ordinal).toList();
     }
 
-    private static boolean haveSame(List<Integer> key, List<Integer> columns) {
+    private static boolean haveSameColumns(List<Integer> key, List<Integer> columns) {
         return key.size() == columns.size() && new HashSet<>(key).equals(new HashSet<>(columns));
     }
 
-    private static void requireFit(TableDef from, int column, TableDef to, int referenced, ForeignKeySpec spec) {
+    private static void requireCompatible(TableDef from, int column, TableDef to, int referenced, ForeignKeySpec spec) {
         SqlType type = from.columns().get(column).type();
         SqlType referencedType = to.columns().get(referenced).type();
-        if (!fit(type, referencedType)) {
+        if (!isCompatible(type, referencedType)) {
             throw invalid(
-                    spec,
-                    "can't refer from column " + from.columns().get(column).name() + " of type " + type + " to column "
-                            + to.columns().get(referenced).name() + " of type " + referencedType
-                            + "; the types must be the same, but for the width of integers (not above the referenced"
-                            + " column's) and the length of VARCHAR and VARBINARY");
+                            spec,
+                            "Key columns \"" + from.columns().get(column).name() + "\" and \""
+                                    + to.columns().get(referenced).name() + "\" are of incompatible types: " + type
+                                    + " and " + referencedType + ".")
+                    .withHint("The types must match, except that a referencing integer may be narrower and "
+                            + "VARCHAR and VARBINARY lengths may differ.");
         }
     }
 
-    /** Types whose values are the same bytes in a key, or become so without loss. */
-    private static boolean fit(SqlType type, SqlType referenced) {
+    /** Returns whether values of {@code type} can be encoded as keys of the referenced type without loss. */
+    private static boolean isCompatible(SqlType type, SqlType referenced) {
         TypeKind kind = type.kind();
         if (kind.isInteger() && referenced.kind().isInteger()) {
             return kind.compareTo(referenced.kind()) <= 0;
@@ -132,7 +138,10 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
                 : type.equals(referenced);
     }
 
-    private static TarnException invalid(ForeignKeySpec spec, String problem) {
-        return new TarnException(ErrorCode.INVALID_FOREIGN_KEY, "foreign key " + spec.name() + " " + problem);
+    private static TarnException invalid(ForeignKeySpec spec, String detail) {
+        return new TarnException(
+                        ErrorCode.INVALID_FOREIGN_KEY,
+                        "foreign key constraint \"" + spec.name() + "\" cannot be implemented")
+                .withDetail(detail);
     }
 }

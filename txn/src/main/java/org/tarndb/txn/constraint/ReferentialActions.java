@@ -14,21 +14,22 @@ import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * CASCADE, SET NULL and SET DEFAULT. They run when the statement's own changes are done, in rounds, each for one foreign
- * key: a row whose primary key changes is under way until the round ends, so that rows may exchange their keys, and no
- * other foreign key must look for it meanwhile. What a round changes is what later ones follow: a chain of any length takes
- * no stack, and cycles end.
+ * The CASCADE, SET NULL and SET DEFAULT actions of one statement.
  *
- * <p>An action changes the rows that refer to the departed key now and referred to that row when the statement began (ISO/IEC
- * 9075-2, subclause 11.8: matching rows): while keys move from 1 to 2 and from 2 to 3, a row that was moved from 1 to 2 stays
- * there, and a row that the statement itself pointed elsewhere is left alone.
+ * <p>Actions run after the statement's own changes, in rounds of one foreign key each. A row whose primary key changes
+ * is absent until the round ends, which lets rows swap keys but means that no other foreign key may search for it. Each
+ * round can queue further rounds, so long chains need no recursion.
+ *
+ * <p>An action affects only the rows that reference the removed key now and that referenced the same row when the
+ * statement began ("matching rows" in ISO/IEC 9075-2, subclause 11.8). If keys change from 1 to 2 and from 2 to 3, a
+ * row updated from 1 to 2 is not updated again.
  */
 final class ReferentialActions {
     /**
-     * A row that has left its key.
+     * The deletion or update of a referenced key.
      *
-     * @param origin the key that the row had when the statement began; null when it was not there
-     * @param newRow the row as it is now; null when it was deleted
+     * @param origin the row's key when the statement began, or null if it had none
+     * @param newRow the updated row, or null for a deletion
      */
     record Departure(KeyMapping mapping, byte[] key, byte @Nullable [] origin, byte @Nullable [] newRow) {
         ReferentialAction action() {
@@ -46,11 +47,11 @@ final class ReferentialActions {
         this.origins = origins;
     }
 
-    void add(Departure departure) {
-        pending.add(departure);
+    void add(Departure removal) {
+        pending.add(removal);
     }
 
-    /** Runs the actions that are due for one foreign key; false when none are due. */
+    /** Runs the pending actions of one foreign key. Returns false if none were pending. */
     boolean runRound() {
         if (pending.isEmpty()) {
             return false;
@@ -58,52 +59,52 @@ final class ReferentialActions {
         long foreignKeyId = pending.get(0).mapping.key().id();
         List<Departure> round = new ArrayList<>();
         List<Departure> later = new ArrayList<>();
-        for (Departure departure : pending) {
-            (departure.mapping.key().id() == foreignKeyId ? round : later).add(departure);
+        for (Departure removal : pending) {
+            (removal.mapping.key().id() == foreignKeyId ? round : later).add(removal);
         }
         pending = later;
         round.forEach(this::run);
         return true;
     }
 
-    private void run(Departure departure) {
-        ForeignKeyDef key = departure.mapping.key();
-        TableDef table = access.lockForWriting(departure.mapping.referencing().id());
+    private void run(Departure removal) {
+        ForeignKeyDef key = removal.mapping.key();
+        TableDef table = access.lockForWriting(removal.mapping.referencing().id());
         if (table == null || table.foreignKey(key.id()) == null) {
-            return; // dropped meanwhile
+            return; // Dropped concurrently.
         }
-        KeyMapping mapping = table == departure.mapping.referencing()
-                ? departure.mapping
+        KeyMapping mapping = table == removal.mapping.referencing()
+                ? removal.mapping
                 : KeyMapping.of(access.catalog(), new Reference(table, key));
-        KeyedRows rows = mapping.rowsReferringTo(departure.key);
+        KeyedRows rows = mapping.rowsReferringTo(removal.key);
         if (rows == null) {
             return;
         }
         for (FoundRow found : rows.all(access, access.tip())) {
             access.throwIfCancelled();
             byte[] current = access.claim(table, found.key());
-            if (current != null && isMatching(mapping, departure, found.key(), current)) {
-                change(mapping, departure, found.key(), current);
+            if (current != null && isMatching(mapping, removal, found.key(), current)) {
+                applyAction(mapping, removal, found.key(), current);
             }
         }
     }
 
-    private boolean isMatching(KeyMapping mapping, Departure departure, byte[] key, byte[] current) {
-        if (departure.origin == null || !Arrays.equals(mapping.referencedBy(current), departure.key)) {
+    private boolean isMatching(KeyMapping mapping, Departure removal, byte[] key, byte[] current) {
+        if (removal.origin == null || !Arrays.equals(mapping.referencedBy(current), removal.key)) {
             return false;
         }
         byte[] before = origins.atStart(mapping.referencing(), key, current);
-        return before != null && Arrays.equals(mapping.referencedBy(before), departure.origin);
+        return before != null && Arrays.equals(mapping.referencedBy(before), removal.origin);
     }
 
-    private void change(KeyMapping mapping, Departure departure, byte[] key, byte[] current) {
+    private void applyAction(KeyMapping mapping, Departure removal, byte[] key, byte[] current) {
         TableDef table = mapping.referencing();
-        if (departure.action() == ReferentialAction.CASCADE && departure.newRow == null) {
+        if (removal.action() == ReferentialAction.CASCADE && removal.newRow == null) {
             access.delete(table, key, current);
             return;
         }
         List<Integer> columns = mapping.key().columns();
-        @Nullable Object[] references = newReferences(mapping, departure);
+        @Nullable Object[] references = newReferences(mapping, removal);
         @Nullable Object[] values = table.layout().decode(current);
         for (int i = 0; i < references.length; i++) {
             ColumnDef column = table.columns().get(columns.get(i));
@@ -115,16 +116,16 @@ final class ReferentialActions {
         access.update(table, key, current, table.layout().encode(values));
     }
 
-    private @Nullable Object[] newReferences(KeyMapping mapping, Departure departure) {
+    private @Nullable Object[] newReferences(KeyMapping mapping, Departure removal) {
         List<Integer> columns = mapping.key().columns();
-        return switch (departure.action()) {
+        return switch (removal.action()) {
             case SET_DEFAULT -> access.defaults(mapping.referencing(), columns);
-            case CASCADE -> cascaded(mapping, departure.newRow);
+            case CASCADE -> cascadeValues(mapping, removal.newRow);
             default -> new @Nullable Object[columns.size()];
         };
     }
 
-    private static @Nullable Object[] cascaded(KeyMapping mapping, byte @Nullable [] newRow) {
+    private static @Nullable Object[] cascadeValues(KeyMapping mapping, byte @Nullable [] newRow) {
         TableDef table = mapping.referencing();
         @Nullable
         Object[] values =

@@ -1,15 +1,14 @@
 package org.tarndb.txn.constraint;
 
-/** The CHECK constraints of one table, ready to be evaluated. Used by one thread at a time. */
+/** The compiled CHECK constraints of one table. Not thread-safe. */
 @FunctionalInterface
 public interface RowCheck {
     RowCheck NONE = (key, row) -> {};
 
     /**
-     * Checks a new version of a row.
+     * Checks an inserted or updated row.
      *
-     * @throws org.tarndb.storage.error.TarnException CHECK_VIOLATION naming constraint, table and values; an error of a
-     *     condition
+     * @throws org.tarndb.storage.error.TarnException CHECK_VIOLATION or an evaluation error
      */
     void check(byte[] key, byte[] row);
 }

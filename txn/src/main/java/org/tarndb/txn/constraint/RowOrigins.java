@@ -9,42 +9,40 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.view.Delta;
 
-/** What the rows that a statement changes were when it began, also those whose primary key it has changed. */
+/** A lookup of rows as they were at the start of the statement, which follows primary key changes. */
 final class RowOrigins {
     private final StatementAccess access;
-    /** Table and key of a row now -> its key when the statement began. */
+    /** Maps a row's table and current key to its key at the start of the statement. */
     private final Map<LockKey, byte[]> keys = new HashMap<>();
 
     RowOrigins(StatementAccess access) {
         this.access = access;
     }
 
-    /** The key that the row had when the statement began. */
     byte[] originOf(TableDef table, byte[] key) {
         return keys.isEmpty() ? key : keys.getOrDefault(LockKey.row(table.id(), key), key);
     }
 
-    /** Notes that a row has moved to a key. */
-    void moved(TableDef table, byte[] key, byte[] origin) {
-        keys.put(LockKey.row(table.id(), key), origin);
+    void moved(TableDef table, byte[] key, byte[] originalKey) {
+        keys.put(LockKey.row(table.id(), key), originalKey);
     }
 
     /**
-     * The row as it was when the statement began; null when the statement has put it in.
+     * Returns the row at the start of the statement, or null if the statement inserted it.
      *
-     * @param current the row as it is, locked by this transaction
+     * @param current the current row, which this transaction has locked
      */
     byte @Nullable [] atStart(TableDef table, byte[] key, byte[] current) {
-        byte[] origin = originOf(table, key);
-        byte[] started = access.atStart().changesOf(table.id()).get(origin);
+        byte[] originalKey = originOf(table, key);
+        byte[] initial = access.atStart().changesOf(table.id()).get(originalKey);
         byte[] now = access.changes().delta().changesOf(table.id()).get(key);
-        if (now == started && Arrays.equals(key, origin)) {
-            return current; // not changed by this statement
+        if (now == initial && Arrays.equals(key, originalKey)) {
+            return current; // Unchanged by this statement.
         }
-        if (started != null) {
-            return started == Delta.DELETED ? null : started;
+        if (initial != null) {
+            return initial == Delta.DELETED ? null : initial;
         }
         TableVersion version = access.tip().table(table.id());
-        return version == null ? null : version.rows().get(origin);
+        return version == null ? null : version.rows().get(originalKey);
     }
 }

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
 
-/** Evaluates the expressions that a table's definition has as SQL, for one session. Used by one thread at a time. */
+/** A session's evaluator for CHECK constraints and column defaults, supplied by the SQL layer. Not thread-safe. */
 public interface RowRules {
-    /** Where nobody evaluates SQL; refuses tables that need it. */
+    /** An evaluator for use without the SQL layer. Fails if it is called. */
     RowRules NONE = new RowRules() {
         @Override
         public RowCheck checkOf(TableDef table) {
@@ -20,17 +20,17 @@ public interface RowRules {
         }
 
         private TarnException noEvaluator(TableDef table) {
-            return TarnException.internal("nobody evaluates the expressions of table " + table.name());
+            return TarnException.internal("no expression evaluator for table " + table.name());
         }
     };
 
-    /** Asked for a table that has CHECK constraints. */
+    /** Returns the compiled constraints of a table that has CHECK constraints. */
     RowCheck checkOf(TableDef table);
 
     /**
-     * The default values of columns, in internal form and of the columns' types; NULL where a column has none.
+     * Evaluates column defaults in internal form. A column without a default yields null.
      *
-     * @throws TarnException an error of the expression or of its assignment to the column
+     * @throws TarnException if evaluation or assignment fails
      */
     @Nullable
     Object[] defaults(TableDef table, List<Integer> ordinals);

@@ -9,11 +9,13 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.ddl.IndexSpec;
 
-/** The index by which a foreign key finds the rows that refer to a key: one that starts with the referencing columns. */
+/**
+ * Selection of the index that a foreign key uses to find referencing rows. It must start with the referencing columns.
+ */
 public final class SupportingIndex {
     private SupportingIndex() {}
 
-    /** The id of one that the table has, or {@link ForeignKeyDef#PRIMARY_KEY}; empty when it has none. */
+    /** Returns the ID of a suitable existing index, or {@link ForeignKeyDef#PRIMARY_KEY}, if there is one. */
     public static OptionalLong find(TableDef table, List<Integer> columns) {
         if (startsWith(table.primaryKey(), columns)) {
             return OptionalLong.of(ForeignKeyDef.PRIMARY_KEY);
@@ -28,7 +30,7 @@ public final class SupportingIndex {
         return OptionalLong.empty();
     }
 
-    /** One to be made for a foreign key, with its name. */
+    /** Returns the specification of a new supporting index, named after its foreign key. */
     public static IndexSpec spec(String name, List<Integer> columns) {
         List<IndexColumn> parts = columns.stream()
                 .map(ordinal -> new IndexColumn(ordinal, false, false))
@@ -41,7 +43,7 @@ public final class SupportingIndex {
                 && new HashSet<>(key.subList(0, columns.size())).equals(new HashSet<>(columns));
     }
 
-    /** Whether it was made for a foreign key, with which it goes. */
+    /** Returns whether the index was created for a foreign key and is dropped with it. */
     public static boolean isOfForeignKey(IndexDef index) {
         return index.constraint() && !index.unique();
     }

@@ -12,39 +12,43 @@ final class Violations {
     static TarnException noSuchKey(KeyMapping mapping, byte[] referencedKey, FoundRow row) {
         TableDef table = mapping.referencing();
         return new TarnException(
-                ErrorCode.FOREIGN_KEY_VIOLATION,
-                "foreign key " + mapping.key().name() + " of table " + table.name() + ": the row "
-                        + table.describeKey(row.key()) + " has " + mapping.describeReferencing(referencedKey)
-                        + ", but table " + mapping.referenced().name() + " has no row with "
-                        + mapping.describe(referencedKey));
+                        ErrorCode.FOREIGN_KEY_VIOLATION,
+                        "insert or update on table \"" + table.name() + "\" violates foreign key constraint \""
+                                + mapping.key().name() + "\"")
+                .withDetail("Key " + mapping.describeReferencing(referencedKey) + " of row "
+                        + table.describeKey(row.key()) + " is not present in table \""
+                        + mapping.referenced().name() + "\".");
     }
 
-    static TarnException stillReferenced(KeyMapping mapping, byte[] referencedKey, FoundRow by) {
+    static TarnException stillReferenced(KeyMapping mapping, byte[] referencedKey, FoundRow row) {
         TableDef table = mapping.referencing();
         return new TarnException(
-                ErrorCode.FOREIGN_KEY_VIOLATION,
-                "foreign key " + mapping.key().name() + " of table " + table.name() + ": the row of table "
-                        + mapping.referenced().name() + " with " + mapping.describe(referencedKey)
-                        + " can't be deleted or get another key, since the row " + table.describeKey(by.key())
-                        + " of table " + table.name() + " refers to it");
+                        ErrorCode.FOREIGN_KEY_VIOLATION,
+                        "update or delete on table \"" + mapping.referenced().name()
+                                + "\" violates foreign key constraint \""
+                                + mapping.key().name() + "\" on table \"" + table.name() + "\"")
+                .withDetail("Key " + mapping.describe(referencedKey) + " is still referenced from row "
+                        + table.describeKey(row.key()) + " of table \"" + table.name() + "\".");
     }
 
-    /** The key was added between the transaction's statements and its commit: run again, it acts. */
+    /** Creates the retryable error for a referential action missed because the foreign key was added concurrently. */
     static TarnException addedMeanwhile(KeyMapping mapping, TarnException violation) {
         return new TarnException(
-                ErrorCode.SERIALIZATION_FAILURE,
-                "foreign key " + mapping.key().name() + " of table "
-                        + mapping.referencing().name()
-                        + " was added since the transaction began, and it did not act on rows that refer to what the"
-                        + " transaction has changed; run the transaction again",
-                violation);
+                        ErrorCode.SERIALIZATION_FAILURE,
+                        "foreign key \"" + mapping.key().name() + "\" was added to table \""
+                                + mapping.referencing().name() + "\" concurrently",
+                        violation)
+                .withDetail("Its referential actions did not run for this transaction's changes.")
+                .withHint("Retry the transaction.");
     }
 
     static TarnException setToNull(KeyMapping mapping, ColumnDef column, byte[] rowKey) {
         TableDef table = mapping.referencing();
         return new TarnException(
-                ErrorCode.NOT_NULL_VIOLATION,
-                "foreign key " + mapping.key().name() + " would set column " + column.name() + " of the row "
-                        + table.describeKey(rowKey) + " of table " + table.name() + " to NULL, but it is NOT NULL");
+                        ErrorCode.NOT_NULL_VIOLATION,
+                        "null value in column \"" + column.name() + "\" of table \"" + table.name()
+                                + "\" violates not-null constraint")
+                .withDetail("Foreign key \"" + mapping.key().name() + "\" would set the column to NULL in row "
+                        + table.describeKey(rowKey) + ".");
     }
 }

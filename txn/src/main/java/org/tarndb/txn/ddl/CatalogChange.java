@@ -13,12 +13,16 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** One change of the schema, by stable ids: what a transaction carries and the journal records. */
+/** A catalog change, as held by a transaction and recorded in the journal. Tables and indexes are identified by ID. */
 public sealed interface CatalogChange {
-    /** The catalog after the change. Locks and checks made sure that it fits. */
+    /**
+     * Returns the changed catalog.
+     *
+     * @throws TarnException SCHEMA_CHANGED if a concurrent change conflicts with this one
+     */
     Catalog applyTo(Catalog catalog);
 
-    /** The table that is created, dropped, or whose indexes, options or constraints change. */
+    /** Returns the affected table, if any. */
     default OptionalLong tableId() {
         return OptionalLong.empty();
     }
@@ -50,7 +54,7 @@ public sealed interface CatalogChange {
     }
 
     record DropTable(long droppedId) implements CatalogChange {
-        /** @throws TarnException SCHEMA_CHANGED when a table of the catalog still refers to the dropped one */
+        /** Throws SCHEMA_CHANGED if a foreign key still references the dropped table. */
         public void requireUnreferenced(Catalog catalog) {
             KeptReferences.requireUnreferenced(catalog, droppedId);
         }
@@ -66,11 +70,7 @@ public sealed interface CatalogChange {
         }
     }
 
-    /**
-     * SET DATABASE.
-     *
-     * @param value null for the default
-     */
+    /** Sets a database property. A null value restores the default. */
     record SetProperty(String name, @Nullable String value) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
@@ -78,13 +78,13 @@ public sealed interface CatalogChange {
         }
     }
 
-    /** All options of a table, in place of those it had. */
+    /** Replaces all options of a table. */
     record SetTableOptions(long changedId, SortedMap<String, String> options) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             TableDef table = catalog.table(changedId);
             if (table == null) {
-                throw new TarnException(ErrorCode.SCHEMA_CHANGED, "a table whose options are set has been dropped");
+                throw new TarnException(ErrorCode.SCHEMA_CHANGED, "cannot set options of a dropped table");
             }
             return catalog.withTable(table.withOptions(options));
         }
@@ -95,7 +95,7 @@ public sealed interface CatalogChange {
         }
     }
 
-    /** A public index made inside a transaction, or a building one: the REGISTER of an online build. */
+    /** Creates an active index, or registers an index for an online build. */
     record CreateIndex(IndexDef index) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
@@ -108,14 +108,14 @@ public sealed interface CatalogChange {
         }
     }
 
-    /** How the online build of an index is to run: all its options, in place of those it had. */
+    /** Replaces all options of an online index build. */
     record SetIndexOptions(long changedId, long indexId, SortedMap<String, String> options) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             TableDef table = catalog.table(changedId);
             IndexDef index = table == null ? null : table.index(indexId);
             if (index == null) {
-                throw new TarnException(ErrorCode.SCHEMA_CHANGED, "an index whose options are set has been dropped");
+                throw new TarnException(ErrorCode.SCHEMA_CHANGED, "cannot set options of a dropped index");
             }
             return catalog.withIndex(index.withOptions(options));
         }
@@ -127,8 +127,8 @@ public sealed interface CatalogChange {
     }
 
     /**
-     * The PUBLISH of an online build. The index is the one that has the id: it may have been altered since. A replacement
-     * vanishes, and its entries become those of the index that it replaces.
+     * Activates an index at the end of its online build. The index is looked up by ID because it may have been altered.
+     * A replacement index is removed, and the original index takes over its entries.
      */
     record PublishIndex(IndexDef index) implements CatalogChange {
         @Override
@@ -136,7 +136,7 @@ public sealed interface CatalogChange {
             TableDef table = catalog.table(index.tableId());
             IndexDef current = table == null ? null : table.index(index.id());
             if (current == null) {
-                throw new TarnException(ErrorCode.SCHEMA_CHANGED, "index " + index.name() + " has been dropped");
+                throw new TarnException(ErrorCode.SCHEMA_CHANGED, "index \"" + index.name() + "\" has been dropped");
             }
             return catalog.withPublished(current);
         }
@@ -147,7 +147,7 @@ public sealed interface CatalogChange {
         }
     }
 
-    /** A dropped index, or the ABORT of an online build. One that is being built to replace its entries goes with it. */
+    /** Drops an index together with any replacement being built for it. Also used to abort an online build. */
     record DropIndex(IndexDef index) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
@@ -161,13 +161,13 @@ public sealed interface CatalogChange {
         }
     }
 
-    /** REINDEX inside a transaction: the entries are made anew from the rows. */
+    /** Rebuilds an index within a transaction. */
     record Reindex(long changedId, long indexId) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             TableDef table = catalog.table(changedId);
             if (table == null || table.index(indexId) == null) {
-                throw new TarnException(ErrorCode.SCHEMA_CHANGED, "an index whose entries were made anew was dropped");
+                throw new TarnException(ErrorCode.SCHEMA_CHANGED, "cannot rebuild a dropped index");
             }
             return catalog;
         }
@@ -202,7 +202,6 @@ public sealed interface CatalogChange {
         }
     }
 
-    /** @param changedId the referencing table */
     record AddForeignKey(long changedId, ForeignKeyDef key) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
@@ -215,18 +214,14 @@ public sealed interface CatalogChange {
         }
     }
 
-    /**
-     * The end of ADD FOREIGN KEY ... ONLINE: all rows are known to keep the key.
-     *
-     * @param changedId the referencing table
-     */
+    /** Marks a foreign key that was added online as validated. */
     record PublishForeignKey(long changedId, long keyId) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             TableDef table = catalog.table(changedId);
             ForeignKeyDef key = table == null ? null : table.foreignKey(keyId);
             if (key == null) {
-                throw new TarnException(ErrorCode.SCHEMA_CHANGED, "a foreign key that was added has been dropped");
+                throw new TarnException(ErrorCode.SCHEMA_CHANGED, "cannot validate a dropped foreign key");
             }
             return catalog.withForeignKey(changedId, key.withState(ForeignKeyState.PUBLIC));
         }
@@ -237,7 +232,6 @@ public sealed interface CatalogChange {
         }
     }
 
-    /** @param changedId the referencing table */
     record DropForeignKey(long changedId, long keyId) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
@@ -250,16 +244,15 @@ public sealed interface CatalogChange {
         }
     }
 
-    /** CREATE or ALTER PUBLICATION: a publication, in the place of the one with its name. */
+    /** Creates a publication or replaces the one with the same name. */
     record SetPublication(PublicationDef publication) implements CatalogChange {
-        /** @throws TarnException SCHEMA_CHANGED when a table of it has been dropped */
         @Override
         public Catalog applyTo(Catalog catalog) {
             for (long tableId : publication.tableIds()) {
                 if (catalog.table(tableId) == null) {
                     throw new TarnException(
                             ErrorCode.SCHEMA_CHANGED,
-                            "a table of publication " + publication.name() + " has been dropped");
+                            "a table of publication \"" + publication.name() + "\" has been dropped");
                 }
             }
             return catalog.withPublication(publication);
@@ -273,13 +266,12 @@ public sealed interface CatalogChange {
         }
     }
 
-    /** ALTER TABLE. */
     record AlterTable(long alteredId, TableChange change) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             TableDef table = catalog.table(alteredId);
             if (table == null) {
-                throw new TarnException(ErrorCode.SCHEMA_CHANGED, "a table that is altered has been dropped");
+                throw new TarnException(ErrorCode.SCHEMA_CHANGED, "cannot alter a dropped table");
             }
             TableDef changed = change.applyTo(table);
             if (isRewrite()) {
@@ -293,7 +285,7 @@ public sealed interface CatalogChange {
             return OptionalLong.of(alteredId);
         }
 
-        /** Whether the table is emptied, to be filled by the transaction's delta. */
+        /** Returns whether the table is emptied and then refilled from the transaction's write set. */
         public boolean isRewrite() {
             return change instanceof TableChange.Rewrite;
         }

@@ -5,11 +5,11 @@ import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableName;
 
 /**
- * A foreign key to be created.
+ * The specification of a new foreign key.
  *
- * @param columns ordinals of the referencing columns
- * @param referencedColumns names, each for the referencing column in its place; empty for the primary key
- * @param initiallyDeferred only where it is deferrable
+ * @param columns the ordinals of the referencing columns
+ * @param referencedColumns the names of the corresponding referenced columns, or empty for the primary key
+ * @param initiallyDeferred whether checks are deferred by default; requires {@code deferrable}
  */
 public record ForeignKeySpec(
         String name,

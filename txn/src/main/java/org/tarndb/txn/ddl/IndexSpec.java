@@ -8,17 +8,17 @@ import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexShape;
 
 /**
- * An index to be created.
+ * The specification of a new index.
  *
- * @param constraint whether it backs a UNIQUE constraint of the same name
- * @param options of an online build, by the names of the WITH clause
+ * @param constraint whether the index belongs to a constraint of the same name
+ * @param options the build options from the WITH clause
  */
 public record IndexSpec(String name, IndexShape shape, boolean constraint, SortedMap<String, String> options) {
     public IndexSpec {
         options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
     }
 
-    /** An index of columns of all rows. */
+    /** Specifies an index on plain columns, without a predicate. */
     public IndexSpec(String name, List<IndexColumn> columns, boolean unique, boolean constraint) {
         this(name, new IndexShape(columns, unique), constraint, Collections.emptySortedMap());
     }

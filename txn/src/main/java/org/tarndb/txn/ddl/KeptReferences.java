@@ -11,17 +11,17 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * What a foreign key stands on must stay while it is there. Statements see to that with locks; but a foreign key that is
- * added ONLINE waits for no lock, so it may come between such a statement and its commit. Then the commit fails.
+ * Commit-time checks that DDL does not break a foreign key. Locks normally prevent this, but a foreign key added online
+ * does not wait for them and can appear between a DDL statement and its commit.
  */
 final class KeptReferences {
     private KeptReferences() {}
 
-    /** @throws TarnException SCHEMA_CHANGED when a foreign key needs the index */
+    /** Throws SCHEMA_CHANGED if a foreign key depends on the index. */
     static void requireUnused(Catalog catalog, IndexDef index) {
         for (Reference reference : catalog.referencesTo(index.tableId())) {
             if (reference.key().referencedIndexId() == index.id()) {
-                throw added(reference, "index " + index.name() + " is dropped");
+                throw conflict(reference, "dropping index \"" + index.name() + "\"");
             }
         }
         TableDef table = catalog.table(index.tableId());
@@ -30,35 +30,31 @@ final class KeptReferences {
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (key.supportingIndexId() == index.id()) {
-                throw added(new Reference(table, key), "index " + index.name() + " is dropped");
+                throw conflict(new Reference(table, key), "dropping index \"" + index.name() + "\"");
             }
         }
     }
 
-    /** @throws TarnException SCHEMA_CHANGED when a foreign key refers to the table, which is not in the catalog any more */
+    /** Throws SCHEMA_CHANGED if a foreign key references the dropped table. */
     static void requireUnreferenced(Catalog catalog, long droppedId) {
         for (Reference reference : catalog.referencesTo(droppedId)) {
-            throw added(reference, "the table that it refers to is dropped");
+            throw conflict(reference, "dropping the referenced table");
         }
     }
 
-    /**
-     * That foreign keys of the table and to it are what they were.
-     *
-     * @throws TarnException SCHEMA_CHANGED
-     */
+    /** Throws SCHEMA_CHANGED if rewriting the table invalidates a foreign key from or to it. */
     static void requireKept(Catalog catalog, TableDef before, TableDef after) {
         boolean isSameKey = before.primaryKey().equals(after.primaryKey());
         for (ForeignKeyDef key : before.foreignKeys()) {
             boolean needsKey = key.supportingIndexId() == ForeignKeyDef.PRIMARY_KEY;
             if (!key.isPublic() || (needsKey && !isSameKey) || !haveSameTypes(before, after, key.columns())) {
-                throw added(new Reference(before, key), "its rows are written anew");
+                throw conflict(new Reference(before, key), "rewriting the table");
             }
         }
         for (Reference reference : catalog.referencesTo(before.id())) {
             if ((reference.key().referencesPrimaryKey() && !isSameKey)
                     || !haveSameTypes(before, after, referencedColumns(before, reference.key()))) {
-                throw added(reference, "the rows that it refers to are written anew");
+                throw conflict(reference, "rewriting the referenced table");
             }
         }
     }
@@ -78,10 +74,12 @@ final class KeptReferences {
                         .equals(after.columns().get(ordinal).type()));
     }
 
-    private static TarnException added(Reference reference, String what) {
+    private static TarnException conflict(Reference reference, String operation) {
         return new TarnException(
-                ErrorCode.SCHEMA_CHANGED,
-                "table " + reference.table().name() + " got the foreign key "
-                        + reference.key().name() + " meanwhile, but " + what + "; run the transaction again");
+                        ErrorCode.SCHEMA_CHANGED,
+                        "foreign key \"" + reference.key().name() + "\" was added to table \""
+                                + reference.table().name() + "\" concurrently")
+                .withDetail("It conflicts with " + operation + ".")
+                .withHint("Retry the transaction.");
     }
 }

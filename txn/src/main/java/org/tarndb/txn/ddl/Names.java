@@ -3,7 +3,7 @@ package org.tarndb.txn.ddl;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.txn.lock.LockKey;
 
-/** What is locked for the names of schema objects. */
+/** The lock keys for catalog objects. Each kind of object has its own namespace. */
 public final class Names {
     private static final long SCHEMAS = 1;
     private static final long TABLES = 2;
@@ -19,7 +19,6 @@ public final class Names {
         return LockKey.name(SCHEMAS, schema);
     }
 
-    /** A property of the database. */
     public static LockKey ofProperty(String property) {
         return LockKey.name(PROPERTIES, property);
     }
@@ -28,15 +27,12 @@ public final class Names {
         return LockKey.name(TABLES, table.toString());
     }
 
-    /**
-     * A table's definition: who holds it keeps others from altering the table, and takes from them neither rows nor
-     * names.
-     */
+    /** Returns the key that serializes ALTER TABLE statements on a table without blocking writers. */
     public static LockKey ofDefinition(long tableId) {
         return LockKey.name(DEFINITIONS, "definition of table " + tableId);
     }
 
-    /** Whether the key, of a name, is that of a definition. */
+    /** Returns whether a name key was created by {@link #ofDefinition}. */
     public static boolean isDefinition(LockKey name) {
         return name.objectId() == DEFINITIONS;
     }
@@ -49,7 +45,6 @@ public final class Names {
         return LockKey.name(INDEXES, index.toString());
     }
 
-    /** @param constraint its schema, which is its table's, and its name */
     public static LockKey ofConstraint(TableName constraint) {
         return LockKey.name(CONSTRAINTS, constraint.toString());
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.SortedMap;
 import org.tarndb.storage.catalog.TableDef;
 
-/** A publication that is to be made; its parts are those of {@link org.tarndb.storage.catalog.PublicationDef}. */
+/** The specification of a new publication; see {@link org.tarndb.storage.catalog.PublicationDef}. */
 public record PublicationSpec(
         String name,
         List<TableDef> tables,

@@ -12,20 +12,20 @@ import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.type.SqlType;
 
-/** What a statement asks to be done to a table; columns are given by their ordinals in the table as it was looked up. */
+/** An ALTER TABLE action. Column ordinals refer to the table definition that the statement resolved. */
 public sealed interface TableAlteration {
     /**
-     * Touches no row. Only where the column is NOT NULL and {@code absent} is null must there be none.
+     * Adds a column without rewriting rows. A NOT NULL column without a value requires an empty table.
      *
-     * @param absent what the column is in the rows that there are, in internal form and of the column's type
+     * @param absent the column's value in existing rows, in the internal form of its type
      */
     record AddColumn(ColumnDef column, @Nullable Object absent) implements TableAlteration {}
 
     /**
-     * Touches no row, unless the primary key has the column.
+     * Drops a column. Rewrites the table only if the column is part of the primary key.
      *
-     * @param checks names of the CHECK constraints that use the column; they are dropped with it
-     * @param cascade whether the keys and indexes that have the column are dropped with it too
+     * @param checks the names of the CHECK constraints that use the column, which are also dropped
+     * @param cascade whether to drop dependent keys and indexes
      */
     record DropColumn(int ordinal, List<String> checks, boolean cascade) implements TableAlteration {
         public DropColumn {
@@ -34,10 +34,10 @@ public sealed interface TableAlteration {
     }
 
     /**
-     * Another name, default or nullability; where it becomes NOT NULL the rows are looked through.
+     * Changes a column's name, default or nullability. Setting NOT NULL scans the table.
      *
-     * @param checks the CHECK constraints that use the column, as they are to be written with its other name
-     * @param shapes the shapes of the indexes whose expressions use it, by their ids, likewise
+     * @param checks the CHECK constraints that use the column, rewritten for its new name
+     * @param shapes the shapes of the indexes whose expressions use the column, rewritten likewise, by index ID
      */
     record ChangeColumn(int ordinal, ColumnDef column, List<CheckDef> checks, SortedMap<Long, IndexShape> shapes)
             implements TableAlteration {
@@ -46,20 +46,24 @@ public sealed interface TableAlteration {
             shapes = Collections.unmodifiableSortedMap(new TreeMap<>(shapes));
         }
 
-        /** One that leaves the name. */
+        /** Creates a change that keeps the column's name. */
         public ChangeColumn(int ordinal, ColumnDef column) {
             this(ordinal, column, List.of(), Collections.emptySortedMap());
         }
     }
 
     /**
-     * Another type. Rows and keys are written anew unless they are already what they must be.
+     * Changes a column's type. Rewrites the table unless the stored values are compatible.
      *
-     * @param zone the session's time zone
+     * @param zone the session time zone for the conversion
      */
     record ChangeType(int ordinal, SqlType type, ZoneId zone) implements TableAlteration {}
 
-    /** @param checks the CHECK constraints whose text has the table's name, as they are to be written without it */
+    /**
+     * Renames the table.
+     *
+     * @param checks the CHECK constraints that mention the old name, rewritten without it
+     */
     record Rename(TableName name, List<CheckDef> checks) implements TableAlteration {
         public Rename {
             checks = List.copyOf(checks);
@@ -67,9 +71,9 @@ public sealed interface TableAlteration {
     }
 
     /**
-     * Gives the table a primary key, or takes it away; the rows are written anew under their new keys.
+     * Adds or drops the primary key, rewriting the table.
      *
-     * @param columns ordinals, which become NOT NULL; empty for none
+     * @param columns the ordinals of the key columns, which become NOT NULL, or empty to drop the key
      */
     record ChangePrimaryKey(List<Integer> columns, String name) implements TableAlteration {
         public ChangePrimaryKey {

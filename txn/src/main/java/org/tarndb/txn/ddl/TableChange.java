@@ -16,30 +16,34 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * One change of a table's definition. It names what it changes and leaves the rest as it finds it, so an index that was
- * registered meanwhile stays. Those that shift or retype columns say which row schema they were made for; the definition
- * lock sees to it that they meet it.
+ * An incremental, journaled change to a table definition. It preserves everything else, including indexes registered
+ * concurrently. Column changes carry the ID of the row schema that their ordinals refer to, which the table's
+ * definition lock keeps current.
  */
 public sealed interface TableChange {
-    /** @throws TarnException SCHEMA_CHANGED when the table is no longer as the change was made for */
+    /**
+     * Returns the changed definition.
+     *
+     * @throws TarnException SCHEMA_CHANGED if a concurrent change conflicts with this one
+     */
     TableDef applyTo(TableDef table);
 
-    private static TarnException changed(TableDef table, String how) {
-        return new TarnException(
-                ErrorCode.SCHEMA_CHANGED,
-                "table " + table.name() + " " + how + " meanwhile; run the transaction again");
+    private static TarnException conflict(TableDef table, String detail) {
+        return new TarnException(ErrorCode.SCHEMA_CHANGED, "table \"" + table.name() + "\" was altered concurrently")
+                .withDetail(detail)
+                .withHint("Retry the transaction.");
     }
 
     private static void requireSchema(TableDef table, int schemaId) {
         if (table.layout().schemaId() != schemaId) {
-            throw changed(table, "was altered");
+            throw conflict(table, "Its columns have changed.");
         }
     }
 
     /**
-     * A column at the end.
+     * Appends a column.
      *
-     * @param absent what the column is in the rows that there are, in internal form
+     * @param absent the column's value in existing rows, in internal form
      */
     record AddColumn(
             int schemaId, ColumnDef column, @Nullable Object absent) implements TableChange {
@@ -50,19 +54,19 @@ public sealed interface TableChange {
         }
     }
 
-    /** Indexes with the column are dropped before. */
+    /** Drops a column. Dependent indexes must already have been dropped. */
     record DropColumn(int schemaId, int ordinal) implements TableChange {
         @Override
         public TableDef applyTo(TableDef table) {
             requireSchema(table, schemaId);
             for (IndexDef index : table.indexes()) {
                 if (table.entries(index).uses(ordinal)) {
-                    throw changed(table, "got the index " + index.name() + " on the dropped column");
+                    throw conflict(table, "New index \"" + index.name() + "\" uses the dropped column.");
                 }
             }
             for (ForeignKeyDef key : table.foreignKeys()) {
                 if (key.columns().contains(ordinal)) {
-                    throw changed(table, "got the foreign key " + key.name() + " on the dropped column");
+                    throw conflict(table, "New foreign key \"" + key.name() + "\" uses the dropped column.");
                 }
             }
             return TableAlterations.withoutColumn(table, ordinal);
@@ -70,9 +74,9 @@ public sealed interface TableChange {
     }
 
     /**
-     * Another name, default, nullability or type; the type is one as which stored values can be read.
+     * Changes a column's name, default or nullability, or changes its type to a storage-compatible one.
      *
-     * @param shapes the shapes of the indexes whose expressions use the column, by their ids, with its other name
+     * @param shapes the index shapes rewritten for the new column name, by index ID
      */
     record ChangeColumn(int schemaId, int ordinal, ColumnDef column, SortedMap<Long, IndexShape> shapes)
             implements TableChange {
@@ -86,35 +90,35 @@ public sealed interface TableChange {
             if (!table.columns().get(ordinal).name().equals(column.name())) {
                 for (IndexDef index : table.indexes()) {
                     if (table.entries(index).computesFrom(ordinal) && !shapes.containsKey(index.id())) {
-                        throw changed(table, "got the index " + index.name() + ", which uses the renamed column,");
+                        throw conflict(table, "New index \"" + index.name() + "\" uses the renamed column.");
                     }
                 }
             }
             if (!TableAlterations.isReadableAs(table, ordinal, column.type())) {
-                throw changed(table, "got an index on column " + column.name() + ", whose type is changed,");
+                throw conflict(table, "A new index depends on the type of column \"" + column.name() + "\".");
             }
             return TableAlterations.withShapes(TableAlterations.withChangedColumn(table, ordinal, column), shapes);
         }
     }
 
-    /** Of an index, and of one that is being built to replace its entries. */
+    /** Renames an index and any replacement being built for it. */
     record RenameIndex(long indexId, String name) implements TableChange {
         @Override
         public TableDef applyTo(TableDef table) {
             if (table.index(indexId) == null) {
-                throw changed(table, "lost an index that was renamed");
+                throw conflict(table, "The renamed index was dropped.");
             }
             return TableAlterations.withIndexName(table, indexId, name);
         }
     }
 
-    /** Of the primary key, a CHECK constraint or a foreign key. */
+    /** Renames the primary key, a CHECK constraint or a foreign key. */
     record RenameConstraint(String before, String name) implements TableChange {
         @Override
         public TableDef applyTo(TableDef table) {
             TableDef renamed = TableAlterations.withConstraintName(table, before, name);
             if (!hasConstraint(renamed)) {
-                throw changed(table, "lost the constraint " + before + ", which was renamed,");
+                throw conflict(table, "Constraint \"" + before + "\" was dropped.");
             }
             return renamed;
         }
@@ -134,10 +138,10 @@ public sealed interface TableChange {
     }
 
     /**
-     * All rows are written anew: the table is emptied, its indexes with it, and the transaction's delta has the rows.
+     * Empties the table and its indexes. The transaction's write set supplies the rewritten rows.
      *
-     * @param columns as many as there were, perhaps of other types
-     * @param primaryKey ordinals; empty for none
+     * @param columns the same number of columns as before, possibly with new types
+     * @param primaryKey the ordinals of the key columns, or empty
      */
     record Rewrite(int schemaId, List<ColumnDef> columns, List<Integer> primaryKey, String primaryKeyName)
             implements TableChange {
@@ -151,7 +155,7 @@ public sealed interface TableChange {
             requireSchema(table, schemaId);
             for (IndexDef index : table.indexes()) {
                 if (!index.isPublic()) {
-                    throw changed(table, "got the index " + index.name() + ", which is being built,");
+                    throw conflict(table, "New index \"" + index.name() + "\" is being built.");
                 }
             }
             return TableAlterations.rewritten(table, columns, primaryKey, primaryKeyName);

@@ -9,13 +9,12 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableName;
 
 /**
- * A table to be created.
+ * The specification of a new table.
  *
- * @param primaryKey ordinals of the key's columns, all NOT NULL; empty for none
- * @param primaryKeyName the constraint's name
- * @param uniqueConstraints each becomes a unique index
- * @param checks their conditions fit the columns
- * @param options by the names of {@link org.tarndb.storage.catalog.TableOption}, their values checked
+ * @param primaryKey the ordinals of the key columns, which must be NOT NULL, or empty
+ * @param uniqueConstraints the UNIQUE constraints, each of which gets an index
+ * @param checks CHECK constraints already validated against the columns
+ * @param options validated values by {@link org.tarndb.storage.catalog.TableOption} name
  */
 public record TableSpec(
         TableName name,
@@ -35,7 +34,7 @@ public record TableSpec(
         options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
     }
 
-    /** A table without CHECK constraints, foreign keys and options. */
+    /** Specifies a table without CHECK constraints, foreign keys or options. */
     public TableSpec(
             TableName name,
             List<ColumnDef> columns,
@@ -45,12 +44,13 @@ public record TableSpec(
         this(name, columns, primaryKey, primaryKeyName, uniqueConstraints, List.of(), List.of(), new TreeMap<>());
     }
 
-    public TableSpec with(List<CheckDef> someChecks, List<ForeignKeySpec> someForeignKeys) {
+    public TableSpec with(List<CheckDef> newChecks, List<ForeignKeySpec> newForeignKeys) {
         return new TableSpec(
-                name, columns, primaryKey, primaryKeyName, uniqueConstraints, someChecks, someForeignKeys, options);
+                name, columns, primaryKey, primaryKeyName, uniqueConstraints, newChecks, newForeignKeys, options);
     }
 
-    public TableSpec withOptions(SortedMap<String, String> some) {
-        return new TableSpec(name, columns, primaryKey, primaryKeyName, uniqueConstraints, checks, foreignKeys, some);
+    public TableSpec withOptions(SortedMap<String, String> newOptions) {
+        return new TableSpec(
+                name, columns, primaryKey, primaryKeyName, uniqueConstraints, checks, foreignKeys, newOptions);
     }
 }

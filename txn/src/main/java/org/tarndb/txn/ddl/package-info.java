@@ -1,4 +1,7 @@
-/** What schema objects are made from, and the changes of a catalog that a transaction carries. */
+/**
+ * Immutable descriptions of DDL: the specifications that statements submit and the catalog changes that result. The
+ * {@code schema} package executes them.
+ */
 @NullMarked
 package org.tarndb.txn.ddl;
 

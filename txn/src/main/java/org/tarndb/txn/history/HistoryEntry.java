@@ -3,15 +3,15 @@ package org.tarndb.txn.history;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.version.DatabaseVersion;
 
-/** A confirmed version and when it was confirmed. Its history's lock guards what changes. */
+/** A confirmed version with its timestamp. The mutable fields are guarded by the history's monitor. */
 final class HistoryEntry {
     final DatabaseVersion version;
-    /** Since 1970 UTC; later than that of the version before. */
+    /** Microseconds since the Unix epoch; strictly increasing. */
     final long confirmedMicros;
     /** The version that replaced this one; null for the newest. */
     @Nullable
     HistoryEntry next;
-    /** What only this version holds, and none after it; 0 until it is measured. */
+    /** The heap size not shared with the next version, or 0 until measured. */
     long bytes;
 
     HistoryEntry(DatabaseVersion version, long confirmedMicros) {

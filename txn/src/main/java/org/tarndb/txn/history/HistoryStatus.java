@@ -1,12 +1,12 @@
 package org.tarndb.txn.history;
 
 /**
- * What a history holds.
+ * A monitoring snapshot of the version history.
  *
- * @param retentionMicros how long a version is kept after it has been replaced; 0 for not at all
- * @param versions the newest included
- * @param oldestCsn the first CSN that can be read; -1 when there is none
- * @param oldestMicros the first time that can be read, in microseconds since 1970 UTC; -1 when there is none
- * @param bytes what would be freed without it, an estimate
+ * @param retentionMicros how long a superseded version is kept; 0 if history is disabled
+ * @param versions the number of versions, including the current one
+ * @param oldestCsn the oldest readable CSN, or -1
+ * @param oldestMicros the oldest readable time in microseconds since the Unix epoch, or -1
+ * @param bytes the estimated heap size retained only by the history
  */
 public record HistoryStatus(long retentionMicros, int versions, long oldestCsn, long oldestMicros, long bytes) {}

@@ -9,7 +9,7 @@ import org.tarndb.storage.type.SqlType;
 public final class Retention {
     private Retention() {}
 
-    /** In microseconds; 0, for not at all, where nothing is said. */
+    /** Returns the RETENTION database property in microseconds, or 0 if it is not set. */
     public static long micros(Catalog catalog) {
         String text = catalog.property(DatabaseProperty.RETENTION);
         Object micros = text == null ? null : Casts.cast(text, SqlType.VARCHAR, SqlType.INTERVAL_DAY_TIME);

@@ -6,28 +6,28 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 
-/** The heap that a version takes and the next one does not share. */
+/** An estimator of the heap size that a version does not share with its successor. */
 final class VersionBytes {
-    /** The version itself, its place in the history, its arrays of tables. */
-    private static final long VERSION = 256;
+    /** The fixed overhead of a version and its history entry. */
+    private static final long VERSION_BYTES = 256;
 
-    private static final long TABLE = 64;
-    /** A table or index in a catalog's maps; the definitions are shared mostly. */
-    private static final long CATALOG_ENTRY = 128;
+    private static final long TABLE_BYTES = 64;
+    /** The overhead of a table or index in the catalog's maps. The definitions themselves are mostly shared. */
+    private static final long CATALOG_ENTRY_BYTES = 128;
 
     private VersionBytes() {}
 
     static long onlyIn(DatabaseVersion older, DatabaseVersion newer) {
-        long bytes = VERSION;
+        long bytes = VERSION_BYTES;
         for (TableDef table : older.catalog().tables()) {
             TableVersion before = older.table(table.id());
             TableVersion after = newer.table(table.id());
             bytes += Long.BYTES + Integer.BYTES;
             if (before != null && before != after) {
-                bytes += TABLE + onlyIn(before, after == null ? TableVersion.empty() : after);
+                bytes += TABLE_BYTES + onlyIn(before, after == null ? TableVersion.empty() : after);
             }
             if (older.catalog() != newer.catalog()) {
-                bytes += CATALOG_ENTRY * (1 + table.indexes().size());
+                bytes += CATALOG_ENTRY_BYTES * (1 + table.indexes().size());
             }
         }
         return bytes;

@@ -1,7 +1,9 @@
 package org.tarndb.txn.history;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -9,24 +11,24 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.memory.Evictable;
 import org.tarndb.txn.memory.MemoryAccount;
 
 /**
- * The confirmed versions within the database's retention, by CSN. A version is kept until the one after it has been
- * confirmed for as long as the retention, or until its memory is needed. Begins anew each time the database is opened.
- * Thread-safe.
+ * The confirmed versions available for time travel. A version is kept for the retention period after it is superseded,
+ * unless memory runs short. The history is not persistent.
  *
- * <p>Times are the wall clock's, made to grow with each version: where the clock was set back, they run ahead of it.
+ * <p>Timestamps come from the wall clock but are strictly increasing, even if the clock is set back.
  *
- * <p>Threads: versions are added under the commit latch, so this object's lock is held for short whatever the history's
- * length. What takes longer, measuring and dropping, is left to {@link #settle}.
+ * <p>Thread-safe. Versions are added under the commit latch, so this object's monitor is only held briefly. Measuring
+ * and expiring versions is deferred to {@link #settle}.
  */
 public final class VersionHistory implements Evictable {
-    /** How many versions are dropped before the lock is let go, in case somebody waits for it with the latch held. */
-    private static final int DROPS_AT_ONCE = 32;
+    /** The number of versions dropped per hold of the monitor, which bounds the delay for commits. */
+    private static final int DROP_BATCH_SIZE = 32;
 
     private final Clock clock;
     private final MemoryAccount memory;
@@ -38,14 +40,14 @@ public final class VersionHistory implements Evictable {
     @GuardedBy("this")
     private @Nullable HistoryEntry newest;
 
-    /** The first one whose bytes are not known; the newest one's never are. */
+    /** The oldest superseded version that has not been measured. */
     @GuardedBy("this")
     private @Nullable HistoryEntry unmeasured;
 
     @GuardedBy("this")
     private @Nullable Catalog catalog;
 
-    /** No version confirmed later gets an earlier time than this or the same. */
+    /** Future versions get timestamps greater than this. */
     @GuardedBy("this")
     private long lastMicros = Long.MIN_VALUE;
 
@@ -56,9 +58,9 @@ public final class VersionHistory implements Evictable {
     private volatile long retentionMicros;
 
     /**
-     * A history that begins with this version.
+     * Creates a history that begins with {@code start}.
      *
-     * @param retentionOf what the catalog says, in microseconds; 0 for none
+     * @param retentionOf reads the retention period in microseconds from a catalog; 0 disables the history
      */
     public VersionHistory(
             DatabaseVersion start, Clock clock, MemoryAccount memory, ToLongFunction<Catalog> retentionOf) {
@@ -70,8 +72,8 @@ public final class VersionHistory implements Evictable {
     }
 
     /**
-     * Adds the version that was confirmed now. Called under the commit latch, in CSN order. Never fails: for want of
-     * memory the history is forgotten.
+     * Adds a newly confirmed version. Called under the commit latch in CSN order. Clears the history instead of
+     * throwing if the heap is exhausted.
      */
     public synchronized void confirmed(DatabaseVersion version) {
         try {
@@ -82,10 +84,10 @@ public final class VersionHistory implements Evictable {
             if (retentionMicros > 0) {
                 add(version);
             } else if (newest != null) {
-                forget();
+                clear();
             }
         } catch (OutOfMemoryError e) {
-            forget(); // keeping old versions is what it can be short of memory for
+            clear();
         }
     }
 
@@ -104,8 +106,7 @@ public final class VersionHistory implements Evictable {
         newest = entry;
     }
 
-    @GuardedBy("this")
-    private void forget() {
+    private synchronized void clear() {
         entries.clear();
         newest = null;
         unmeasured = null;
@@ -118,78 +119,100 @@ public final class VersionHistory implements Evictable {
     }
 
     /**
-     * The newest version with a CSN up to this one.
+     * Returns the newest version with a CSN of at most {@code csn}.
      *
      * @throws TarnException VERSION_NOT_AVAILABLE
      */
     public DatabaseVersion atCsn(long csn) {
         settle();
         synchronized (this) {
-            HistoryEntry last = requireAny();
+            HistoryEntry last = requireNewest();
             if (csn > last.version.csn()) {
-                throw HistoryErrors.csnNotReached(csn, last.version.csn());
+                throw notAvailable("CSN " + csn + " has not been confirmed yet")
+                        .withDetail("The newest confirmed CSN is " + last.version.csn() + ".");
             }
             Map.Entry<Long, HistoryEntry> found = entries.floorEntry(csn);
             if (found == null) {
-                throw HistoryErrors.csnTooOld(csn, status());
+                throw tooOld("CSN " + csn, status());
             }
             return found.getValue().version;
         }
     }
 
     /**
-     * The newest version confirmed at or before this time. Asked again, the answer is the same: no version is confirmed
-     * at that time or before any more.
+     * Returns the newest version confirmed at or before a time. The result is repeatable, because later commits get
+     * later timestamps.
      *
-     * @param micros since 1970 UTC
+     * @param micros microseconds since the Unix epoch
      * @throws TarnException VERSION_NOT_AVAILABLE
      */
     public DatabaseVersion atTime(long micros) {
         settle();
         synchronized (this) {
-            requireAny();
+            requireNewest();
             long now = Math.max(now(), lastMicros);
             if (micros > now) {
-                throw HistoryErrors.inTheFuture(micros, now);
+                throw notAvailable("time " + toInstant(micros) + " is in the future")
+                        .withDetail("The current time is " + toInstant(now) + ".");
             }
             HistoryStatus status = status();
             if (micros < status.oldestMicros()) {
-                throw HistoryErrors.timeTooOld(micros, status);
+                throw tooOld(toInstant(micros).toString(), status);
             }
             lastMicros = Math.max(lastMicros, micros);
-            return confirmedUpTo(micros).version;
+            return findByTime(micros).version;
         }
     }
 
-    /** Times grow with CSNs: a search by halves over the range of CSNs. */
+    /** Finds a version by binary search over CSNs, which are ordered like the timestamps. */
     @GuardedBy("this")
-    private HistoryEntry confirmedUpTo(long micros) {
+    private HistoryEntry findByTime(long micros) {
         HistoryEntry found = entries.firstEntry().getValue();
         long low = entries.firstKey();
         long high = entries.lastKey();
         while (low <= high) {
             long middle = low + (high - low) / 2;
-            HistoryEntry at = entries.floorEntry(middle).getValue();
-            if (at.confirmedMicros <= micros) {
-                found = at;
+            HistoryEntry candidate = entries.floorEntry(middle).getValue();
+            if (candidate.confirmedMicros <= micros) {
+                found = candidate;
                 low = middle + 1;
             } else {
-                high = at.version.csn() - 1;
+                high = candidate.version.csn() - 1;
             }
         }
         return found;
     }
 
     @GuardedBy("this")
-    private HistoryEntry requireAny() {
+    private HistoryEntry requireNewest() {
         HistoryEntry last = newest;
         if (last == null) {
-            throw retentionMicros == 0 ? HistoryErrors.noRetention() : HistoryErrors.empty();
+            throw retentionMicros == 0
+                    ? notAvailable("time travel is disabled because the retention is zero")
+                            .withHint("Enable it with, for example, SET DATABASE RETENTION INTERVAL '1' HOUR.")
+                    : notAvailable("version history was discarded because the heap is full")
+                            .withDetail("The history restarts with the next commit.");
         }
         return last;
     }
 
-    /** What is held now. */
+    private static TarnException tooOld(String point, HistoryStatus status) {
+        return notAvailable("version as of " + point + " is no longer available")
+                .withDetail(
+                        "The history goes back to CSN " + status.oldestCsn() + " (" + toInstant(status.oldestMicros())
+                                + "), with a retention of " + Duration.of(status.retentionMicros(), ChronoUnit.MICROS)
+                                + ". It restarts when the database is opened.")
+                .withHint("To keep more versions, use SET DATABASE RETENTION or increase memory_limit.");
+    }
+
+    private static TarnException notAvailable(String message) {
+        return new TarnException(ErrorCode.VERSION_NOT_AVAILABLE, message);
+    }
+
+    private static Instant toInstant(long micros) {
+        return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
+    }
+
     public HistoryStatus currentStatus() {
         settle();
         synchronized (this) {
@@ -208,8 +231,8 @@ public final class VersionHistory implements Evictable {
     }
 
     /**
-     * Measures what was added, and drops what is beyond the retention or the memory's limit. To be called after commits,
-     * without the commit latch; takes time in proportion to what was changed since the last call.
+     * Measures new versions and drops those beyond the retention period or the memory limit. Call after a commit,
+     * without the commit latch. The cost is proportional to the changes since the previous call.
      */
     public void settle() {
         if (retentionMicros == 0) {
@@ -218,19 +241,15 @@ public final class VersionHistory implements Evictable {
         try {
             measureAndDrop();
         } catch (OutOfMemoryError e) {
-            forgetForWantOfMemory(); // the commit before is done, and must not seem to have failed
+            clear(); // The preceding commit succeeded and must not appear to fail.
         }
-    }
-
-    private synchronized void forgetForWantOfMemory() {
-        forget();
     }
 
     private void measureAndDrop() {
         for (HistoryEntry entry; (entry = takeUnmeasured()) != null; ) {
             HistoryEntry next = entry.next;
             if (next != null) {
-                measured(entry, VersionBytes.onlyIn(entry.version, next.version));
+                recordSize(entry, VersionBytes.onlyIn(entry.version, next.version));
             }
         }
         boolean more = true;
@@ -253,19 +272,19 @@ public final class VersionHistory implements Evictable {
         return entry;
     }
 
-    private synchronized void measured(HistoryEntry entry, long measuredBytes) {
-        if (entries.get(entry.version.csn()) == entry) { // not dropped meanwhile
+    private synchronized void recordSize(HistoryEntry entry, long measuredBytes) {
+        if (entries.get(entry.version.csn()) == entry) { // It may have been dropped concurrently.
             entry.bytes = measuredBytes;
             setBytes(bytes + measuredBytes);
         }
     }
 
-    /** @return whether there may be more to drop */
+    /** Drops one batch of expired versions and returns whether more may remain. */
     private synchronized boolean dropExpired() {
         long cutoff = now() - retentionMicros;
-        for (int i = 0; i < DROPS_AT_ONCE; i++) {
-            HistoryEntry second = second();
-            if (second == null || second.confirmedMicros > cutoff) {
+        for (int i = 0; i < DROP_BATCH_SIZE; i++) {
+            HistoryEntry secondOldest = secondOldest();
+            if (secondOldest == null || secondOldest.confirmedMicros > cutoff) {
                 return false;
             }
             dropOldest();
@@ -273,9 +292,8 @@ public final class VersionHistory implements Evictable {
         return true;
     }
 
-    /** The version that replaced the oldest one; null when the oldest is the newest. */
     @GuardedBy("this")
-    private @Nullable HistoryEntry second() {
+    private @Nullable HistoryEntry secondOldest() {
         Map.Entry<Long, HistoryEntry> first = entries.firstEntry();
         return first == null ? null : first.getValue().next;
     }
@@ -293,27 +311,27 @@ public final class VersionHistory implements Evictable {
     }
 
     @Override
-    public boolean evict(long wantedBytes) {
-        long left = wantedBytes;
-        boolean any = false;
-        while (left > 0) {
-            long freed = evictSome(left);
+    public boolean evict(long targetBytes) {
+        long remaining = targetBytes;
+        boolean evicted = false;
+        while (remaining > 0) {
+            long freed = evictBatch(remaining);
             if (freed < 0) {
-                return any;
+                return evicted;
             }
-            any = true;
-            left -= freed;
+            evicted = true;
+            remaining -= freed;
         }
-        return any;
+        return evicted;
     }
 
-    /** @return what was freed; -1 when there was nothing to drop */
-    private synchronized long evictSome(long wantedBytes) {
-        if (second() == null) {
+    /** Drops one batch of versions and returns the bytes freed, or -1 if there was nothing to drop. */
+    private synchronized long evictBatch(long targetBytes) {
+        if (secondOldest() == null) {
             return -1;
         }
         long before = bytes;
-        for (int i = 0; i < DROPS_AT_ONCE && before - bytes < wantedBytes && second() != null; i++) {
+        for (int i = 0; i < DROP_BATCH_SIZE && before - bytes < targetBytes && secondOldest() != null; i++) {
             dropOldest();
         }
         return before - bytes;

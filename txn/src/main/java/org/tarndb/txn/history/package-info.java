@@ -1,6 +1,6 @@
 /**
- * Time travel: the versions that were confirmed within the database's retention. They are values that would be garbage
- * otherwise, so keeping one costs a reference, and the memory of what it does not share with the next one.
+ * The version history for time travel. Versions are immutable, so retaining one costs only the tree nodes that it does
+ * not share with its successor.
  */
 @NullMarked
 package org.tarndb.txn.history;

@@ -9,53 +9,52 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
 
 /**
- * The keys of one tree that were read, as disjoint ranges. When there are too many, those with the fewest keys of the tree
- * between them become one. For one thread at a time.
+ * The keys read from one tree, as a bounded set of disjoint ranges. When the bound is exceeded, the ranges with the
+ * fewest keys between them are merged. Not thread-safe.
  */
 final class RangeSet {
     static final int MAX_RANGES = 256;
-    /** Longer ends are cut, so that the range becomes larger. */
+    /** Longer bounds are truncated in the direction that widens the range. */
     static final int MAX_KEY_BYTES = 256;
 
-    /** Single keys are put aside, and sorted in when there are as many or somebody asks: most transactions do not. */
-    private static final int MAX_ASIDE = 64;
+    /** Point reads are buffered and merged lazily, because most transactions never query the set. */
+    private static final int MAX_BUFFERED_KEYS = 64;
 
-    private static final int FIRST_ASIDE = 8;
+    private static final int INITIAL_BUFFER_SIZE = 8;
     private static final byte[] START = {};
-    /** The upper end of a range that has none; compared by reference. */
+    /** The sentinel for an unbounded upper end. Compared by reference. */
     private static final byte[] NO_END = {};
 
     private final Tree<byte[]> tree;
-    /** From the first key of a range to the first key behind it. */
+    /** Maps the inclusive start of each range to its exclusive end. */
     private final TreeMap<byte[], byte[]> ranges = new TreeMap<>(Arrays::compareUnsigned);
 
-    private byte[][] aside = new byte[0][];
-    private int asideCount;
+    private byte[][] buffer = new byte[0][];
+    private int bufferedCount;
 
-    /** @param tree that is read */
     RangeSet(Tree<byte[]> tree) {
         this.tree = tree;
     }
 
     void add(byte[] key) {
-        if (asideCount == MAX_ASIDE) {
-            sortIn();
+        if (bufferedCount == MAX_BUFFERED_KEYS) {
+            flushBuffer();
         }
-        if (asideCount == aside.length) {
-            aside = Arrays.copyOf(aside, Math.max(FIRST_ASIDE, 2 * asideCount));
+        if (bufferedCount == buffer.length) {
+            buffer = Arrays.copyOf(buffer, Math.max(INITIAL_BUFFER_SIZE, 2 * bufferedCount));
         }
-        aside[asideCount++] = key;
+        buffer[bufferedCount++] = key;
     }
 
-    private void sortIn() {
-        for (int i = 0; i < asideCount; i++) {
-            byte[] key = aside[i];
+    private void flushBuffer() {
+        for (int i = 0; i < bufferedCount; i++) {
+            byte[] key = buffer[i];
             Map.Entry<byte[], byte[]> before = ranges.floorEntry(key);
             if (before == null || !isBefore(key, before.getValue())) {
                 insert(key, successor(key));
             }
         }
-        asideCount = 0;
+        bufferedCount = 0;
     }
 
     void add(KeyRange range) {
@@ -66,7 +65,7 @@ final class RangeSet {
                 to == null ? NO_END : range.toInclusive() ? successor(to) : to);
     }
 
-    /** The next byte string in the order of keys. */
+    /** Returns the smallest key greater than {@code key}. */
     private static byte[] successor(byte[] key) {
         return Arrays.copyOf(key, key.length + 1);
     }
@@ -76,7 +75,7 @@ final class RangeSet {
             return;
         }
         byte[] from = start.length > MAX_KEY_BYTES ? Arrays.copyOf(start, MAX_KEY_BYTES) : start;
-        byte[] to = end.length > MAX_KEY_BYTES ? cutUpwards(end) : end;
+        byte[] to = end.length > MAX_KEY_BYTES ? truncateUpperBound(end) : end;
         Map.Entry<byte[], byte[]> before = ranges.floorEntry(from);
         if (before != null && !isBefore(before.getValue(), from)) {
             if (!isBefore(before.getValue(), to)) {
@@ -95,17 +94,17 @@ final class RangeSet {
         }
     }
 
-    private static byte[] cutUpwards(byte[] end) {
-        byte[] cut = KeyRange.successorOfPrefix(Arrays.copyOf(end, MAX_KEY_BYTES));
-        return cut == null ? NO_END : cut;
+    private static byte[] truncateUpperBound(byte[] end) {
+        byte[] truncated = KeyRange.successorOfPrefix(Arrays.copyOf(end, MAX_KEY_BYTES));
+        return truncated == null ? NO_END : truncated;
     }
 
-    /** The first may be an end, the second may be either. */
+    /** Compares two bounds, treating {@link #NO_END} as infinity. */
     private static boolean isBefore(byte[] left, byte[] right) {
         return left != NO_END && (right == NO_END || Arrays.compareUnsigned(left, right) < 0);
     }
 
-    /** Closes half of the gaps, those with the fewest keys; so that it happens seldom. */
+    /** Closes the half of the gaps that contain the fewest keys. Merging in bulk amortizes the cost. */
     private void mergeHalf() {
         List<Map.Entry<byte[], byte[]>> all = new ArrayList<>(ranges.entrySet());
         long[] keysBetween = new long[all.size() - 1];
@@ -116,13 +115,15 @@ final class RangeSet {
         int toClose = keysBetween.length / 2;
         long[] sorted = keysBetween.clone();
         Arrays.sort(sorted);
-        long most = sorted[toClose - 1];
+        long threshold = sorted[toClose - 1];
         int equalToClose = toClose
-                - (int) Arrays.stream(keysBetween).filter(keys -> keys < most).count();
+                - (int) Arrays.stream(keysBetween)
+                        .filter(keys -> keys < threshold)
+                        .count();
         ranges.clear();
         byte[] from = all.get(0).getKey();
         for (int i = 0; i < keysBetween.length; i++) {
-            boolean close = keysBetween[i] < most || (keysBetween[i] == most && equalToClose-- > 0);
+            boolean close = keysBetween[i] < threshold || (keysBetween[i] == threshold && equalToClose-- > 0);
             if (!close) {
                 ranges.put(from, all.get(i).getValue());
                 from = all.get(i + 1).getKey();
@@ -132,14 +133,14 @@ final class RangeSet {
     }
 
     boolean contains(byte[] key) {
-        sortIn();
+        flushBuffer();
         Map.Entry<byte[], byte[]> range = ranges.floorEntry(key);
         return range != null && isBefore(key, range.getValue());
     }
 
-    /** The ranges in order. */
+    /** Returns the ranges in key order. */
     List<KeyRange> toList() {
-        sortIn();
+        flushBuffer();
         List<KeyRange> list = new ArrayList<>(ranges.size());
         ranges.forEach((from, to) -> list.add(new KeyRange(from, true, to == NO_END ? null : to, false)));
         return list;

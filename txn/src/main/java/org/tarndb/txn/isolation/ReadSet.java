@@ -10,19 +10,19 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 
 /**
- * What a serializable transaction has read of its snapshot, and whether that is still so. Used by the transaction's thread
- * alone. Its memory is bounded by the number of tables and indexes read.
+ * The keys and ranges that a serializable transaction has read from its snapshot. Uses bounded memory per table and
+ * index. Not thread-safe.
  */
 public final class ReadSet {
     private static final int MAX_OPEN_SCANS = 32;
-    /** How many changed rows are looked at one by one, and at most under the commit latch. */
-    private static final long FEW_CHANGES = 256;
+    /** The maximum number of changed rows per table that are checked individually, or under the commit latch. */
+    private static final long MAX_ROW_CHECKS = 256;
 
     private final DatabaseVersion snapshot;
     private final List<TableReads> tables = new ArrayList<>();
-    /** Scans that have gone on since what they read was last added. */
+    /** The scans that have advanced since their ranges were last recorded. */
     private final List<ScanReads> openScans = new ArrayList<>();
-    /** The version in which all that was read is known to be as in the snapshot. */
+    /** The newest version against which validation has succeeded. */
     private DatabaseVersion validated;
 
     private boolean open = true;
@@ -32,7 +32,7 @@ public final class ReadSet {
         this.validated = snapshot;
     }
 
-    /** What is read of a table; null when the snapshot does not have it, for then the transaction has created it. */
+    /** Returns the reads of a table, or null if the transaction created the table after its snapshot. */
     public @Nullable TableReads table(long tableId) {
         for (int i = 0; i < tables.size(); i++) {
             if (tables.get(i).tableId() == tableId) {
@@ -54,26 +54,26 @@ public final class ReadSet {
         return open;
     }
 
-    /** Notes a scan that has read something; false when that is of no interest any more. */
+    /** Registers a scan with unrecorded progress. Returns false if the read set is closed. */
     boolean addOpen(ScanReads scan) {
         if (!open) {
             return false;
         }
         if (openScans.size() == MAX_OPEN_SCANS) {
-            addReached();
+            flushScans();
         }
         openScans.add(scan);
         return true;
     }
 
-    private void addReached() {
+    private void flushScans() {
         openScans.forEach(ScanReads::addReached);
         openScans.clear();
     }
 
     /**
-     * Makes sure that all that was read is in this version as it was in the snapshot. May take as long as the reading did:
-     * for use outside the commit latch.
+     * Checks that everything read is unchanged in {@code version}. This may take as long as the reads did, so it should
+     * run outside the commit latch.
      *
      * @throws TarnException SERIALIZATION_FAILURE
      */
@@ -82,17 +82,17 @@ public final class ReadSet {
     }
 
     /**
-     * Does what {@link #validate} does if little has changed since it was called last.
+     * Validates with bounded work, for use under the commit latch.
      *
-     * @return false when too much has changed to look at it under the commit latch; then nothing is known
+     * @return false if too many rows have changed since the last validation to decide
      * @throws TarnException SERIALIZATION_FAILURE
      */
     public boolean validateQuickly(DatabaseVersion version) {
         return check(version, true);
     }
 
-    private boolean check(DatabaseVersion version, boolean quickly) {
-        addReached();
+    private boolean check(DatabaseVersion version, boolean bounded) {
+        flushScans();
         for (TableReads read : tables) {
             long tableId = read.tableId();
             TableVersion from = validated.table(tableId);
@@ -106,11 +106,11 @@ public final class ReadSet {
                 throw TarnException.internal("table " + tableId + " was read but is not in the snapshot's catalog");
             }
             if (from == null || to == null || now == null) {
-                throw dropped(before);
+                throw tableDroppedError(before);
             }
             TableValidation validation = new TableValidation(before, now, read, from, to);
-            if (!validation.byChanges(FEW_CHANGES)) {
-                if (quickly) {
+            if (!validation.byChanges(MAX_ROW_CHECKS)) {
+                if (bounded) {
                     return false;
                 }
                 validation.byRanges();
@@ -120,13 +120,14 @@ public final class ReadSet {
         return true;
     }
 
-    private static TarnException dropped(TableDef table) {
+    private static TarnException tableDroppedError(TableDef table) {
         return new TarnException(
-                ErrorCode.SERIALIZATION_FAILURE,
-                "table " + table.name() + " was dropped since this transaction read it; run the transaction again");
+                        ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent schema change")
+                .withDetail("Table \"" + table.name() + "\" was dropped after this transaction read it.")
+                .withHint("Retry the transaction.");
     }
 
-    /** Nothing more is noted: the transaction has ended, though results of it may still be read. */
+    /** Stops tracking. Result sets may still be read after the transaction has ended. */
     public void close() {
         open = false;
         tables.clear();

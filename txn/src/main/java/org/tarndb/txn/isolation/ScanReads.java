@@ -4,18 +4,18 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.tree.KeyRange;
 
 /**
- * How far a cursor has come: from where it began up to the last key it gave, or the whole range. So a query that takes the
- * first rows of a range has read these alone, with the gaps between them. For one thread at a time.
+ * The part of a range that a scan has consumed. A query that stops early conflicts only with changes up to its last
+ * key. Not thread-safe.
  */
 public final class ScanReads {
     private final ReadSet reads;
     private final RangeSet ranges;
     private final KeyRange range;
     private final boolean descending;
-    private byte @Nullable [] reached;
+    private byte @Nullable [] lastKey;
     private boolean exhausted;
-    /** Whether the read set knows that there is something to be added. */
-    private boolean open;
+    /** Whether this scan is registered with the read set as having unrecorded progress. */
+    private boolean registered;
 
     ScanReads(ReadSet reads, RangeSet ranges, KeyRange range, boolean descending) {
         this.reads = reads;
@@ -24,25 +24,25 @@ public final class ScanReads {
         this.descending = descending;
     }
 
-    /** The cursor has given the entry with this key, and all between the start of the range and it. */
+    /** Records that the scan has consumed the range up to and including the key. */
     public void reached(byte[] key) {
-        reached = key;
-        if (!open) {
-            open = reads.addOpen(this);
+        lastKey = key;
+        if (!registered) {
+            registered = reads.addOpen(this);
         }
     }
 
-    /** The cursor has come to the end of the range. */
+    /** Records that the scan has consumed the whole range. */
     public void exhausted() {
         exhausted = true;
-        if (!open) {
-            open = reads.addOpen(this);
+        if (!registered) {
+            registered = reads.addOpen(this);
         }
     }
 
-    /** Adds what was read so far; the scan may go on, and is open again then. */
+    /** Adds the consumed range to the read set. The scan may continue afterward. */
     void addReached() {
-        byte[] key = reached;
+        byte[] key = lastKey;
         if (exhausted) {
             ranges.add(range);
         } else if (key != null) {
@@ -51,6 +51,6 @@ public final class ScanReads {
                             ? new KeyRange(key, true, range.to(), range.toInclusive())
                             : new KeyRange(range.from(), range.fromInclusive(), key, true));
         }
-        open = false;
+        registered = false;
     }
 }

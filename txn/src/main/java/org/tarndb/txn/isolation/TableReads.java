@@ -8,9 +8,9 @@ import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 
-/** What a transaction has read of one table of its snapshot. For one thread at a time. */
+/** The part of a {@link ReadSet} for one table. Not thread-safe. */
 public final class TableReads {
-    /** The entries read of an index, each with the row it leads to. */
+    /** The ranges read from an index. They also cover the rows that the entries point to. */
     record IndexReads(long indexId, RangeSet entries) {}
 
     private final ReadSet reads;
@@ -30,26 +30,26 @@ public final class TableReads {
         return tableId;
     }
 
-    /** The row with this key was looked for. */
+    /** Records a lookup by row key, whether or not the row exists. */
     public void row(byte[] key) {
         if (reads.isOpen()) {
             rows.add(key);
         }
     }
 
-    /** The table as a whole was read: its rows were counted. */
+    /** Records a read of the whole table, such as a row count. */
     public void allRows() {
         if (reads.isOpen()) {
             rows.add(KeyRange.all());
         }
     }
 
-    /** A scan of rows begins. */
+    /** Starts tracking a table scan. */
     public ScanReads scan(KeyRange range, boolean descending) {
         return new ScanReads(reads, rows, range, descending);
     }
 
-    /** A scan of an index's entries, and of the rows they lead to, begins. */
+    /** Starts tracking an index scan. */
     public ScanReads scan(long indexId, KeyRange range, boolean descending) {
         return new ScanReads(reads, entriesOf(indexId), range, descending);
     }
@@ -68,7 +68,7 @@ public final class TableReads {
     private Tree<byte[]> treeOf(long indexId) {
         IndexVersion index = table.index(indexId);
         if (index == null) {
-            throw TarnException.internal("index " + indexId + " is read that the snapshot does not have");
+            throw TarnException.internal("index " + indexId + " is not in the read snapshot");
         }
         return index.entries();
     }

@@ -19,22 +19,22 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.isolation.TableReads.IndexReads;
 
 /**
- * Compares what was read of a table in two of its versions. There are two ways with one outcome: to look whether each
- * changed row was read, or whether each range read has changed.
+ * The validation of one table's reads between two versions. The two strategies are equivalent: {@link #byChanges} looks
+ * up each changed row in the read set, and {@link #byRanges} searches each read range for changes.
  */
 final class TableValidation {
     private final TableDef table;
     private final TableReads reads;
     private final TableVersion from;
     private final TableVersion to;
-    /** In the order of the reads' indexes. */
+    /** Parallel to {@code reads.indexes()}. */
     private final List<IndexEntries> entries;
-    /** An index that was read is gone, or keys are made in another way: every row counts as read. */
+    /** Whether every row counts as read, because a scanned index was dropped or the key encoding changed. */
     private final boolean wholeTable;
 
     /**
-     * @param before the table as it was when it was read
-     * @param now the table as it is in {@code to}
+     * @param before the table definition in the read snapshot
+     * @param now the table definition in {@code to}
      */
     TableValidation(TableDef before, TableDef now, TableReads reads, TableVersion from, TableVersion to) {
         this.table = now;
@@ -50,8 +50,8 @@ final class TableValidation {
     }
 
     private static boolean hasAllIndexes(TableDef now, List<IndexReads> read) {
-        for (IndexReads each : read) {
-            IndexDef index = now.index(each.indexId());
+        for (IndexReads indexReads : read) {
+            IndexDef index = now.index(indexReads.indexId());
             if (index == null || !index.isPublic()) {
                 return false;
             }
@@ -62,12 +62,12 @@ final class TableValidation {
     private static IndexEntries entries(TableDef table, long indexId) {
         IndexDef index = table.index(indexId);
         if (index == null) {
-            throw TarnException.internal("index " + indexId + " of table " + table.name() + " is gone");
+            throw TarnException.internal("index " + indexId + " of table " + table.name() + " does not exist");
         }
         return table.entries(index);
     }
 
-    /** Whether keys are encoded as before: columns may have been added behind the others. */
+    /** Returns whether the key encoding is unchanged. Appended columns do not affect it. */
     private static boolean hasSameKeys(TableDef before, TableDef now) {
         if (before == now) {
             return true;
@@ -83,17 +83,17 @@ final class TableValidation {
     }
 
     /**
-     * Looks at the rows that differ.
+     * Checks each changed row against the read set.
      *
-     * @return false when there are more of them than the budget allows; then nothing is known
+     * @return false if validation stopped because more than {@code budget} rows changed
      * @throws TarnException SERIALIZATION_FAILURE
      */
     boolean byChanges(long budget) {
-        long left = budget;
+        long remaining = budget;
         DiffCursor<byte[]> changes = Tree.diff(from.rows(), to.rows());
         while (changes.next()) {
             check(changes.key(), changes.before(), changes.after());
-            if (--left < 0) {
+            if (--remaining < 0) {
                 return false;
             }
         }
@@ -102,13 +102,13 @@ final class TableValidation {
 
     private void check(byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
         if (wholeTable || reads.rows().contains(key)) {
-            throw changedRow(key);
+            throw rowConflict(key);
         }
         for (int i = 0; i < entries.size(); i++) {
             RangeSet read = reads.indexes().get(i).entries();
             IndexEntries index = entries.get(i);
             if (isRead(read, index, before, key) || isRead(read, index, after, key)) {
-                throw changed("row " + table.describeKey(key) + ", found by index " + index + ",");
+                throw conflict("row " + table.describeKey(key) + " in index \"" + index + "\"");
             }
         }
     }
@@ -119,7 +119,7 @@ final class TableValidation {
     }
 
     /**
-     * Looks at the ranges that were read.
+     * Checks each read range for changes.
      *
      * @throws TarnException SERIALIZATION_FAILURE
      */
@@ -139,7 +139,7 @@ final class TableValidation {
     private void checkRange(KeyRange range) {
         DiffCursor<byte[]> changes = Tree.diff(from.rows(), to.rows(), range);
         if (changes.next()) {
-            throw changedRow(changes.key());
+            throw rowConflict(changes.key());
         }
     }
 
@@ -147,9 +147,9 @@ final class TableValidation {
         Tree<byte[]> before = entriesIn(from, index);
         DiffCursor<byte[]> changes = Tree.diff(before, entriesIn(to, index), range);
         while (changes.next()) {
-            // Entries that were made anew have other arrays of the same bytes.
+            // Compare contents, because REINDEX creates new arrays with equal bytes.
             if (!Arrays.equals(changes.before(), changes.after())) {
-                throw changed(index, changes.key());
+                throw conflict(index, changes.key());
             }
         }
         // The entries are the same; a row may have changed in columns that are not in the index.
@@ -157,7 +157,7 @@ final class TableValidation {
         while (read.next()) {
             byte[] rowKey = index.rowKey(read);
             if (from.rows().get(rowKey) != to.rows().get(rowKey)) {
-                throw changed(index, read.key());
+                throw conflict(index, read.key());
             }
         }
     }
@@ -170,27 +170,29 @@ final class TableValidation {
         return found.entries();
     }
 
-    private TarnException changedRow(byte[] key) {
-        if (wholeTable) { // the key may be one of either version, and so of either encoding
+    private TarnException rowConflict(byte[] key) {
+        if (wholeTable) { // The key's encoding is unknown, so the message cannot show it.
             return new TarnException(
-                    ErrorCode.SERIALIZATION_FAILURE,
-                    "could not serialize: table " + table.name()
-                            + ", which this transaction has read, got other rows and other keys or indexes since; run"
-                            + " the transaction again");
+                            ErrorCode.SERIALIZATION_FAILURE,
+                            "could not serialize access due to concurrent schema change")
+                    .withDetail("The rows and the keys or indexes of table \"" + table.name()
+                            + "\" changed after this transaction read it.")
+                    .withHint("Retry the transaction.");
         }
-        return changed("row " + table.describeKey(key));
+        return conflict("row " + table.describeKey(key));
     }
 
-    private TarnException changed(IndexEntries index, byte[] entry) {
+    private TarnException conflict(IndexEntries index, byte[] entry) {
         byte[] key = Arrays.copyOf(entry, index.keyLength(entry));
-        return changed("key " + index.describe(key) + " of index " + index);
+        return conflict("key " + index.describe(key) + " in index \"" + index + "\"");
     }
 
-    private TarnException changed(String what) {
+    private TarnException conflict(String object) {
         return new TarnException(
-                ErrorCode.SERIALIZATION_FAILURE,
-                "could not serialize: " + what + " of table " + table.name()
-                        + " was read by this transaction, as present or as absent, and changed by another one since;"
-                        + " run the transaction again");
+                        ErrorCode.SERIALIZATION_FAILURE,
+                        "could not serialize access due to read/write dependencies among transactions")
+                .withDetail("Another transaction changed " + object + " of table \"" + table.name()
+                        + "\", which this transaction has read or searched for.")
+                .withHint("Retry the transaction.");
     }
 }

@@ -3,19 +3,19 @@ package org.tarndb.txn.lock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One owner's hold on one key. Its mode and its place among the entry's holders are guarded by the entry's stripe, its
- * place in the owner's list follows the owner's thread rule.
+ * A lock held by one owner on one key. It is a node in two linked lists: the key's holders, guarded by the stripe like
+ * the mode, and the owner's locks, confined as described in {@link LockOwner}.
  */
 final class Grant {
     private final LockOwner owner;
     private final LockEntry entry;
     private LockMode mode;
 
-    /** The next holder of the same key; for the entry alone. */
+    /** The next holder of the same key. Managed by {@link LockEntry}. */
     @Nullable
     Grant nextHolder;
 
-    /** What the owner took before this. */
+    /** The lock that the owner acquired before this one. */
     private @Nullable Grant older;
 
     Grant(LockOwner owner, LockEntry entry, LockMode mode) {

@@ -6,12 +6,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 
-/** One key's holders and its queue. Not thread-safe: guarded by its stripe. */
+/** The holders and the wait queue of one key. Guarded by its stripe. */
 final class LockEntry {
     private final LockKey key;
     private @Nullable Grant holders;
 
-    /** An upgrade first, then the rest in order of arrival; null until somebody waits. */
+    /** Waiting requests: an upgrade first, then the others in arrival order. Allocated lazily. */
     private @Nullable List<LockRequest> queue;
 
     LockEntry(LockKey key) {
@@ -36,9 +36,9 @@ final class LockEntry {
         return holders == null && queue().isEmpty();
     }
 
-    /** Whether the owner may have the mode now. An upgrade does not stand back for the queue. */
+    /** Returns whether the mode can be granted now. An upgrade bypasses the queue. */
     boolean isFree(LockOwner owner, LockMode mode, boolean upgrade) {
-        return isFreeOfHolders(owner, mode) && (upgrade || isFreeOfRequests(mode, queue().size()));
+        return isCompatibleWithHolders(owner, mode) && (upgrade || isCompatibleWithQueue(mode, queue().size()));
     }
 
     void addHolder(LockOwner owner, LockMode mode) {
@@ -51,27 +51,26 @@ final class LockEntry {
         grant.owner().push(grant);
     }
 
-    void removeHolder(Grant leaving) {
+    void removeHolder(Grant released) {
         Grant previous = null;
-        for (Grant grant = holders; grant != leaving; grant = grant.nextHolder) {
+        for (Grant grant = holders; grant != released; grant = grant.nextHolder) {
             if (grant == null) {
-                throw TarnException.internal("The lock on " + key + " is released by an owner that does not hold it");
+                throw TarnException.internal("lock on " + key + " is released by an owner that does not hold it");
             }
             previous = grant;
         }
         if (previous == null) {
-            holders = leaving.nextHolder;
+            holders = released.nextHolder;
         } else {
-            previous.nextHolder = leaving.nextHolder;
+            previous.nextHolder = released.nextHolder;
         }
-        leaving.nextHolder = null;
+        released.nextHolder = null;
     }
 
     /**
-     * Adds a request that cannot be granted now.
+     * Queues a request that cannot be granted now.
      *
-     * @param upgrade whether its owner holds the key already. There is never a second one waiting: each would wait for
-     *     the other to release
+     * @param upgrade whether the owner already holds the key. At most one upgrade waits, because two would deadlock.
      */
     void enqueue(LockRequest request, boolean upgrade) {
         if (queue == null) {
@@ -80,25 +79,21 @@ final class LockEntry {
         queue.add(upgrade ? 0 : queue.size(), request);
     }
 
-    /** Whether it was there. */
+    /** Removes a request and returns whether it was queued. */
     boolean dequeue(LockRequest request) {
         return queue != null && queue.remove(request);
     }
 
-    /**
-     * Grants every request that has nobody left to wait for.
-     *
-     * @return how many of them are new holders
-     */
+    /** Grants all unblocked requests and returns the number of new holders, excluding upgrades. */
     int grantFree() {
         int newHolders = 0;
         for (int i = 0; i < queue().size(); ) {
             LockRequest request = queue().get(i);
-            if (isFreeOfHolders(request.owner(), request.mode()) && isFreeOfRequests(request.mode(), i)) {
+            if (isCompatibleWithHolders(request.owner(), request.mode()) && isCompatibleWithQueue(request.mode(), i)) {
                 queue().remove(i);
                 newHolders += grant(request);
             } else if (request.mode() == LockMode.EXCLUSIVE) {
-                break; // whatever is behind it waits for it
+                break; // An exclusive request blocks all later requests.
             } else {
                 i++;
             }
@@ -118,8 +113,8 @@ final class LockEntry {
     }
 
     /**
-     * Gives the owners that a waiting request waits for: holders first, then those ahead of it, nearest first. Those
-     * ahead of an exclusive request that is itself ahead are left out: it waits for them.
+     * Visits the owners that block a request: conflicting holders, then conflicting earlier requests, nearest first.
+     * Stops at an exclusive request, which itself waits for all requests before it.
      */
     void forEachBlocker(LockRequest request, Consumer<LockOwner> action) {
         for (Grant grant = holders; grant != null; grant = grant.nextHolder) {
@@ -153,7 +148,7 @@ final class LockEntry {
         return queue == null ? List.of() : queue;
     }
 
-    private boolean isFreeOfHolders(LockOwner owner, LockMode mode) {
+    private boolean isCompatibleWithHolders(LockOwner owner, LockMode mode) {
         for (Grant grant = holders; grant != null; grant = grant.nextHolder) {
             if (grant.owner() != owner && !grant.mode().isCompatibleWith(mode)) {
                 return false;
@@ -162,7 +157,7 @@ final class LockEntry {
         return true;
     }
 
-    private boolean isFreeOfRequests(LockMode mode, int end) {
+    private boolean isCompatibleWithQueue(LockMode mode, int end) {
         for (int i = 0; i < end; i++) {
             if (!queue().get(i).mode().isCompatibleWith(mode)) {
                 return false;

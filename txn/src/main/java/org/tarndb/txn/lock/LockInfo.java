@@ -3,11 +3,10 @@ package org.tarndb.txn.lock;
 import java.util.List;
 
 /**
- * A lock held or waited for, as it was when it was looked at.
+ * A snapshot of a held or requested lock.
  *
- * @param mode for a request that waits, what the owner will hold once it is granted
- * @param granted whether it is held; otherwise it is waited for
- * @param waitsFor who must let go before it is granted, holders and earlier requests; empty when it is granted
+ * @param mode the held mode, or the mode that the owner will hold once the request is granted
+ * @param waitsFor the blocking owners; empty if the lock is granted
  */
 public record LockInfo(LockKey key, LockOwner owner, LockMode mode, boolean granted, List<LockOwner> waitsFor) {
     public LockInfo {

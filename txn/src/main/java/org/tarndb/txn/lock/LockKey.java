@@ -6,22 +6,22 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** What is locked. Two are equal when kind, object and the bytes of the key are. */
+/** The identity of a lockable object. Compared by value. */
 @Immutable
 public final class LockKey {
-    /** The kinds of things that can be locked. */
+    /** The kind of object, which determines the meaning of the object ID and the key bytes. */
     public enum Kind {
-        /** A table as a whole; the object is the table. */
+        /** A whole table, identified by table ID. */
         TABLE,
-        /** A row, present or not; the object is the table, the key its encoded primary key. */
+        /** A row, which need not exist, identified by table ID and row key. */
         ROW,
-        /** A key of a unique index, present or not; the object is the index, the key its encoded columns. */
+        /** A unique key, which need not exist, identified by index ID and encoded columns. */
         UNIQUE_KEY,
-        /** A name in the catalog, taken or not; the key is the name in UTF-8. */
+        /** A catalog name, which need not exist, identified by namespace and UTF-8 name. */
         NAME,
         /**
-         * A primary key that foreign keys may refer to, apart from the row that has it: changes of the row's other columns
-         * and rows that begin to refer to it don't meet. The object is the table.
+         * A primary key value as the target of foreign keys. It is separate from the row lock, so that inserting a
+         * referencing row does not conflict with updating non-key columns of the referenced row.
          */
         PRIMARY_KEY
     }
@@ -31,12 +31,12 @@ public final class LockKey {
     private final Kind kind;
     private final long objectId;
 
-    @SuppressWarnings("Immutable") // never written after construction, by contract of the factories
+    @SuppressWarnings("Immutable") // The factory methods forbid modifying the array.
     private final byte[] key;
 
     private final int hash;
 
-    @SuppressWarnings("EnumOrdinal") // unlike an enum's hash code, the same in each run
+    @SuppressWarnings("EnumOrdinal") // Unlike an enum's hash code, the ordinal is reproducible.
     private LockKey(Kind kind, long objectId, byte[] key) {
         this.kind = kind;
         this.objectId = objectId;
@@ -48,38 +48,26 @@ public final class LockKey {
         return new LockKey(Kind.TABLE, tableId, NO_KEY);
     }
 
-    /**
-     * A row.
-     *
-     * @param primaryKey encoded; not copied, must not be changed
-     */
+    /** Returns the key for a row. The array is not copied and must not be modified. */
     public static LockKey row(long tableId, byte[] primaryKey) {
         return new LockKey(Kind.ROW, tableId, primaryKey);
     }
 
     /**
-     * A key of a unique index.
+     * Returns the key for a unique index value.
      *
-     * @param indexColumns encoded, without the primary key that follows them in the index; not copied, must not be changed
+     * @param indexColumns the encoded columns without the row key; not copied and must not be modified
      */
     public static LockKey uniqueKey(long indexId, byte[] indexColumns) {
         return new LockKey(Kind.UNIQUE_KEY, indexId, indexColumns);
     }
 
-    /**
-     * A primary key as others refer to it.
-     *
-     * @param primaryKey encoded; not copied, must not be changed
-     */
+    /** Returns the key for a referenced primary key value. The array is not copied and must not be modified. */
     public static LockKey primaryKey(long tableId, byte[] primaryKey) {
         return new LockKey(Kind.PRIMARY_KEY, tableId, primaryKey);
     }
 
-    /**
-     * A name.
-     *
-     * @param namespace tells apart names that may be equal: a schema's id, or 0
-     */
+    /** Returns the key for a name. Equal names in different namespaces do not conflict. */
     public static LockKey name(long namespace, String name) {
         return new LockKey(Kind.NAME, namespace, name.getBytes(StandardCharsets.UTF_8));
     }
@@ -88,12 +76,12 @@ public final class LockKey {
         return kind;
     }
 
-    /** The id of the table, the index or the name space, by kind. */
+    /** Returns the table ID, index ID or namespace, depending on the kind. */
     public long objectId() {
         return objectId;
     }
 
-    /** The bytes of the key, empty for a table; not a copy, must not be changed. */
+    /** Returns the key bytes, which are empty for a table and must not be modified. */
     public byte[] key() {
         return key;
     }
@@ -113,7 +101,7 @@ public final class LockKey {
         return hash;
     }
 
-    /** For logs and tests; what users read comes from the lock table's describer. */
+    /** Returns a debugging representation. Error messages use the lock table's describer instead. */
     @Override
     public String toString() {
         return switch (kind) {

@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** What those read whose lock was not granted. Called without latches: it asks owners what they run. */
+/** The errors for failed lock requests. Calls back into owners, so no latch may be held. */
 final class LockMessages {
-    private static final int NAMED_BLOCKERS = 4;
+    private static final int MAX_LISTED_BLOCKERS = 4;
 
     private final Function<LockKey, String> describer;
 
@@ -18,64 +18,63 @@ final class LockMessages {
     }
 
     /**
-     * A deadlock.
+     * Creates a deadlock error.
      *
-     * @param cycle the victim's request first; each waits for the owner of the next, the last for the victim
+     * @param cycle the requests in the cycle, starting with the victim's; each waits for the owner of the next
      */
     TarnException deadlock(List<LockRequest> cycle) {
-        StringBuilder story = new StringBuilder("Deadlock: ");
+        StringBuilder detail = new StringBuilder("Wait cycle: ");
         for (int i = 0; i < cycle.size(); i++) {
             LockRequest request = cycle.get(i);
             LockOwner blocker = cycle.get((i + 1) % cycle.size()).owner();
-            story.append(i == 0 ? "" : ", and ")
+            detail.append(i == 0 ? "" : "; ")
                     .append(request.owner().describe())
                     .append(" waits for ")
                     .append(describer.apply(request.entry().key()))
-                    .append(" behind ")
+                    .append(", blocked by ")
                     .append(blocker.describe());
         }
-        story.append(". This transaction is the victim: roll it back and run it again");
-        return new TarnException(ErrorCode.DEADLOCK_DETECTED, story.toString());
+        detail.append('.');
+        return new TarnException(ErrorCode.DEADLOCK_DETECTED, "deadlock detected")
+                .withDetail(detail.toString())
+                .withHint("Retry the transaction.");
     }
 
     TarnException timeout(LockKey key, LockMode mode, long timeoutNanos, List<LockOwner> blockers) {
-        return new TarnException(
-                ErrorCode.LOCK_TIMEOUT,
-                "Could not lock " + describer.apply(key) + " " + name(mode) + " within "
-                        + TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + " ms: it waited for " + describe(blockers)
-                        + ". Run the transaction again, or raise the lock timeout");
+        return new TarnException(ErrorCode.LOCK_TIMEOUT, "canceling statement due to lock timeout")
+                .withDetail("Waited " + TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + " ms for " + name(mode)
+                        + " lock on " + describer.apply(key) + ", blocked by " + describe(blockers) + ".")
+                .withHint("Retry the transaction or increase lock_timeout.");
     }
 
     TarnException notAvailable(LockKey key, List<LockOwner> blockers) {
-        return new TarnException(
-                ErrorCode.LOCK_NOT_AVAILABLE,
-                "Could not lock " + describer.apply(key) + " without waiting: it is locked by " + describe(blockers)
-                        + ". Run the statement again later, or without NOWAIT");
+        return new TarnException(ErrorCode.LOCK_NOT_AVAILABLE, "could not obtain lock on " + describer.apply(key))
+                .withDetail("Blocked by " + describe(blockers) + ".")
+                .withHint("Retry the statement later, or omit NOWAIT.");
     }
 
     TarnException interrupted(LockKey key, List<LockOwner> blockers, InterruptedException cause) {
         return new TarnException(
-                ErrorCode.INTERRUPTED,
-                "The thread was interrupted while it waited for " + describer.apply(key) + " behind "
-                        + describe(blockers) + ". The statement did nothing; clear the interrupt and run it again",
-                cause);
+                        ErrorCode.INTERRUPTED, "interrupted while waiting for lock on " + describer.apply(key), cause)
+                .withDetail("Blocked by " + describe(blockers) + ".")
+                .withHint("Clear the thread's interrupt status and retry the statement.");
     }
 
     private static String describe(List<LockOwner> blockers) {
         String named = blockers.stream()
                 .distinct()
-                .limit(NAMED_BLOCKERS)
+                .limit(MAX_LISTED_BLOCKERS)
                 .map(LockOwner::describe)
                 .collect(Collectors.joining(", "));
-        long unnamed = blockers.stream().distinct().count() - NAMED_BLOCKERS;
+        long unnamed = blockers.stream().distinct().count() - MAX_LISTED_BLOCKERS;
         return unnamed > 0 ? named + " and " + unnamed + " more" : named;
     }
 
     private static String name(LockMode mode) {
         return switch (mode) {
-            case SHARED -> "shared";
-            case INTENTION_EXCLUSIVE -> "for writing";
-            case EXCLUSIVE -> "exclusively";
+            case SHARED -> "a shared";
+            case INTENTION_EXCLUSIVE -> "an intention exclusive";
+            case EXCLUSIVE -> "an exclusive";
         };
     }
 }

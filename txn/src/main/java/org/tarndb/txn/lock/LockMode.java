@@ -1,33 +1,25 @@
 package org.tarndb.txn.lock;
 
-/** How a lock is held. */
+/** The mode in which a lock is held or requested. */
 public enum LockMode {
-    /** Others may hold the object shared too, and nobody changes it: a row that must stay, a table that is copied. */
+    /** Prevents modification of the object. Compatible only with itself. */
     SHARED,
-    /** On a table: this owner changes some of its rows, and locks those one by one. */
+    /** Held on a table by a transaction that locks individual rows. Compatible only with itself. */
     INTENTION_EXCLUSIVE,
-    /** Nobody else holds the object in any mode. */
+    /** Conflicts with every mode. */
     EXCLUSIVE;
 
-    private static final boolean[][] COMPATIBLE = {
-        // SHARED, INTENTION_EXCLUSIVE, EXCLUSIVE
-        {true, false, false}, // SHARED
-        {false, true, false}, // INTENTION_EXCLUSIVE
-        {false, false, false}, // EXCLUSIVE
-    };
-
-    /** Whether two owners may hold one object in these modes at the same time. */
-    @SuppressWarnings("EnumOrdinal") // the index into the table above
+    /** Returns whether two owners may hold these modes on the same object. */
     public boolean isCompatibleWith(LockMode other) {
-        return COMPATIBLE[ordinal()][other.ordinal()];
+        return this == other && this != EXCLUSIVE;
     }
 
-    /** The weakest mode that grants what both do: what an owner holds after it asked for the one and then the other. */
+    /** Returns the weakest mode that covers both modes. */
     public LockMode and(LockMode other) {
         return this == other ? this : EXCLUSIVE;
     }
 
-    /** Whether an owner that holds this mode has all that the other would give it. */
+    /** Returns whether this mode is at least as strong as the other. */
     public boolean covers(LockMode other) {
         return and(other) == this;
     }

@@ -3,11 +3,10 @@ package org.tarndb.txn.lock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction as the lock table sees it, with the list of what it holds.
+ * A holder of locks, usually a transaction.
  *
- * <p>Threads: calls to the lock table for one owner come from one thread at a time, and what one did happens before what
- * the next does; so a rollback may come from another thread than the statements. While the owner waits, the thread that
- * grants the lock adds to the list; the grant happens before the owner's thread goes on.
+ * <p>Lock table calls for one owner must not be concurrent. They may come from different threads if they are ordered by
+ * happens-before. While the owner waits, the granting thread updates the owner's lock list before waking it.
  */
 public abstract class LockOwner {
     private final long id;
@@ -23,18 +22,18 @@ public abstract class LockOwner {
         return id;
     }
 
-    /** Who this is, in short; as for {@link #describe}. */
+    /** Returns a short name. Must be thread-safe and must not block. */
     public String name() {
         return Long.toString(id);
     }
 
     /**
-     * Who this is and what it runs, for the messages of those that wait for it: for instance {@code transaction 17
-     * running UPDATE t SET a = 1}. Called by any thread at any time, without latches; must not block.
+     * Returns a description for error messages, such as {@code transaction 1-17 running UPDATE t SET a = 1}. Must be
+     * thread-safe and must not block.
      */
     public abstract String describe();
 
-    /** How many locks it holds; for its own thread. */
+    /** Returns the number of locks held. Only the owner's thread may call this method. */
     public final int heldCount() {
         return heldCount;
     }
@@ -45,7 +44,7 @@ public abstract class LockOwner {
         heldCount++;
     }
 
-    /** Takes the whole list: the newest lock, each leading to the one before it. */
+    /** Detaches the lock list and returns its head, the newest lock. */
     final @Nullable Grant takeAll() {
         Grant all = newest;
         newest = null;
@@ -53,7 +52,7 @@ public abstract class LockOwner {
         return all;
     }
 
-    /** Takes the newest lock off the list; null when there is none. */
+    /** Removes and returns the newest lock, or returns null if none is held. */
     final @Nullable Grant takeNewest() {
         Grant taken = newest;
         if (taken != null) {

@@ -2,29 +2,25 @@ package org.tarndb.txn.lock;
 
 import org.tarndb.storage.env.Signal;
 
-/** A request that waits. */
+/** A queued lock request. */
 final class LockRequest {
     private final LockOwner owner;
     private final LockEntry entry;
     private final LockMode mode;
     private final Signal signal = new Signal();
 
-    /** Made before it is needed, so that granting takes no memory. */
-    private final Grant grantToGive;
+    /** Preallocated so that granting cannot run out of memory. */
+    private final Grant pendingGrant;
 
     /** Guarded by the entry's stripe. */
     private boolean granted;
 
-    /**
-     * A request.
-     *
-     * @param mode what the owner will hold once it is granted, together with what it holds already
-     */
+    /** @param mode the requested mode combined with any mode that the owner already holds */
     LockRequest(LockOwner owner, LockEntry entry, LockMode mode) {
         this.owner = owner;
         this.entry = entry;
         this.mode = mode;
-        this.grantToGive = new Grant(owner, entry, mode);
+        this.pendingGrant = new Grant(owner, entry, mode);
     }
 
     LockOwner owner() {
@@ -40,10 +36,10 @@ final class LockRequest {
     }
 
     Grant grantToGive() {
-        return grantToGive;
+        return pendingGrant;
     }
 
-    /** Set when the request is granted, or when the owner should look whether it was cancelled. */
+    /** Returns the signal that is set when the request is granted or canceled. */
     Signal signal() {
         return signal;
     }

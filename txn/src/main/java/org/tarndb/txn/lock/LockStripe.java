@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 
-/** A share of the lock table's keys under one latch, which is this object's monitor. Nothing here blocks. */
+/** A hash partition of the lock table, guarded by its own monitor. No method waits for a lock. */
 @ThreadSafe
 final class LockStripe {
     @GuardedBy("this")
@@ -18,7 +18,6 @@ final class LockStripe {
     @GuardedBy("this")
     private int heldCount;
 
-    /** Takes the lock if nobody stands in the way; never waits. */
     synchronized boolean tryAcquire(LockOwner owner, LockKey key, LockMode mode) {
         LockEntry entry = entries.get(key);
         if (entry == null) {
@@ -37,57 +36,52 @@ final class LockStripe {
             heldCount++;
             return true;
         }
-        LockMode wanted = held.mode().and(mode);
-        if (wanted != held.mode()) {
-            if (!entry.isFree(owner, wanted, true)) {
+        LockMode combined = held.mode().and(mode);
+        if (combined != held.mode()) {
+            if (!entry.isFree(owner, combined, true)) {
                 return false;
             }
-            held.strengthen(wanted);
+            held.strengthen(combined);
         }
         return true;
     }
 
-    /** Takes the lock, or puts a request into the key's queue and returns it. */
+    /** Acquires the lock and returns null, or queues a request and returns it. */
     synchronized @Nullable LockRequest acquireOrEnqueue(LockOwner owner, LockKey key, LockMode mode) {
         if (tryAcquire(owner, key, mode)) {
             return null;
         }
         LockEntry entry = entries.get(key);
         if (entry == null) {
-            throw TarnException.internal("L1: the key " + key + " is not free but nobody holds it");
+            throw TarnException.internal("lock on " + key + " is unavailable but has no holder");
         }
         Grant held = entry.holder(owner);
-        LockMode wanted = held == null ? mode : held.mode().and(mode);
-        LockRequest request = new LockRequest(owner, entry, wanted);
+        LockMode combined = held == null ? mode : held.mode().and(mode);
+        LockRequest request = new LockRequest(owner, entry, combined);
         entry.enqueue(request, held != null);
         return request;
     }
 
-    /** Takes the lock, or gives those that stand in the way. */
+    /** Acquires the lock and returns an empty list, or returns the blocking owners. */
     synchronized List<LockOwner> acquireOrBlockers(LockOwner owner, LockKey key, LockMode mode) {
         LockRequest request = acquireOrEnqueue(owner, key, mode);
         return request == null ? List.of() : withdraw(request);
     }
 
-    /** Ends a hold, and grants what became free. Takes no memory: it is what ends a transaction that had too little. */
+    /** Releases a lock and grants unblocked requests. Does not allocate, so rollback works when the heap is full. */
     synchronized void release(Grant grant) {
         LockEntry entry = grant.entry();
         entry.removeHolder(grant);
         heldCount--;
-        settle(entry);
+        grantWaiters(entry);
     }
 
-    /**
-     * Takes a request out of its queue, unless it was granted before.
-     *
-     * @return whom it waited for; empty when it was granted
-     */
+    /** Dequeues a request and returns its blockers, or returns an empty list if it was already granted. */
     synchronized List<LockOwner> withdraw(LockRequest request) {
         try {
             List<LockOwner> blockers = blockersOf(request);
             if (blockers.isEmpty() && !request.isGranted()) {
-                throw TarnException.internal(
-                        "L2: a request for " + request.entry().key() + " waited for nobody");
+                throw TarnException.internal("request for " + request.entry().key() + " is waiting but has no blocker");
             }
             return blockers;
         } finally {
@@ -95,14 +89,14 @@ final class LockStripe {
         }
     }
 
-    /** Takes a request out of its queue, unless it was granted before. Takes no memory. */
+    /** Dequeues a request unless it was already granted. Does not allocate. */
     synchronized void drop(LockRequest request) {
         if (!request.isGranted() && request.entry().dequeue(request)) {
-            settle(request.entry());
+            grantWaiters(request.entry());
         }
     }
 
-    /** Whom a request waits for; empty when it was granted. */
+    /** Returns the owners that block a request, or an empty list if it was granted. */
     synchronized List<LockOwner> blockersOf(LockRequest request) {
         if (request.isGranted()) {
             return List.of();
@@ -131,7 +125,7 @@ final class LockStripe {
     }
 
     @GuardedBy("this")
-    private void settle(LockEntry entry) {
+    private void grantWaiters(LockEntry entry) {
         heldCount += entry.grantFree();
         if (entry.isUnused()) {
             entries.remove(entry.key());

@@ -13,11 +13,10 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The locks of one database. Thread-safe, under the rule for one owner's calls that {@link LockOwner} states.
+ * The lock manager of a database. Thread-safe, provided that calls for one {@link LockOwner} are not concurrent.
  *
- * <p>Latches, in the order they are taken: the {@link WaitGraph}, only by those that begin or end a wait; then one
- * {@link LockStripe}. Both are held for a moment and nobody waits, calls an owner or runs a describer while holding
- * one. A caller may hold no latch of its own in {@link #acquire}; in the other methods it may.
+ * <p>The latch order is the {@link WaitGraph}, needed only to begin or end a wait, and then one {@link LockStripe}.
+ * Neither is held while blocking or running a callback. Callers of {@link #acquire} must not hold a latch.
  */
 @ThreadSafe
 public final class LockTable {
@@ -25,77 +24,75 @@ public final class LockTable {
 
     private final Clock clock;
     private final Waits waits;
-    private final LockMessages messages;
+    private final LockMessages errors;
     private final LockStripe[] stripes;
     private final WaitGraph graph = new WaitGraph();
 
     /**
-     * An empty table.
+     * Creates an empty lock table.
      *
-     * @param describer names a key in messages, for instance {@code row (7, 'x') of table T}; called without latches, by
-     *     any thread
+     * @param describer formats a key for error messages; must be thread-safe
      */
     public LockTable(Clock clock, Waits waits, Function<LockKey, String> describer) {
         this.clock = clock;
         this.waits = waits;
-        this.messages = new LockMessages(describer);
+        this.errors = new LockMessages(describer);
         this.stripes = Stream.generate(LockStripe::new).limit(1L << STRIPE_BITS).toArray(LockStripe[]::new);
     }
 
     /**
-     * Takes a lock, and waits for it if need be. An owner that holds the key already gets the mode that covers both. A
-     * lock that was granted before the wait's time ran out, or before it was cancelled or interrupted, counts as granted.
+     * Acquires or upgrades a lock, waiting if necessary. If a grant races with a timeout, cancellation or interrupt,
+     * the grant wins. After a failure the owner keeps the locks that it already holds.
      *
-     * @param timeoutNanos how long to wait at most; 0 fails at once, {@link Waits#NO_DEADLINE} waits without limit
-     * @param cancellation ends the wait at once
-     * @throws TarnException DEADLOCK_DETECTED when this wait would close a cycle of waits; LOCK_TIMEOUT; INTERRUPTED,
-     *     with the thread's flag set; or the cancellation's reason. The owner keeps what it holds.
+     * @param timeoutNanos the maximum wait; 0 to fail immediately, {@link Waits#NO_DEADLINE} for no limit
+     * @throws TarnException DEADLOCK_DETECTED, LOCK_TIMEOUT, INTERRUPTED (with the interrupt status set) or the
+     *     cancellation error
      */
     public void acquire(LockOwner owner, LockKey key, LockMode mode, long timeoutNanos, Cancellation cancellation) {
         cancellation.throwIfCancelled();
         LockStripe stripe = stripeOf(key);
-        // A lock of a short transaction is free again soon. Nobody passes those who wait already, so nobody starves.
+        // Spin first, since most locks are held briefly. Spinning never overtakes queued requests.
         if (!stripe.tryAcquire(owner, key, mode)
                 && (timeoutNanos == 0 || !waits.spin(() -> stripe.tryAcquire(owner, key, mode)))) {
             waitFor(stripe, owner, key, mode, timeoutNanos, cancellation);
         }
     }
 
-    /** Takes a lock if that needs no wait: for NOWAIT and SKIP LOCKED. An owner may upgrade what it holds. */
+    /** Acquires or upgrades a lock if that is possible without waiting, and returns whether it succeeded. */
     public boolean tryAcquire(LockOwner owner, LockKey key, LockMode mode) {
         return stripeOf(key).tryAcquire(owner, key, mode);
     }
 
     /**
-     * Takes a lock if that needs no wait, and fails otherwise, naming who holds it.
+     * Acquires a lock without waiting.
      *
-     * @throws TarnException LOCK_NOT_AVAILABLE
+     * @throws TarnException LOCK_NOT_AVAILABLE, listing the blockers
      */
     public void acquireNow(LockOwner owner, LockKey key, LockMode mode) {
         List<LockOwner> blockers = stripeOf(key).acquireOrBlockers(owner, key, mode);
         if (!blockers.isEmpty()) {
-            throw messages.notAvailable(key, blockers);
+            throw errors.notAvailable(key, blockers);
         }
     }
 
-    /** Gives back the lock that the owner took last, and wakes those whose turn it is. The owner must not be waiting. */
+    /** Releases the owner's most recently acquired lock. The owner must not be waiting. */
     public void releaseNewest(LockOwner owner) {
         Grant newest = owner.takeNewest();
         if (newest == null || owner.isWaiting()) {
-            throw TarnException.internal("The last lock of " + owner.describe() + " cannot be released");
+            throw TarnException.internal("cannot release the newest lock of " + owner.describe());
         }
         stripeOf(newest.entry().key()).release(newest);
     }
 
-    /** Whether the owner holds the key in this mode or in one that covers it. */
+    /** Returns whether the owner holds the key in this mode or a stronger one. */
     public boolean holds(LockOwner owner, LockKey key, LockMode mode) {
         return stripeOf(key).holds(owner, key, mode);
     }
 
-    /** Releases all that an owner holds and wakes those whose turn it is. The owner must not be waiting. */
+    /** Releases all of the owner's locks. The owner must not be waiting. */
     public void releaseAll(LockOwner owner) {
         if (owner.isWaiting()) {
-            throw TarnException.internal("The locks of " + owner.describe() + " are released while it waits for one");
+            throw TarnException.internal("cannot release the locks of " + owner.describe() + " while it is waiting");
         }
         for (Grant grant = owner.takeAll(); grant != null; ) {
             Grant older = grant.older();
@@ -104,17 +101,17 @@ public final class LockTable {
         }
     }
 
-    /** The locks held now, each counted once for each holder; 0 when no transaction is active. */
+    /** Returns the number of granted locks, counting each holder separately. */
     public long heldCount() {
         return Stream.of(stripes).mapToLong(LockStripe::heldCount).sum();
     }
 
-    /** The owners that wait now. */
+    /** Returns the number of waiting owners. */
     public int waitingCount() {
         return graph.waitingCount();
     }
 
-    /** All that is held and waited for; a key's holders and queue fit together, different keys are read one by one. */
+    /** Returns all held and requested locks. The result is consistent per key, but not across keys. */
     public List<LockInfo> snapshot() {
         List<LockInfo> infos = new ArrayList<>();
         for (LockStripe stripe : stripes) {
@@ -123,7 +120,7 @@ public final class LockTable {
         return infos;
     }
 
-    /** The keys the table remembers: those held or waited for, so 0 when no transaction is active. */
+    /** Returns the number of keys that are held or requested. */
     int keyCount() {
         return IntStream.range(0, stripes.length)
                 .map(i -> stripes[i].keyCount())
@@ -157,17 +154,17 @@ public final class LockTable {
             return;
         }
         if (interrupt != null) {
-            throw messages.interrupted(key, blockers, interrupt);
+            throw errors.interrupted(key, blockers, interrupt);
         }
         cancellation.throwIfCancelled();
-        throw messages.timeout(key, mode, timeoutNanos, blockers);
+        throw errors.timeout(key, mode, timeoutNanos, blockers);
     }
 
     private WaitGraph.@Nullable Wait begin(LockStripe stripe, LockOwner owner, LockKey key, LockMode mode) {
         try {
             return graph.begin(stripe, owner, key, mode);
         } catch (WaitGraph.DeadlockException e) {
-            throw messages.deadlock(e.cycle());
+            throw errors.deadlock(e.cycle());
         }
     }
 
@@ -175,7 +172,7 @@ public final class LockTable {
         return timeoutNanos >= Waits.NO_DEADLINE / 2 ? Waits.NO_DEADLINE : clock.nanoTime() + timeoutNanos;
     }
 
-    /** Fibonacci hashing: the high bits of the product depend on all bits, and leave the low ones to the stripe's map. */
+    /** Selects a stripe from the high bits of a Fibonacci hash, because the stripe's map uses the low bits. */
     private LockStripe stripeOf(LockKey key) {
         return stripes[(key.hashCode() * 0x9E3779B9) >>> (Integer.SIZE - STRIPE_BITS)];
     }

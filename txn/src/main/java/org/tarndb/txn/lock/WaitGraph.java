@@ -11,29 +11,28 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who waits for which request, and the search for waits that would never end.
+ * The wait-for graph and its deadlock detector.
  *
- * <p>Every wait begins and ends under this object's latch; locks are granted and released without it. A search is exact
- * all the same. It reads the edges one stripe at a time, but an owner that waits neither releases nor takes anything,
- * and no owner begins or gives up a wait during the search; so once an owner on the path is seen waiting for the next,
- * it goes on waiting until the next one releases, which one that waits does not. A cycle found is therefore there as a
- * whole, and a cycle that forms is found by the wait that closes it.
+ * <p>Waits begin and end under this object's monitor, while locks are granted and released without it. Detection is
+ * still exact although it reads one stripe at a time. No wait begins or is abandoned during a search, and a waiting
+ * owner releases nothing, so an edge to a waiting owner cannot disappear. Every cycle found is therefore real, and
+ * every cycle is found by the wait that closes it.
  *
- * <p>Latch order: this, then a stripe.
+ * <p>The latch order is this object, then a stripe.
  */
 @ThreadSafe
 final class WaitGraph {
     @GuardedBy("this")
     private final Map<LockOwner, Wait> waits = new HashMap<>();
 
-    /** A request that waits, and the stripe that guards it. */
+    /** A queued request and the stripe that guards it. */
     record Wait(LockStripe stripe, LockRequest request) {}
 
     /**
-     * Takes the lock or begins to wait for it.
+     * Acquires the lock or registers a wait for it.
      *
-     * @return the wait, to be ended by {@link #end}; null when the lock was taken
-     * @throws DeadlockException when the wait would close a cycle; it has not begun then
+     * @return the wait, which must be passed to {@link #end}, or null if the lock was acquired
+     * @throws DeadlockException if the wait would close a cycle; the wait is not registered
      */
     synchronized @Nullable Wait begin(LockStripe stripe, LockOwner owner, LockKey key, LockMode mode)
             throws DeadlockException {
@@ -41,7 +40,7 @@ final class WaitGraph {
         if (request == null) {
             return null;
         }
-        boolean begun = false;
+        boolean registered = false;
         try {
             Wait wait = new Wait(stripe, request);
             waits.put(owner, wait);
@@ -50,33 +49,29 @@ final class WaitGraph {
             if (!cycle.isEmpty()) {
                 throw new DeadlockException(cycle);
             }
-            begun = true;
+            registered = true;
             return wait;
         } finally {
-            if (!begun) {
-                forget(stripe, request);
+            if (!registered) {
+                removeWait(stripe, request);
             }
         }
     }
 
-    /** Leaves no trace of a wait, whatever cut it short; takes no memory. */
+    /** Removes a wait from the queue and the graph. Does not allocate. */
     @GuardedBy("this")
-    private void forget(LockStripe stripe, LockRequest request) {
+    private void removeWait(LockStripe stripe, LockRequest request) {
         stripe.drop(request);
         request.owner().setWaiting(false);
         waits.remove(request.owner());
     }
 
-    /**
-     * Ends a wait, whether it was granted or is given up.
-     *
-     * @return whom it still waited for; empty when the lock is granted
-     */
+    /** Ends a wait and returns the remaining blockers, or an empty list if the lock was granted. */
     synchronized List<LockOwner> end(Wait wait) {
         try {
             return wait.stripe().withdraw(wait.request());
         } finally {
-            forget(wait.stripe(), wait.request());
+            removeWait(wait.stripe(), wait.request());
         }
     }
 
@@ -84,7 +79,7 @@ final class WaitGraph {
         return waits.size();
     }
 
-    /** The shortest cycle through a wait, as the requests along it, the given one first; empty when there is none. */
+    /** Returns the requests on the shortest cycle through {@code start}, or an empty list if there is none. */
     @GuardedBy("this")
     private List<LockRequest> findCycle(Wait start) {
         Map<Wait, Wait> reachedFrom = new HashMap<>();
@@ -111,7 +106,7 @@ final class WaitGraph {
         return path;
     }
 
-    /** A wait that would never end. */
+    /** Signals that a wait would close a cycle. */
     static final class DeadlockException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -122,7 +117,7 @@ final class WaitGraph {
             this.cycle = cycle;
         }
 
-        /** The victim's request first; each one waits for the owner of the next, and the last for the victim. */
+        /** Returns the requests in the cycle, starting with the victim's. Each waits for the owner of the next. */
         List<LockRequest> cycle() {
             return cycle;
         }

@@ -1,17 +1,21 @@
 /**
- * The lock table: who holds which table, row, unique key or name, who waits for it, and which wait would never end.
+ * Locks on tables, rows, unique keys and catalog names, with deadlock detection.
  *
- * <p>Locks are held to the end of the transaction: rolling back to a savepoint or restarting a statement keeps them.
- * Readers take none. Requests for one key are served in the order they came, except that an owner that already holds the
- * key and wants it in a stronger mode goes before those that hold nothing.
+ * <p>A transaction holds its locks until it prepares or rolls back. Rolling back to a savepoint or restarting a
+ * statement keeps them. Plain reads take no locks. Requests for a key are served in arrival order, except that upgrades
+ * go first.
  *
- * <p>A request waits for exactly these: the other holders whose mode is incompatible with its own, and the requests
- * ahead of it in the key's queue whose mode is. The wait-for graph has these edges and no others, so there is a deadlock
- * if and only if the graph has a cycle; it is looked for each time a wait begins, and the owner whose wait closes it is
- * the victim.
+ * <p>A request waits for incompatible holders and for incompatible requests ahead of it. These are the edges of the
+ * wait-for graph, which is searched whenever a wait begins. The owner that closes a cycle is the victim.
  *
- * <p>Invariants, asserted here and in the tests: L1 no two holders of a key are incompatible; L2 no request waits that
- * has nobody to wait for; L3 the wait-for graph has no cycle; L4 when no owner holds anything, the table is empty.
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>L1: The holders of a key are mutually compatible.
+ *   <li>L2: Every waiting request has a blocker.
+ *   <li>L3: The wait-for graph is acyclic.
+ *   <li>L4: The table is empty when no locks are held.
+ * </ul>
  */
 @NullMarked
 package org.tarndb.txn.lock;

@@ -1,12 +1,8 @@
 package org.tarndb.txn.memory;
 
-/** Memory that is given up when somebody needs it. */
+/** A holder of memory that can be reclaimed under pressure. */
 @FunctionalInterface
 public interface Evictable {
-    /**
-     * Gives up at least this many bytes, if it holds as many, and reports to the account what is left.
-     *
-     * @return whether anything was given up
-     */
+    /** Tries to free at least {@code bytes}, updates the account, and returns whether anything was freed. */
     boolean evict(long bytes);
 }

@@ -5,14 +5,14 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * What a database's transactions and its history hold, against the limit. All sizes are estimates of heap, in bytes.
+ * The memory budget shared by a database's transactions and version history. All sizes are estimated heap bytes.
  * Thread-safe.
  */
 public final class MemoryAccount {
-    /** The last eighth of the limit is for transactions that hold little, so that a big one can't stop the others. */
-    private static final int SMALL_SHARE = 8;
-    /** A transaction with more than this share of the limit is a big one. */
-    private static final int BIG = 16;
+    /** One eighth of the limit is reserved for small transactions, so that a large one cannot starve them. */
+    private static final int RESERVE_DIVISOR = 8;
+    /** A transaction is large if it holds more than one sixteenth of the limit. */
+    private static final int LARGE_TRANSACTION_DIVISOR = 16;
 
     private final long limitBytes;
     private final AtomicLong transactionBytes = new AtomicLong();
@@ -20,25 +20,23 @@ public final class MemoryAccount {
     private volatile Evictable history = bytes -> false;
     private volatile Evictable cache = bytes -> false;
 
-    /** @param limitBytes positive */
     public MemoryAccount(long limitBytes) {
         if (limitBytes <= 0) {
-            throw new IllegalArgumentException("a memory limit of " + limitBytes + " bytes");
+            throw new IllegalArgumentException("memory limit must be positive: " + limitBytes);
         }
         this.limitBytes = limitBytes;
     }
 
-    /** What to evict from when memory is short. */
+    /** Sets the version history, which is evicted before a reservation fails. */
     public void setHistory(Evictable evictable) {
         history = evictable;
     }
 
-    /** What to evict from before that: something that only saves time, whose size is not counted. */
+    /** Sets a cache that is evicted before the history. Its size does not count toward the limit. */
     public void setCache(Evictable evictable) {
         cache = evictable;
     }
 
-    /** Evicts what only saves time: memory is short. */
     public void evictCache(long bytes) {
         cache.evict(bytes);
     }
@@ -47,7 +45,7 @@ public final class MemoryAccount {
         return limitBytes;
     }
 
-    /** Held by transactions that are in progress, or prepared and not confirmed; 0 when there are none. */
+    /** Returns the memory held by in-progress and prepared transactions. */
     public long transactionBytes() {
         return transactionBytes.get();
     }
@@ -56,32 +54,33 @@ public final class MemoryAccount {
         return historyBytes;
     }
 
-    /** Notes what the history holds now. It may be more than there is room for: then it is to evict. */
+    /** Updates the size of the history. The caller must evict any {@link #excessBytes}. */
     public void setHistoryBytes(long bytes) {
         historyBytes = bytes;
     }
 
-    /** How much the history has to give up for all to be within the limit, or 0. */
+    /** Returns the amount by which usage exceeds the limit, or 0. */
     public long excessBytes() {
         return Math.max(0, transactionBytes.get() + historyBytes - limitBytes);
     }
 
     /**
-     * Takes memory for a transaction, evicting history for it.
+     * Reserves memory, evicting the cache and history if necessary, and returns whether it succeeded.
      *
-     * @param held what the transaction holds already
-     * @return false when there is not as much
+     * @param held the amount that the transaction has already reserved
      */
     boolean tryReserve(long bytes, long held) {
-        long ceiling = held + bytes > limitBytes / BIG ? limitBytes - limitBytes / SMALL_SHARE : limitBytes;
+        long ceiling = held + bytes > limitBytes / LARGE_TRANSACTION_DIVISOR
+                ? limitBytes - limitBytes / RESERVE_DIVISOR
+                : limitBytes;
         while (true) {
-            long others = transactionBytes.get();
-            long missing = others + historyBytes + bytes - ceiling;
+            long used = transactionBytes.get();
+            long missing = used + historyBytes + bytes - ceiling;
             if (missing <= 0) {
-                if (transactionBytes.compareAndSet(others, others + bytes)) {
+                if (transactionBytes.compareAndSet(used, used + bytes)) {
                     return true;
                 }
-            } else if (others + bytes > ceiling || !(cache.evict(missing) || history.evict(missing))) {
+            } else if (used + bytes > ceiling || !(cache.evict(missing) || history.evict(missing))) {
                 return false;
             }
         }
@@ -89,20 +88,19 @@ public final class MemoryAccount {
 
     void release(long bytes) {
         if (transactionBytes.addAndGet(-bytes) < 0) {
-            throw TarnException.internal("more memory was given back than was taken");
+            throw TarnException.internal("released more memory than was reserved");
         }
     }
 
     TarnException exceeded(long bytes, long held) {
-        return new TarnException(
-                ErrorCode.OUT_OF_MEMORY,
-                "the transaction holds " + text(held) + " of changes and locks and the statement needs "
-                        + text(bytes) + " more, but the database's transactions may hold no more than "
-                        + text(limitBytes) + " in all and hold " + text(transactionBytes.get())
-                        + "; commit more often, or raise memory_limit");
+        return new TarnException(ErrorCode.OUT_OF_MEMORY, "transaction memory limit exceeded")
+                .withDetail("The transaction holds " + formatSize(held) + " and needs " + formatSize(bytes)
+                        + " more. All transactions together hold " + formatSize(transactionBytes.get())
+                        + ", and the limit is " + formatSize(limitBytes) + ".")
+                .withHint("Commit more often or increase memory_limit.");
     }
 
-    private static String text(long bytes) {
+    private static String formatSize(long bytes) {
         long kilobytes = (bytes + 1023) >> 10;
         return kilobytes < 10 << 10 ? kilobytes + " KB" : (kilobytes >> 10) + " MB";
     }

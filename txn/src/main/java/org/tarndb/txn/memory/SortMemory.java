@@ -1,11 +1,8 @@
 package org.tarndb.txn.memory;
 
-/**
- * Memory that a sort takes from the account while it runs. Where there is less than it wants it takes less, and spills
- * earlier; the least is always there. For one thread.
- */
+/** A memory reservation for a sort. Under pressure the sort gets less and spills earlier. Not thread-safe. */
 public final class SortMemory implements AutoCloseable {
-    /** What a sort may have even if the account has nothing. */
+    /** The budget that a sort gets even if the account is exhausted. */
     static final long LEAST_BYTES = 1 << 20;
 
     private final MemoryAccount account;
@@ -18,23 +15,19 @@ public final class SortMemory implements AutoCloseable {
         this.reserved = reserved;
     }
 
-    /**
-     * Takes memory until it is closed.
-     *
-     * @param wanted bytes, positive
-     */
-    public static SortMemory take(MemoryAccount account, long wanted) {
-        long bytes = wanted;
+    /** Reserves up to {@code requestedBytes}, halving the request until it fits. */
+    public static SortMemory take(MemoryAccount account, long requestedBytes) {
+        long bytes = requestedBytes;
         while (bytes > LEAST_BYTES) {
             if (account.tryReserve(bytes, 0)) {
                 return new SortMemory(account, bytes, bytes);
             }
             bytes /= 2;
         }
-        return new SortMemory(account, Math.min(wanted, LEAST_BYTES), 0);
+        return new SortMemory(account, Math.min(requestedBytes, LEAST_BYTES), 0);
     }
 
-    /** What the sort may take. */
+    /** Returns the granted budget. */
     public long bytes() {
         return bytes;
     }

@@ -1,11 +1,8 @@
 package org.tarndb.txn.memory;
 
-/**
- * What one transaction holds. It takes from the account somewhat more than it needs, so that a statement of many rows
- * seldom asks. Used by one thread at a time.
- */
+/** A transaction's memory reservation. Reserves ahead to limit contention on the shared account. Not thread-safe. */
 public final class TransactionMemory {
-    private static final long PAGE = 4 << 10;
+    private static final long PAGE_BYTES = 4 << 10;
 
     private final MemoryAccount account;
     private long reserved;
@@ -15,9 +12,9 @@ public final class TransactionMemory {
     }
 
     /**
-     * Makes sure that as much is taken as the transaction is about to hold.
+     * Ensures that at least {@code bytes} are reserved in total.
      *
-     * @throws org.tarndb.storage.error.TarnException OUT_OF_MEMORY; then it has what it had
+     * @throws org.tarndb.storage.error.TarnException OUT_OF_MEMORY; the reservation is unchanged
      */
     public void hold(long bytes) {
         if (bytes > reserved) {
@@ -26,7 +23,7 @@ public final class TransactionMemory {
     }
 
     private void grow(long bytes) {
-        long ahead = rounded(bytes + bytes / 4);
+        long ahead = roundUp(bytes + bytes / 4);
         long target = account.tryReserve(ahead - reserved, reserved) ? ahead : bytes;
         if (target != ahead && !account.tryReserve(bytes - reserved, reserved)) {
             throw account.exceeded(bytes - reserved, reserved);
@@ -34,16 +31,15 @@ public final class TransactionMemory {
         reserved = target;
     }
 
-    /** Gives back what is beyond this, but for a little. Never fails. */
+    /** Shrinks the reservation to {@code bytes}, rounded up to a page. */
     public void shrinkTo(long bytes) {
-        long target = rounded(bytes);
+        long target = roundUp(bytes);
         if (target < reserved) {
             account.release(reserved - target);
             reserved = target;
         }
     }
 
-    /** Gives all back. */
     public void release() {
         if (reserved > 0) {
             account.release(reserved);
@@ -51,7 +47,7 @@ public final class TransactionMemory {
         }
     }
 
-    private static long rounded(long bytes) {
-        return (bytes + PAGE - 1) / PAGE * PAGE;
+    private static long roundUp(long bytes) {
+        return (bytes + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES;
     }
 }

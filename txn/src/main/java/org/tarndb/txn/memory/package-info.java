@@ -1,7 +1,6 @@
 /**
- * The memory of a database that grows with what its users leave open: changes of transactions, locks, and versions kept
- * for time travel. One account has one limit. What can be given up, the history, goes before a transaction has to fail;
- * a transaction that fails gives back what its statement took, and the others go on.
+ * Memory accounting for write sets, locks, index sorts and the version history, which share one limit. History is
+ * evicted first. If that is not enough, only the statement that needs the memory fails.
  */
 @NullMarked
 package org.tarndb.txn.memory;

@@ -4,8 +4,8 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicas that do not exist: what they acknowledge is said by calls. It stands in for a network where a program wants to
- * see what it does when commits wait, time out or come back unknown. Thread-safe.
+ * A simulated quorum whose replicas acknowledge records on request. Use it to test how an application handles commits
+ * that wait or time out. Thread-safe.
  */
 public final class LocalQuorum implements Quorum {
     @GuardedBy("this")
@@ -17,33 +17,33 @@ public final class LocalQuorum implements Quorum {
     @GuardedBy("this")
     private long appendedCsn = Long.MIN_VALUE;
 
-    /** @see QuorumCounter#QuorumCounter */
+    /** Creates a quorum that requires acknowledgments from {@code needed} out of {@code replicas} replicas. */
     public LocalQuorum(int replicas, int needed) {
         this.counter = new QuorumCounter(replicas, needed);
     }
 
-    /** One replica acknowledges all up to a CSN. What follows from it has happened on return. */
+    /** Acknowledges all records up to a CSN for a replica, numbered from 0, and notifies the listener. */
     public void acknowledge(int replica, long csn) {
-        Listener told;
+        Listener target;
         long reached;
         synchronized (this) {
             counter.acknowledge(replica, csn);
             reached = counter.reached();
-            told = listener;
+            target = listener;
         }
-        if (told != null && reached > Long.MIN_VALUE) {
-            told.reached(reached);
+        if (target != null && reached > Long.MIN_VALUE) {
+            target.reached(reached);
         }
     }
 
-    /** The CSN of the last record that was handed over; {@code Long.MIN_VALUE} before the first. */
+    /** Returns the CSN of the last appended record, or {@code Long.MIN_VALUE} if there is none. */
     public synchronized long appendedCsn() {
         return appendedCsn;
     }
 
     @Override
-    public synchronized void start(Listener toldOfAcknowledgements) {
-        listener = toldOfAcknowledgements;
+    public synchronized void start(Listener newListener) {
+        listener = newListener;
     }
 
     @Override

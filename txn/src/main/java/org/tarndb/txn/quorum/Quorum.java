@@ -1,32 +1,30 @@
 package org.tarndb.txn.quorum;
 
 /**
- * Replicas that get the journal's records and acknowledge them. What a quorum decides is told apart from what it has: the
- * pipeline makes the decision durable by a record of its own, so a quorum that forgets, or reports late, does no harm.
+ * A set of replicas that acknowledge journal records. The commit pipeline journals its own decision for each
+ * synchronous commit, so lost or late acknowledgments do not affect correctness.
  *
- * <p>Threads: {@link #appended} comes under the commit latch and must neither wait nor throw; the listener may be called
- * from any thread, also from within {@code appended}.
+ * <p>{@link #appended} runs under the commit latch and must not block or throw. The listener may be called from any
+ * thread, including from within that method.
  */
 public interface Quorum extends AutoCloseable {
-    /** Hears how far the quorum is. */
+    /** A receiver of acknowledgments. */
     @FunctionalInterface
     interface Listener {
-        /**
-         * A quorum has all records up to this CSN. A CSN that is not greater than in an earlier call is ignored.
-         */
+        /** Reports that a quorum holds all records up to the CSN. Repeated or lower CSNs are ignored. */
         void reached(long csn);
     }
 
-    /** Begins; called once, before all else. */
+    /** Starts the quorum. Called once, before any other method. */
     void start(Listener listener);
 
     /**
-     * A record was handed to the local journal, and is to be replicated: CSNs ascend. It may still be refused or rolled
-     * back; of the latter a later record tells.
+     * Reports that a record was appended to the local journal and should be replicated. CSNs are ascending. The record
+     * may still fail to become durable, or be canceled by a later rollback record.
      */
     void appended(long csn);
 
-    /** The database closes: nothing more is appended, and what is reported is ignored. */
+    /** Stops the quorum when the database closes. Later acknowledgments are ignored. */
     @Override
     void close();
 }

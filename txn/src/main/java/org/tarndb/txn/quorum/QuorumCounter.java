@@ -2,35 +2,32 @@ package org.tarndb.txn.quorum;
 
 import java.util.Arrays;
 
-/**
- * Counts acknowledgements: each replica has all up to a CSN of its own, and what {@code needed} of them have is reached.
- * Not thread-safe.
- */
+/** A tracker of the highest CSN that enough replicas have acknowledged. Not thread-safe. */
 public final class QuorumCounter {
     private final long[] acknowledged;
     private final int needed;
 
     /**
-     * Nothing is acknowledged.
+     * Creates a counter with no acknowledgments.
      *
-     * @param replicas how many there are, the local journal not counted
-     * @param needed how many of them must have a record; from 1 to {@code replicas}
+     * @param replicas the number of replicas, excluding the local journal
+     * @param needed the quorum size, from 1 to {@code replicas}
      */
     public QuorumCounter(int replicas, int needed) {
         if (needed < 1 || needed > replicas) {
-            throw new IllegalArgumentException("a quorum of " + needed + " of " + replicas + " replicas");
+            throw new IllegalArgumentException("quorum size must be between 1 and " + replicas + ": " + needed);
         }
         this.acknowledged = new long[replicas];
         Arrays.fill(acknowledged, Long.MIN_VALUE);
         this.needed = needed;
     }
 
-    /** A replica has all up to this CSN; one that it had before changes nothing. */
+    /** Records that a replica holds all records up to the CSN. Stale acknowledgments are ignored. */
     public void acknowledge(int replica, long csn) {
         acknowledged[replica] = Math.max(acknowledged[replica], csn);
     }
 
-    /** The CSN up to which enough replicas have all; {@code Long.MIN_VALUE} for none. */
+    /** Returns the highest CSN acknowledged by a quorum, or {@code Long.MIN_VALUE} if there is none. */
     public long reached() {
         long[] sorted = acknowledged.clone();
         Arrays.sort(sorted);

@@ -1,7 +1,4 @@
-/**
- * Who must have a synchronous transaction's record before it is confirmed: replicas that acknowledge what the journal was
- * given, and the rule that counts them. The commit pipeline sees {@link org.tarndb.txn.quorum.Quorum} alone.
- */
+/** The interface through which replicas acknowledge synchronous commits, and helpers for implementing it. */
 @NullMarked
 package org.tarndb.txn.quorum;
 

@@ -3,10 +3,10 @@ package org.tarndb.txn.recovery;
 import java.nio.file.Path;
 
 /**
- * A finished backup.
+ * A completed backup.
  *
- * @param directory absolute; can be opened as a database
- * @param csn the backup holds all that commits up to this one did, and nothing else
- * @param sizeBytes what its rows and index entries take
+ * @param directory the absolute path, which can be opened as a database
+ * @param csn the CSN of the last commit in the backup
+ * @param sizeBytes the size of the stored rows and index entries
  */
 public record BackupResult(Path directory, long csn, long sizeBytes) {}

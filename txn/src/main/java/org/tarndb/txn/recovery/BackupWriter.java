@@ -12,21 +12,19 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.Origin;
 
 /**
- * Writes a confirmed version as a database of its own: a checkpoint and an empty journal, with a new database id, so that
- * files of the two can't be mixed up. A version is a value, so no writer waits.
+ * Writes a confirmed version as a standalone database: a checkpoint and an empty journal. The copy gets a new database
+ * ID, so its files cannot be confused with the original's. Does not block writers.
  */
 public final class BackupWriter {
     private BackupWriter() {}
 
     /**
-     * Writes a backup; durable on return. If that fails what was written is deleted as far as possible; what is left, also
-     * by a crash, is refused when it is opened.
+     * Writes a backup, which is durable on return. After a failure, partial output is deleted where possible. An
+     * incomplete backup cannot be opened.
      *
-     * @param state confirmed
-     * @param target is missing or empty
-     * @param cancellation looked at now and then
-     * @throws org.tarndb.storage.error.TarnException BACKUP_TARGET_NOT_EMPTY, IO_ERROR, DISK_FULL, or the cancellation's
-     *     reason
+     * @param target a directory that is empty or does not exist
+     * @throws org.tarndb.storage.error.TarnException BACKUP_TARGET_NOT_EMPTY, IO_ERROR, DISK_FULL or the cancellation
+     *     error
      */
     public static BackupResult write(Env env, Origin state, Path target, Cancellation cancellation) {
         DatabaseVersion version = state.version();

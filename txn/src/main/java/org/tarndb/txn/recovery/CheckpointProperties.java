@@ -10,14 +10,13 @@ import org.tarndb.txn.commit.Origin;
 import org.tarndb.txn.status.TransactionOutcomes;
 
 /**
- * What a checkpoint keeps besides trees and catalog. The format is in docs/FILE_FORMAT.md.
+ * The metadata stored in a checkpoint beside the trees and the catalog; see docs/internals/file-format.md.
  *
- * @param rowsCsns of each table by its id: when its rows were changed last
+ * @param rowsCsns the CSN of the last row change, by table ID
  */
 record CheckpointProperties(TransactionOutcomes outcomes, Map<Long, Long> rowsCsns) {
     private static final int VERSION = 2;
 
-    /** Those of a version with nothing known of it. */
     static CheckpointProperties none() {
         return new CheckpointProperties(new TransactionOutcomes(), Map.of());
     }
@@ -41,10 +40,10 @@ record CheckpointProperties(TransactionOutcomes outcomes, Map<Long, Long> rowsCs
     }
 
     /**
-     * Reads them back.
+     * Decodes the properties.
      *
-     * @param source where they are from, for messages
-     * @throws org.tarndb.storage.error.TarnException FILE_CORRUPTED, FILE_FORMAT_UNKNOWN
+     * @param source their location, for error messages
+     * @throws org.tarndb.storage.error.TarnException FILE_CORRUPTED or FILE_FORMAT_UNKNOWN
      */
     static CheckpointProperties decode(byte[] properties, String source) {
         ByteReader reader = new ByteReader(properties, source);

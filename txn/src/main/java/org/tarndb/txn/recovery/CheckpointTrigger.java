@@ -1,12 +1,12 @@
 package org.tarndb.txn.recovery;
 
 /**
- * When a checkpoint is due: when the journal has grown to half of what the last checkpoint takes, so that the old
- * checkpoint, the new one and the journal together stay below three times the live data; for a small database at
- * {@link #FLOOR_BYTES}; at the latest at the size that the options give. One thread tells it of checkpoints, any asks.
+ * The policy for starting checkpoints. A checkpoint is due when the journal reaches half the size of the previous
+ * checkpoint, which keeps two checkpoints plus the journal below three times the live data. The threshold is at least
+ * {@link #FLOOR_BYTES} and at most the configured limit. Updated by one thread and readable by any.
  */
 final class CheckpointTrigger {
-    /** Less journal than this is not worth a checkpoint, unless the options say so. */
+    /** The minimum threshold, unless the configured limit is lower. */
     static final long FLOOR_BYTES = 1 << 20;
 
     private final long limitBytes;
@@ -14,8 +14,8 @@ final class CheckpointTrigger {
     private volatile long dueAtBytes;
 
     /**
-     * @param limitBytes the size of the journal at which a checkpoint is due in any case
-     * @param checkpointBytes what the newest checkpoint takes; 0 for none
+     * @param limitBytes the journal size at which a checkpoint is always due
+     * @param checkpointBytes the size of the newest checkpoint, or 0
      */
     CheckpointTrigger(long limitBytes, long checkpointBytes) {
         this.limitBytes = limitBytes;
@@ -26,7 +26,7 @@ final class CheckpointTrigger {
         return journalBytes > dueAtBytes;
     }
 
-    /** The size of the journal at which the next checkpoint is due. */
+    /** Returns the journal size at which the next checkpoint is due. */
     long dueAtBytes() {
         return dueAtBytes;
     }
@@ -36,7 +36,7 @@ final class CheckpointTrigger {
         dueAtBytes = intervalBytes;
     }
 
-    /** The next try is due when the journal has grown as much again. */
+    /** Postpones the next attempt until the journal has grown by another interval. */
     void failed(long journalBytes) {
         dueAtBytes = journalBytes + intervalBytes;
     }

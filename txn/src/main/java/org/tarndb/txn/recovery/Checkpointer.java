@@ -26,8 +26,8 @@ import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.Origin;
 
 /**
- * Writes confirmed versions as checkpoints, in a thread of its own. A version is a value, so no writer waits for a
- * checkpoint and nothing unconfirmed is in one (I6). Thread-safe.
+ * The background thread that writes checkpoints. It reads an immutable confirmed version, so it never blocks writers
+ * and never stores unconfirmed changes. Thread-safe.
  */
 public final class Checkpointer implements AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(Checkpointer.class.getName());
@@ -44,7 +44,10 @@ public final class Checkpointer implements AutoCloseable {
     private final CheckpointTrigger trigger;
     private final Threads.Handle thread;
 
-    /** The trees that the newest checkpoint holds, for its thread alone. Weak: it must not keep an old version. */
+    /**
+     * The trees in the newest checkpoint, whose files can be reused. Weakly referenced so that old versions can be
+     * collected. Confined to the checkpoint thread.
+     */
     private final Map<TreeRef, WeakReference<Tree<byte[]>>> written = new HashMap<>();
 
     @GuardedBy("this")
@@ -56,7 +59,7 @@ public final class Checkpointer implements AutoCloseable {
     @GuardedBy("this")
     private boolean closed;
 
-    /** @param journalBytes the size of the journal at which a checkpoint is due in any case */
+    /** Starts the thread. A checkpoint is always due once the journal exceeds {@code journalBytes}. */
     public Checkpointer(Env env, CommitPipeline pipeline, CheckpointStore store, Journal journal, long journalBytes) {
         this.env = env;
         this.pipeline = pipeline;
@@ -68,7 +71,7 @@ public final class Checkpointer implements AutoCloseable {
         this.thread = env.threads().start("tarn-checkpoint", this::run);
     }
 
-    /** Looks whether a checkpoint is due, and lets one be written then. Cheap: called after each commit. */
+    /** Wakes the thread if a checkpoint is due. Cheap enough to call after every commit. */
     public void afterCommit() {
         if (isDue()) {
             synchronized (this) {
@@ -82,9 +85,9 @@ public final class Checkpointer implements AutoCloseable {
     }
 
     /**
-     * Writes a checkpoint of the version that is confirmed now, or of a later one. Durable on return.
+     * Checkpoints the current confirmed version or a later one, and waits until it is durable.
      *
-     * @throws TarnException IO_ERROR, DISK_FULL: the checkpoint before stays; DATABASE_CLOSED
+     * @throws TarnException IO_ERROR, DISK_FULL, INTERRUPTED or DATABASE_CLOSED; the previous checkpoint remains valid
      */
     public void checkpoint() {
         Request request = request();
@@ -92,19 +95,18 @@ public final class Checkpointer implements AutoCloseable {
             env.waits().await(request.done, Waits.NO_DEADLINE);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new TarnException(
-                    ErrorCode.INTERRUPTED, "the thread was interrupted while it waited for a checkpoint", e);
+            throw new TarnException(ErrorCode.INTERRUPTED, "interrupted while waiting for a checkpoint", e);
         }
         TarnException error = request.error;
         if (error != null) {
-            throw new TarnException(error.code(), String.valueOf(error.getMessage()), error);
+            throw error.wrap(error.code(), error.primaryMessage());
         }
     }
 
     /**
-     * Writes a checkpoint before the database closes, unless the newest one has all of it. It opens faster then, and what is
-     * closed does not hang on the end of the journal, whose loss can't be told from a torn write. When it fails, the journal
-     * has all of it, and that is noted. An interrupt does not end the wait.
+     * Writes a final checkpoint if there are new commits, waiting uninterruptibly. This speeds up the next open and
+     * makes a closed database independent of the journal's tail, where damage looks like a torn write. A failure is
+     * only logged, because the journal still has the commits.
      */
     public void checkpointBeforeClose() {
         long csn = store.newest().map(Checkpoint::csn).orElse(0L);
@@ -115,7 +117,7 @@ public final class Checkpointer implements AutoCloseable {
         env.waits().awaitUninterruptibly(request.done);
         TarnException error = request.error;
         if (error != null) {
-            LOGGER.log(System.Logger.Level.WARNING, "The checkpoint before closing failed; the journal is kept", error);
+            LOGGER.log(System.Logger.Level.WARNING, "Shutdown checkpoint failed; keeping the journal", error);
         }
     }
 
@@ -123,7 +125,7 @@ public final class Checkpointer implements AutoCloseable {
         Request request = new Request();
         synchronized (this) {
             if (closed) {
-                throw new TarnException(ErrorCode.DATABASE_CLOSED, "the database was closed");
+                throw new TarnException(ErrorCode.DATABASE_CLOSED, "database is closed");
             }
             requests.add(request);
             wake.set();
@@ -138,24 +140,24 @@ public final class Checkpointer implements AutoCloseable {
                 next = wake;
             }
             env.waits().awaitUninterruptibly(next);
-            List<Request> served;
-            boolean last;
+            List<Request> batch;
+            boolean stopping;
             synchronized (this) {
-                last = closed;
+                stopping = closed;
                 wake = new Signal();
-                served = requests;
+                batch = requests;
                 requests = new ArrayList<>();
             }
-            if (!served.isEmpty() || (isDue() && !last)) {
-                serve(served);
+            if (!batch.isEmpty() || (isDue() && !stopping)) {
+                serve(batch);
             }
-            if (last) {
+            if (stopping) {
                 return;
             }
         }
     }
 
-    private void serve(List<Request> served) {
+    private void serve(List<Request> batch) {
         TarnException error = null;
         try {
             trigger.succeeded(write(pipeline.confirmedState()).sizeBytes());
@@ -164,14 +166,13 @@ public final class Checkpointer implements AutoCloseable {
             error = e;
             trigger.failed(journal.sizeBytes());
         } catch (RuntimeException | Error e) {
-            error = new TarnException(ErrorCode.INTERNAL_ERROR, "a checkpoint failed: " + e, e);
+            error = new TarnException(ErrorCode.INTERNAL_ERROR, "checkpoint failed: " + e, e);
             trigger.failed(journal.sizeBytes());
         } finally {
-            if (error != null && served.isEmpty()) {
-                LOGGER.log(
-                        System.Logger.Level.WARNING, "A checkpoint in the background failed; the journal grows", error);
+            if (error != null && batch.isEmpty()) {
+                LOGGER.log(System.Logger.Level.WARNING, "Background checkpoint failed; keeping the journal", error);
             }
-            for (Request request : served) {
+            for (Request request : batch) {
                 request.error = error;
                 request.done.set();
             }
@@ -203,7 +204,7 @@ public final class Checkpointer implements AutoCloseable {
         trees.put(ref, tree);
     }
 
-    /** Ends the thread when it has served what was asked for. */
+    /** Stops the thread after it has completed the pending requests. */
     @Override
     public void close() {
         synchronized (this) {

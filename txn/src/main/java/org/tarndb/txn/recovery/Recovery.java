@@ -32,26 +32,26 @@ import org.tarndb.txn.commit.SortSpace;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.status.TransactionOutcomes;
 
-/** Reads a database's files; writes none but temporary ones. */
+/** Crash recovery, which rebuilds the confirmed state from a database's files. Writes only temporary files. */
 public final class Recovery {
     /**
-     * What was read.
+     * The result of recovery.
      *
-     * @param origin the version, with all commits that hold, and what goes with it
-     * @param undecided the CSNs of synchronous commits that nobody decided on and of those behind them, ascending: they
-     *     are in the journal and not in the version
-     * @param journalEnd where the journal goes on
-     * @param records read from the journal
+     * @param origin the state after all confirmed commits
+     * @param undecided the ascending CSNs of journaled commits that were not applied: the first synchronous commit
+     *     without a decision and all commits after it
+     * @param journalEnd the position at which appending resumes
+     * @param records the number of journal records read
      */
     public record Recovered(Origin origin, List<Long> undecided, JournalEnd journalEnd, long records) {}
 
     private Recovery() {}
 
     /**
-     * The newest checkpoint with the journal's later records applied.
+     * Loads the newest checkpoint and replays the later journal records.
      *
-     * @param sorts for indexes whose build the journal tells of
-     * @throws TarnException FILE_CORRUPTED naming file and offset
+     * @param sorts temporary files for rebuilding indexes created since the checkpoint
+     * @throws TarnException FILE_CORRUPTED, with the file and offset
      */
     public static Recovered run(Env env, DatabaseFiles files, CheckpointStore checkpoints, SortFiles sorts) {
         Optional<Checkpoint> newest = checkpoints.newest();
@@ -64,7 +64,7 @@ public final class Recovery {
         try (JournalReader journal =
                 JournalReader.open(env.files(), files.journalDirectory(), files.databaseId(), version.csn())) {
             while (journal.next()) {
-                String source = "the journal's record of CSN " + journal.csn();
+                String source = "journal record at CSN " + journal.csn();
                 replay.add(journal.csn(), CommitRecord.decode(journal.record(), source));
                 records++;
             }
@@ -75,13 +75,11 @@ public final class Recovery {
     }
 
     private static CheckpointProperties properties(Checkpoint checkpoint) {
-        return CheckpointProperties.decode(
-                checkpoint.properties(), "the properties in the checkpoint of CSN " + checkpoint.csn());
+        return CheckpointProperties.decode(checkpoint.properties(), "checkpoint properties at CSN " + checkpoint.csn());
     }
 
     private static DatabaseVersion load(Checkpoint checkpoint, Map<Long, Long> rowsCsns) {
-        Catalog catalog =
-                CatalogCodec.decode(checkpoint.catalog(), "the catalog in the checkpoint of CSN " + checkpoint.csn());
+        Catalog catalog = CatalogCodec.decode(checkpoint.catalog(), "checkpoint catalog at CSN " + checkpoint.csn());
         DatabaseVersion version = DatabaseVersion.empty().withCatalog(catalog);
         for (TableDef table : catalog.tables()) {
             version = version.withTable(table.id(), load(checkpoint, table));
@@ -96,7 +94,7 @@ public final class Recovery {
     private static TableVersion load(Checkpoint checkpoint, TableDef table) {
         TableVersion version = TableVersion.empty().withRows(readRows(checkpoint, TreeRef.rows(table.id()), table));
         for (IndexDef index : table.indexes()) {
-            // A build goes on from its beginning: its steps are in no file.
+            // Build steps are not persistent, so an unfinished build starts over.
             version = version.withIndex(
                     index.isPublic()
                             ? new IndexVersion(
@@ -114,9 +112,10 @@ public final class Recovery {
             for (EntrySource rows = run.cursor(); rows.next(); ) {
                 if (!table.layout().isWellFormed(rows.value())) {
                     throw new TarnException(
-                            ErrorCode.FILE_CORRUPTED,
-                            "a row of table " + table.name() + " in the checkpoint of CSN " + checkpoint.csn()
-                                    + " does not have the table's layout; restore the database from a backup");
+                                    ErrorCode.FILE_CORRUPTED,
+                                    "malformed row of table \"" + table.name() + "\" in checkpoint at CSN "
+                                            + checkpoint.csn())
+                            .withHint("Restore the database from a backup.");
                 }
                 builder.add(rows.key(), rows.value());
             }

@@ -18,25 +18,25 @@ import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionOutcomes;
 
 /**
- * Applies the journal's records to a version, in the order of CSNs. A commit that awaits a decision is set aside, and with
- * it all commits behind it, until the decision is met. What is set aside in the end holds nowhere: nobody was told of it.
- * For one thread.
+ * The replay of journal records in CSN order. A synchronous commit and all commits after it are held back until its
+ * decision record arrives. Commits still held back at the end were never reported as successful and can be discarded.
+ * Not thread-safe.
  */
 final class Replay {
-    /** The record is right; what it tells of could not be done. */
+    /** Resource failures, which do not indicate a corrupted record. */
     private static final Set<ErrorCode> SORT_FAILURES =
             EnumSet.of(ErrorCode.DISK_FULL, ErrorCode.IO_ERROR, ErrorCode.OUT_OF_MEMORY);
 
     private record SetAside(long csn, JournalEntry.Commit commit) {}
 
-    private final Deque<SetAside> aside = new ArrayDeque<>();
+    private final Deque<SetAside> heldBack = new ArrayDeque<>();
     private final TransactionOutcomes outcomes;
     private final SortSpace sorts;
     private DatabaseVersion version;
 
     /**
-     * @param outcomes up to the version; goes on with it
-     * @param sorts for indexes whose build the journal tells of
+     * @param outcomes the transaction outcomes up to {@code version}; updated in place
+     * @param sorts the space for rebuilding indexes
      */
     Replay(DatabaseVersion version, TransactionOutcomes outcomes, SortSpace sorts) {
         this.sorts = sorts;
@@ -48,37 +48,41 @@ final class Replay {
         return version;
     }
 
-    /** The CSNs of commits that nobody decided on, ascending. */
+    /** Returns the ascending CSNs of the commits that are held back. */
     List<Long> undecided() {
         List<Long> csns = new ArrayList<>();
-        aside.forEach(each -> csns.add(each.csn));
+        heldBack.forEach(held -> csns.add(held.csn));
         return csns;
     }
 
-    /** @throws TarnException FILE_CORRUPTED; INDEX_CORRUPTED where an index of expressions has no key for a row */
+    /**
+     * Replays one record.
+     *
+     * @throws TarnException FILE_CORRUPTED, or INDEX_CORRUPTED if an index expression fails for a row
+     */
     void add(long csn, JournalEntry entry) {
         if (entry instanceof JournalEntry.Commit commit) {
-            if (aside.isEmpty() && !commit.awaitsDecision()) {
+            if (heldBack.isEmpty() && !commit.awaitsDecision()) {
                 apply(csn, commit);
             } else {
-                aside.addLast(new SetAside(csn, commit));
+                heldBack.addLast(new SetAside(csn, commit));
             }
         } else if (entry instanceof JournalEntry.Confirm confirm) {
             confirm(confirm.upToCsn());
-        } else if (entry instanceof JournalEntry.TakeBack takenBack) {
-            aside.removeIf(each -> each.csn >= takenBack.fromCsn() && each.csn <= takenBack.toCsn());
+        } else if (entry instanceof JournalEntry.TakeBack rollback) {
+            heldBack.removeIf(held -> held.csn >= rollback.fromCsn() && held.csn <= rollback.toCsn());
         }
     }
 
     private void confirm(long upToCsn) {
         for (SetAside first; (first = firstConfirmed(upToCsn)) != null; ) {
-            aside.removeFirst();
+            heldBack.removeFirst();
             apply(first.csn, first.commit);
         }
     }
 
     private @Nullable SetAside firstConfirmed(long upToCsn) {
-        SetAside first = aside.peekFirst();
+        SetAside first = heldBack.peekFirst();
         return first != null && (!first.commit.awaitsDecision() || first.csn <= upToCsn) ? first : null;
     }
 
@@ -87,17 +91,18 @@ final class Replay {
             version = ChangeApplier.apply(version, commit.changes(), KeyGuard.NONE, sorts)
                     .withCsn(csn);
         } catch (TarnException | IllegalArgumentException e) {
-            if (e instanceof TarnException known && known.code().sqlState().startsWith("22")) {
-                throw notComputable(csn, known);
+            if (e instanceof TarnException error && error.code().sqlState().startsWith("22")) {
+                throw expressionError(csn, error);
             }
             if (e instanceof TarnException failure && SORT_FAILURES.contains(failure.code())) {
                 throw failure;
             }
             throw new TarnException(
-                    ErrorCode.FILE_CORRUPTED,
-                    "the journal's record of CSN " + csn + " does not fit what was recovered before it: "
-                            + e.getMessage() + ". Nothing was changed; restore the database from a backup",
-                    e);
+                            ErrorCode.FILE_CORRUPTED,
+                            "journal record at CSN " + csn + " is inconsistent with the recovered state: "
+                                    + (e instanceof TarnException cause ? cause.primaryMessage() : e.getMessage()),
+                            e)
+                    .withHint("Restore the database from a backup.");
         }
         TransactionId id = commit.id();
         if (id != null) {
@@ -105,13 +110,12 @@ final class Replay {
         }
     }
 
-    /** Each row that is read had a key when it was written; another release may compute otherwise. */
-    private static TarnException notComputable(long csn, TarnException e) {
-        return new TarnException(
-                ErrorCode.INDEX_CORRUPTED,
-                "the journal's record of CSN " + csn + " can't be applied: " + e.getMessage()
-                        + ". It had a value when the row was written. Nothing was changed; open the database with the"
-                        + " releases of Tarn and Java that wrote it, and drop the index there",
-                e);
+    /** Creates the error for an index expression that evaluates differently than when the row was written. */
+    private static TarnException expressionError(long csn, TarnException e) {
+        return e.wrap(
+                        ErrorCode.INDEX_CORRUPTED,
+                        "could not replay journal record at CSN " + csn + ": " + e.primaryMessage())
+                .withHint(
+                        "Open the database with the versions of Tarn and Java that wrote it, and drop the" + " index.");
     }
 }

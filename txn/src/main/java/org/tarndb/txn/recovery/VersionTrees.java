@@ -14,7 +14,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 
-/** What of a version is written to files: each table's rows and its public indexes. */
+/** Access to the trees that a checkpoint stores: each table's rows and active indexes. */
 final class VersionTrees {
     private static final int ENTRIES_BETWEEN_CHECKS = 1024;
 
@@ -36,7 +36,7 @@ final class VersionTrees {
         }
     }
 
-    /** A tree's entries for a run; the cancellation is looked at now and then. */
+    /** Returns a tree's entries as input for a run file. Checks for cancellation periodically. */
     static EntrySource entries(Tree<byte[]> tree, Cancellation cancellation) {
         return new TreeSource(tree.cursor(KeyRange.all()), cancellation);
     }

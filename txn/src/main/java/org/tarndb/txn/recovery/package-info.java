@@ -1,7 +1,4 @@
-/**
- * From files to a version and back: recovery reads the newest checkpoint and then the journal; the checkpointer writes
- * confirmed versions as checkpoints, in a thread of its own, while commits go on.
- */
+/** Crash recovery, checkpoints and backups: the conversions between a confirmed version and files. */
 @NullMarked
 package org.tarndb.txn.recovery;
 

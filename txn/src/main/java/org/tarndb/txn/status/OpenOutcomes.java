@@ -3,15 +3,13 @@ package org.tarndb.txn.status;
 import org.tarndb.storage.codec.ByteReader;
 import org.tarndb.storage.codec.ByteWriter;
 
-/**
- * Which of the newest transactions of one opening are committed: a ring of bits, by number. Not thread-safe.
- */
+/** A circular bitmap of the committed transactions among the most recent ones of an epoch. Not thread-safe. */
 final class OpenOutcomes {
-    /** How many transactions are remembered. */
+    /** The number of transactions tracked. */
     static final int WINDOW = 1 << 17;
 
     private final long[] words;
-    /** The highest number that was committed. */
+    /** The highest committed transaction number. */
     private long highest;
 
     OpenOutcomes() {
@@ -27,7 +25,7 @@ final class OpenOutcomes {
         return new OpenOutcomes(words.clone(), highest);
     }
 
-    /** Notes a commit; one that is older than the window is forgotten at once. */
+    /** Records a commit. Numbers older than the window are ignored. */
     void commit(long number) {
         for (; highest < number; highest++) {
             if (number - highest > WINDOW) {
@@ -44,7 +42,7 @@ final class OpenOutcomes {
         return number <= highest && isRemembered(number) && (words[word(number)] & bit(number)) != 0;
     }
 
-    /** Whether what is not committed was rolled back, or never given. */
+    /** Returns whether the number is recent enough for its outcome to be known. */
     boolean isRemembered(long number) {
         return number > highest - WINDOW;
     }
@@ -57,7 +55,7 @@ final class OpenOutcomes {
         return 1L << number;
     }
 
-    /** As lengths of runs: committed ones, others, committed ones... from the oldest that is remembered. */
+    /** Writes alternating run lengths of committed and uncommitted transactions, oldest first. */
     void write(ByteWriter writer) {
         writer.putUnsigned(highest);
         boolean committed = true;
@@ -81,7 +79,7 @@ final class OpenOutcomes {
         do {
             long run = reader.getUnsigned();
             if (run > highest - number + 1) {
-                throw reader.damaged("a run of outcomes goes beyond the last transaction");
+                throw reader.damaged("outcome run extends past the last transaction");
             }
             for (long end = number + run; number < end; number++) {
                 if (committed) {
@@ -91,7 +89,7 @@ final class OpenOutcomes {
             committed = !committed;
         } while (number <= highest);
         if (outcomes.highest != highest) {
-            throw reader.damaged("the last transaction of an opening is not a committed one");
+            throw reader.damaged("last transaction of an epoch is not committed");
         }
         return outcomes;
     }

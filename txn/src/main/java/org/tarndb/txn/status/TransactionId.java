@@ -4,20 +4,20 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The name of a transaction, never given twice by one database: written {@code 3-1042}.
+ * A transaction ID such as {@code 3-1042}. A database never reuses an ID, even after a crash.
  *
- * @param open which opening of the database gave it, counted from 1
- * @param number counted from 1 in each opening
+ * @param open the epoch, which starts at 1 and increases each time the database is opened
+ * @param number the sequence number within the epoch, starting at 1
  */
 public record TransactionId(long open, long number) {
     public TransactionId {
         if (open <= 0 || number <= 0) {
-            throw new IllegalArgumentException("transaction " + open + "-" + number);
+            throw new IllegalArgumentException("invalid transaction ID " + open + "-" + number);
         }
     }
 
     /**
-     * Reads what {@link #toString} wrote.
+     * Parses the format of {@link #toString}.
      *
      * @throws TarnException INVALID_PARAMETER_VALUE
      */
@@ -27,10 +27,8 @@ public record TransactionId(long open, long number) {
             return new TransactionId(
                     Long.parseLong(text.substring(0, Math.max(dash, 0))), Long.parseLong(text.substring(dash + 1)));
         } catch (IllegalArgumentException e) {
-            throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    "'" + text + "' is not the id of a transaction; one looks like '3-1042'",
-                    e);
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "invalid transaction ID \"" + text + "\"", e)
+                    .withHint("Transaction IDs have the form '3-1042'.");
         }
     }
 

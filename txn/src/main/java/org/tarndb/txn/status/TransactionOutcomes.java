@@ -9,99 +9,97 @@ import org.tarndb.storage.codec.ByteReader;
 import org.tarndb.storage.codec.ByteWriter;
 
 /**
- * What became of transactions: of the last {@value #OPENS} openings the newest {@value OpenOutcomes#WINDOW} each. Built
- * from a checkpoint and the journal when a database is opened, and written with each checkpoint. Not thread-safe: the
- * commit latch guards it.
+ * The outcomes of the last {@value OpenOutcomes#WINDOW} transactions in each of the last {@value #OPENS} {@linkplain
+ * TransactionId epochs}. Stored in checkpoints and brought up to date from the journal during recovery. Guarded by the
+ * commit latch.
  */
 public final class TransactionOutcomes {
     static final int OPENS = 64;
 
-    /** By opening; those before the current one never change. */
-    private final TreeMap<Long, OpenOutcomes> opens;
+    /** The outcomes by epoch. Only the newest epoch is modified. */
+    private final TreeMap<Long, OpenOutcomes> epochs;
 
-    /** Those of the current opening whose fate its journal can't tell: only the next opening can. */
+    /** The transactions of the current epoch whose outcome only recovery can determine. */
     private final Set<Long> unknown = new HashSet<>();
 
     public TransactionOutcomes() {
         this(new TreeMap<>());
     }
 
-    private TransactionOutcomes(TreeMap<Long, OpenOutcomes> opens) {
-        this.opens = opens;
+    private TransactionOutcomes(TreeMap<Long, OpenOutcomes> epochs) {
+        this.epochs = epochs;
     }
 
-    /** The newest opening of which a commit is known; 0 for none. */
+    /** Returns the newest epoch that has a commit, or 0. */
     public long lastOpen() {
-        return opens.isEmpty() ? 0 : opens.lastKey();
+        return epochs.isEmpty() ? 0 : epochs.lastKey();
     }
 
-    /** Notes a commit. */
     public void committed(TransactionId id) {
-        OpenOutcomes open = opens.get(id.open());
-        if (open == null) {
-            open = new OpenOutcomes();
-            opens.put(id.open(), open);
-            while (opens.size() > OPENS) {
-                opens.pollFirstEntry();
+        OpenOutcomes epoch = epochs.get(id.open());
+        if (epoch == null) {
+            epoch = new OpenOutcomes();
+            epochs.put(id.open(), epoch);
+            while (epochs.size() > OPENS) {
+                epochs.pollFirstEntry();
             }
         }
-        open.commit(id.number());
+        epoch.commit(id.number());
     }
 
-    /** Notes that the fate of a transaction of the current opening will be known to the next. */
+    /** Records that a transaction's outcome is unknown until the database is reopened. */
     public void unknown(TransactionId id) {
         unknown.add(id.number());
     }
 
     /**
-     * The status of a transaction that neither runs nor is prepared.
+     * Returns the status of a transaction that is neither in progress nor prepared.
      *
-     * @param currentOpen the opening that this is
-     * @param lastNumber the last number given in it
+     * @param lastNumber the last transaction number assigned in the current epoch
      */
-    public TransactionStatus of(TransactionId id, long currentOpen, long lastNumber) {
-        boolean current = id.open() == currentOpen;
-        if (id.open() > currentOpen || (current && (id.number() > lastNumber || unknown.contains(id.number())))) {
+    public TransactionStatus of(TransactionId id, long currentEpoch, long lastNumber) {
+        boolean current = id.open() == currentEpoch;
+        if (id.open() > currentEpoch || (current && (id.number() > lastNumber || unknown.contains(id.number())))) {
             return TransactionStatus.UNKNOWN;
         }
-        OpenOutcomes open = opens.get(id.open());
-        if (open != null && open.isCommitted(id.number())) {
+        OpenOutcomes epoch = epochs.get(id.open());
+        if (epoch != null && epoch.isCommitted(id.number())) {
             return TransactionStatus.COMMITTED;
         }
-        return isRemembered(id, open, currentOpen) ? TransactionStatus.ROLLED_BACK : TransactionStatus.UNKNOWN;
+        return isTracked(id, epoch, currentEpoch) ? TransactionStatus.ROLLED_BACK : TransactionStatus.UNKNOWN;
     }
 
-    private boolean isRemembered(TransactionId id, @Nullable OpenOutcomes open, long currentOpen) {
-        if (open != null) {
-            return open.isRemembered(id.number());
+    private boolean isTracked(TransactionId id, @Nullable OpenOutcomes epoch, long currentEpoch) {
+        if (epoch != null) {
+            return epoch.isRemembered(id.number());
         }
-        // An opening without commits is not kept; one older than the oldest may have been forgotten.
-        return id.open() == currentOpen || opens.size() < OPENS || id.open() > opens.firstKey();
+        // A missing epoch had no commits, unless it is old enough to have been evicted.
+        return id.open() == currentEpoch || epochs.size() < OPENS || id.open() > epochs.firstKey();
     }
 
-    /** One that does not change with this one. */
+    /** Returns an independent copy of the recorded commits. */
     public TransactionOutcomes copy() {
-        TreeMap<Long, OpenOutcomes> copied = new TreeMap<>(opens);
+        TreeMap<Long, OpenOutcomes> copied = new TreeMap<>(epochs);
         if (!copied.isEmpty()) {
             copied.put(copied.lastKey(), copied.lastEntry().getValue().copy());
         }
         return new TransactionOutcomes(copied);
     }
 
-    /** Appends what {@link #read} reads. The format is in docs/FILE_FORMAT.md. */
+    /** Writes the outcomes in the format specified in docs/internals/file-format.md. */
     public void write(ByteWriter writer) {
-        writer.putUnsigned(opens.size());
-        for (Map.Entry<Long, OpenOutcomes> open : opens.entrySet()) {
-            writer.putUnsigned(open.getKey());
-            open.getValue().write(writer);
+        writer.putUnsigned(epochs.size());
+        for (Map.Entry<Long, OpenOutcomes> epoch : epochs.entrySet()) {
+            writer.putUnsigned(epoch.getKey());
+            epoch.getValue().write(writer);
         }
     }
 
     public static TransactionOutcomes read(ByteReader reader) {
-        TreeMap<Long, OpenOutcomes> opens = new TreeMap<>();
+        TreeMap<Long, OpenOutcomes> epochs = new TreeMap<>();
         for (int i = reader.getCount(); i > 0; i--) {
-            opens.put(reader.getUnsigned(), OpenOutcomes.read(reader));
+            epochs.put(reader.getUnsigned(), OpenOutcomes.read(reader));
         }
-        return new TransactionOutcomes(opens);
+        return new TransactionOutcomes(epochs);
     }
 }

@@ -1,14 +1,14 @@
 package org.tarndb.txn.status;
 
-/** What can be said of a transaction. */
+/** The status of a transaction, as returned by {@code tarn_transaction_status}. */
 public enum TransactionStatus {
-    /** All its changes are in the database, and were durable as the database's options ask. */
+    /** The changes are confirmed, with the durability that the sync policy provides. */
     COMMITTED("committed"),
-    /** None of its changes is in the database or ever will be. */
+    /** The changes have not taken effect and never will. */
     ROLLED_BACK("rolled back"),
-    /** It runs, and has prepared nothing. */
+    /** The transaction is running and has not prepared. */
     IN_PROGRESS("in progress"),
-    /** Its fate is open, or was forgotten; or no transaction has this id. */
+    /** The outcome is undecided or no longer tracked, or the ID has not been assigned. */
     UNKNOWN("unknown");
 
     private final String text;
@@ -17,7 +17,7 @@ public enum TransactionStatus {
         this.text = text;
     }
 
-    /** As SQL gives it. */
+    /** Returns the text shown in SQL. */
     public String text() {
         return text;
     }

@@ -1,7 +1,4 @@
-/**
- * The names of transactions and what became of them: ids that are never given twice, and a bounded memory of outcomes
- * that survives restarts, so that who lost an answer can ask again.
- */
+/** Transaction IDs and a bounded, durable record of outcomes, so that a client can look up an uncertain commit. */
 @NullMarked
 package org.tarndb.txn.status;
 

@@ -4,16 +4,16 @@ import java.util.Arrays;
 import org.tarndb.storage.tree.Tree;
 
 /**
- * A transaction's changes of rows: per table, row key -> new row or {@link #DELETED}. Immutable, so a savepoint is a
- * reference to the delta of that moment.
+ * A transaction's row changes: for each table, a tree from row key to the new row or {@link #DELETED}. Immutable, so a
+ * savepoint only needs to keep a reference.
  */
 public final class Delta {
-    /** Stands for "the row is deleted"; compared by reference. */
+    /** The tombstone for a deleted row. Compared by reference. */
     public static final byte[] DELETED = new byte[0];
 
     public static final Delta EMPTY = new Delta(new long[0], newArray(0), 0, 0);
 
-    /** Two arrays' headers, and an entry's share of the tree's nodes, which are two thirds full. */
+    /** The overhead per entry: two array headers and a share of tree nodes that are two-thirds full. */
     private static final long ENTRY_BYTES = 2 * 16 + 40;
 
     private final long[] tableIds;
@@ -37,21 +37,20 @@ public final class Delta {
         return tableIds.length == 0;
     }
 
-    /** The number of tables changed. */
     public int tables() {
         return tableIds.length;
     }
 
-    /** @param place from 0 to {@link #tables()} - 1, in the order in which the tables were first changed */
-    public long tableId(int place) {
-        return tableIds[place];
+    /** Returns the table at a zero-based position. Tables are ordered by their first change. */
+    public long tableId(int position) {
+        return tableIds[position];
     }
 
-    public Tree<byte[]> changes(int place) {
-        return changes[place];
+    public Tree<byte[]> changes(int position) {
+        return changes[position];
     }
 
-    /** The changes of a table, empty where there are none. */
+    /** Returns the changes to a table, or an empty tree. */
     public Tree<byte[]> changesOf(long tableId) {
         for (int i = 0; i < tableIds.length; i++) {
             if (tableIds[i] == tableId) {
@@ -61,7 +60,7 @@ public final class Delta {
         return Tree.empty();
     }
 
-    /** The number of rows changed. */
+    /** Returns the number of changed rows. */
     public long size() {
         long size = 0;
         for (Tree<byte[]> tree : changes) {
@@ -70,17 +69,17 @@ public final class Delta {
         return size;
     }
 
-    /** An estimate of the heap it takes, of rows put one by one. */
+    /** Returns the estimated heap size of the rows added by {@link #put}. */
     public long bytes() {
         return bytes;
     }
 
-    /** What {@link #bytes} would be if no change replaced an earlier one: it only grows. */
+    /** Returns the cumulative size of all rows added by {@link #put}, including those overwritten since. */
     public long writtenBytes() {
         return writtenBytes;
     }
 
-    /** With a table's changes replaced; the sizes in bytes stay. */
+    /** Returns a copy with a table's changes replaced. The size estimates are not updated. */
     public Delta with(long tableId, Tree<byte[]> changed) {
         return with(tableId, changed, bytes, writtenBytes);
     }
@@ -100,7 +99,7 @@ public final class Delta {
         return new Delta(ids, copy, newBytes, newWrittenBytes);
     }
 
-    /** With one row changed. */
+    /** Returns a copy with one row written or deleted. */
     public Delta put(long tableId, byte[] rowKey, byte[] rowOrDeleted) {
         Tree<byte[]> before = changesOf(tableId);
         byte[] replaced = before.get(rowKey);

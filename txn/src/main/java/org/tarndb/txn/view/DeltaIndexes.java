@@ -14,13 +14,15 @@ import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.tree.TreeEditor;
 
 /**
- * The index entries of a transaction's own rows, made when an index is first read and kept up by what the delta changed
- * since. One for each transaction; thread-safe.
+ * The index entries for the rows in one transaction's write set. Computed on first use and then updated incrementally.
+ * Thread-safe.
  */
 public final class DeltaIndexes {
     /**
-     * @param layout that {@code changes} were read with: none other may know all their rows
-     * @param uncomputable row key -> row of the rows for which an expression of the index has no value
+     * The entries of one index for one state of the write set.
+     *
+     * @param layout the layout used to decode the rows; the entries are recomputed if it changes
+     * @param uncomputable the rows for which an index expression fails, by row key
      */
     private record Cached(RowLayout layout, Tree<byte[]> changes, Tree<byte[]> entries, Tree<byte[]> uncomputable) {}
 
@@ -28,22 +30,20 @@ public final class DeltaIndexes {
     private final Map<Long, Cached> cache = new HashMap<>();
 
     /**
-     * The entries of the rows in these changes; deletions have none.
+     * Returns the index entries for the inserted and updated rows.
      *
-     * @param changes of the index's table
-     * @throws TarnException of SQLSTATE class 22 when an expression of the index has no value for one of the rows: it was
-     *     written before there was the index
+     * @throws TarnException SQLSTATE class 22 if an index expression fails for a row written before the index existed
      */
     public Tree<byte[]> entries(IndexEntries index, Tree<byte[]> changes) {
-        Cached made = cached(index, changes);
-        Cursor<byte[]> uncomputable = made.uncomputable.cursor(KeyRange.all());
+        Cached current = cached(index, changes);
+        Cursor<byte[]> uncomputable = current.uncomputable.cursor(KeyRange.all());
         if (uncomputable.next()) {
             WrittenKeys.of(index, uncomputable.key(), uncomputable.value());
         }
-        return made.entries;
+        return current.entries;
     }
 
-    /** As {@link #entries}; rows for which an expression of the index has no value have no entry. */
+    /** Returns the index entries, skipping rows for which an index expression fails. */
     public Tree<byte[]> computable(IndexEntries index, Tree<byte[]> changes) {
         return cached(index, changes).entries;
     }
@@ -71,9 +71,9 @@ public final class DeltaIndexes {
                 uncomputable = uncomputable.put(key, after);
             }
         }
-        Cached made = new Cached(index.layout(), changes, entries.build(), uncomputable);
-        cache.put(index.index().id(), made);
-        return made;
+        Cached current = new Cached(index.layout(), changes, entries.build(), uncomputable);
+        cache.put(index.index().id(), current);
+        return current;
     }
 
     private static void remove(IndexEntries index, TreeEditor<byte[]> entries, byte[] rowKey, byte[] row) {
@@ -83,7 +83,7 @@ public final class DeltaIndexes {
         }
     }
 
-    /** False when the row's key can't be computed. */
+    /** Adds the row's entry, or returns false if an index expression fails. */
     private static boolean put(IndexEntries index, TreeEditor<byte[]> entries, byte[] rowKey, byte[] row) {
         try {
             byte[] entry = index.entry(row, rowKey);

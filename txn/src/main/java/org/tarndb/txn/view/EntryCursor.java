@@ -6,8 +6,8 @@ import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.Tree;
 
 /**
- * The entries of an index in its order: those of a version, but for rows that the transaction changed, merged with those of
- * the rows it wrote. The key is the entry, the row its value.
+ * An index-only scan that merges a version's entries with those of the write set, skipping entries of overwritten rows.
+ * {@link #key} returns the index entry and {@link #row} its included columns.
  */
 final class EntryCursor implements RowCursor {
     private final IndexEntries index;
@@ -17,15 +17,15 @@ final class EntryCursor implements RowCursor {
     private final int direction;
     private boolean hasEntry;
     private boolean hasOwn;
-    /** Where the entry last given is; it goes on at the next move only. */
+    /** The input positioned on the current entry. It is advanced by the next call to {@link #next}. */
     private Cursor<byte[]> current;
 
     private boolean atEntry;
     private boolean atOwn;
 
     /**
-     * @param entries of the version
-     * @param ownEntries of the rows in {@code changes}
+     * @param entries the version's index entries
+     * @param ownEntries the index entries of the rows in {@code changes}
      */
     EntryCursor(
             IndexEntries index,

@@ -9,8 +9,8 @@ import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.Tree;
 
 /**
- * Rows in the order of an index: the version's entries, but for rows that the transaction changed, merged with the
- * entries of the rows it wrote.
+ * An index scan that returns rows. Merges a version's entries with those of the write set, skipping entries of
+ * overwritten rows.
  */
 final class IndexRowCursor implements RowCursor {
     private static final byte[] NONE = new byte[0];
@@ -24,7 +24,7 @@ final class IndexRowCursor implements RowCursor {
     private boolean hasEntry;
     private boolean hasOwn;
     private byte[] entryRowKey = NONE;
-    /** The entry of the row that is given now is where this cursor is; it goes on when the next row is wanted. */
+    /** The input positioned on the current entry. It is advanced by the next call to {@link #next}. */
     private Cursor<byte[]> current;
 
     private boolean atEntry;
@@ -33,8 +33,8 @@ final class IndexRowCursor implements RowCursor {
     private byte[] row = NONE;
 
     /**
-     * @param entries of the version
-     * @param ownEntries of the rows in {@code changes}
+     * @param entries the version's index entries
+     * @param ownEntries the index entries of the rows in {@code changes}
      */
     IndexRowCursor(
             IndexEntries index,
@@ -76,27 +76,27 @@ final class IndexRowCursor implements RowCursor {
         if (atEntry) {
             current = entries;
             key = entryRowKey;
-            row = found(rows.get(key), key);
+            row = requireRow(rows.get(key), key);
         } else if (atOwn) {
             current = ownEntries;
             key = index.rowKey(ownEntries);
-            row = found(changes.get(key), key);
+            row = requireRow(changes.get(key), key);
         }
         return atEntry || atOwn;
     }
 
-    private byte[] found(byte @Nullable [] found, byte[] rowKey) {
+    private byte[] requireRow(byte @Nullable [] found, byte[] rowKey) {
         if (found == null) {
             throw new TarnException(
-                    ErrorCode.INDEX_CORRUPTED,
-                    "index " + index + " has an entry for a row that does not exist (I3 is broken): row key "
-                            + HexFormat.of().formatHex(rowKey)
-                            + "; run CHECK TABLE, then drop the index and create it again");
+                            ErrorCode.INDEX_CORRUPTED,
+                            "index \"" + index + "\" has an entry for a row that does not exist")
+                    .withDetail("The row key is " + HexFormat.of().formatHex(rowKey) + ".")
+                    .withHint("Run CHECK TABLE, then rebuild the index with REINDEX.");
         }
         return found;
     }
 
-    /** The index's entry for the row. */
+    /** Returns the index entry of the current row. */
     byte[] entry() {
         return current.key();
     }

@@ -3,14 +3,14 @@ package org.tarndb.txn.view;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.tree.Cursor;
 
-/** The rows of a version with a transaction's changes on top, in the order of their keys. */
+/** A table scan that merges a version's rows with the write set in key order. */
 final class MergingRowCursor implements RowCursor {
     private final Cursor<byte[]> rows;
     private final Cursor<byte[]> changes;
     private final int direction;
     private boolean hasRow;
     private boolean hasChange;
-    /** The row that is given now is where this cursor is; it goes on when the next one is wanted. */
+    /** The input positioned on the current row. It is advanced by the next call to {@link #next}. */
     private Cursor<byte[]> current;
 
     private boolean atRow;

@@ -4,13 +4,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.txn.isolation.ScanReads;
 
-/** Notes how far a cursor has come. */
+/** A cursor that records its progress in the read set. */
 final class NotingRowCursor implements RowCursor {
     private final RowCursor cursor;
     private final Supplier<byte[]> position;
     private final ScanReads reads;
 
-    /** @param position the key that the cursor has come to, in the tree that it goes along */
+    /** @param position supplies the current key in the scanned tree */
     NotingRowCursor(RowCursor cursor, Supplier<byte[]> position, ScanReads reads) {
         this.cursor = cursor;
         this.position = position;
@@ -20,19 +20,19 @@ final class NotingRowCursor implements RowCursor {
     @Override
     public boolean next() {
         boolean found = cursor.next();
-        note(found ? 1 : 0, 1);
+        recordProgress(found ? 1 : 0, 1);
         return found;
     }
 
     @Override
     public int read(byte @Nullable [][] keys, byte[][] rows, int max) {
         int count = cursor.read(keys, rows, max);
-        note(count, max);
+        recordProgress(count, max);
         return count;
     }
 
-    private void note(int found, int wanted) {
-        if (found < wanted) {
+    private void recordProgress(int found, int requested) {
+        if (found < requested) {
             reads.exhausted();
         } else if (found > 0) {
             reads.reached(position.get());

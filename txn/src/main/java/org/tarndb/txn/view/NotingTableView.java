@@ -6,7 +6,10 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.isolation.TableReads;
 
-/** Notes what is read of a table. Estimates are no reads: plans depend on them, results do not. For one thread at a time. */
+/**
+ * A table view that records reads for serializable validation. Estimates are not recorded, because they affect only
+ * plans. Not thread-safe.
+ */
 final class NotingTableView implements TableView {
     private final VersionTableView table;
     private final TableReads reads;
@@ -41,7 +44,6 @@ final class NotingTableView implements TableView {
         return new NotingRowCursor(cursor, cursor::entry, reads.scan(index.id(), range, descending));
     }
 
-    /** The ranges stand for the rows that the entries lead to, as those of {@link #scan(IndexDef, KeyRange, boolean)} do. */
     @Override
     public RowCursor scanEntries(IndexDef index, KeyRange range, boolean descending) {
         RowCursor cursor = table.scanEntries(index, range, descending);

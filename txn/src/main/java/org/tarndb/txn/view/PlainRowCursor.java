@@ -3,7 +3,7 @@ package org.tarndb.txn.view;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.tree.Cursor;
 
-/** The rows of a version, without a transaction's changes. */
+/** A scan of a table that the transaction has not changed. */
 final class PlainRowCursor implements RowCursor {
     private final Cursor<byte[]> rows;
 

@@ -3,22 +3,25 @@ package org.tarndb.txn.view;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 
-/** What one statement sees: a version and the transaction's own changes. Never changes. Thread-safe for reading. */
+/**
+ * The immutable state that a statement reads: a database version merged with the transaction's own changes. Thread-safe
+ * unless it {@linkplain #notesReads tracks reads}.
+ */
 public interface ReadView {
-    /** The CSN of the version read. */
+    /** Returns the CSN of the underlying version. */
     long csn();
 
-    /** The schema, with the transaction's own changes of it. The same object while the schema is the same. */
+    /** Returns the catalog, including the transaction's changes. An unchanged catalog keeps its identity. */
     Catalog catalog();
 
     /**
-     * Whether what is read is noted, as by a serializable transaction that may write: then each row read too many may be
-     * one that it fails for. Such a view is for one thread at a time.
+     * Returns whether reads are recorded for serializable validation. If so, reading ahead can cause unnecessary
+     * conflicts, and the view is not thread-safe.
      */
     default boolean notesReads() {
         return false;
     }
 
-    /** @param table from {@link #catalog()} */
+    /** Returns the view of a table from {@link #catalog()}. */
     TableView table(TableDef table);
 }

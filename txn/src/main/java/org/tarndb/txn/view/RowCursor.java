@@ -2,22 +2,22 @@ package org.tarndb.txn.view;
 
 import org.jspecify.annotations.Nullable;
 
-/** Rows in some key order, each the merge of a version and a transaction's own changes. Not thread-safe. */
+/** An ordered cursor over the rows of a {@link TableView}. Not thread-safe. */
 public interface RowCursor {
-    /** Moves to the next row; false at the end. */
+    /** Advances to the next row, or returns false at the end. */
     boolean next();
 
-    /** The row's key in its table. Must not be changed. */
+    /** Returns the row key, which must not be modified. */
     byte[] key();
 
-    /** The row's bytes; the reference tells whether the row was changed since. Must not be changed. */
+    /** Returns the encoded row, which must not be modified. Its identity is used to detect concurrent updates. */
     byte[] row();
 
     /**
-     * Reads the following rows into arrays, as many {@link #next()} calls would.
+     * Reads up to {@code max} rows into the arrays.
      *
-     * @param keys null if they are not wanted, which may spare a copy of each
-     * @return the number of rows read; less than {@code max} only at the end
+     * @param keys receives the row keys; pass null to avoid copying them
+     * @return the number of rows read, which is less than {@code max} only at the end
      */
     int read(byte @Nullable [][] keys, byte[][] rows, int max);
 }

@@ -6,46 +6,43 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.tree.KeyRange;
 
 /**
- * A table as one statement sees it: the rows of a version with the transaction's own changes on top. Never changes while
- * it is held, also when the same transaction writes on. Thread-safe for reading.
+ * One table of a {@link ReadView}, with the same thread safety. Later writes, even by the same transaction, are not
+ * visible.
  */
 public interface TableView {
     TableDef table();
 
-    /** The row with this key, or null. */
+    /** Returns the row with the key, or null. */
     byte @Nullable [] get(byte[] key);
 
-    /** Rows by key. */
+    /** Scans rows in row key order. */
     RowCursor scan(KeyRange range, boolean descending);
 
     /**
-     * Rows in the order of an index.
+     * Scans rows in index order.
      *
-     * @param index a public index of this table
-     * @param range of entries: (encoded index columns, encoded row key)
+     * @param index an active index of this table
+     * @param range a range of entries, which consist of the encoded index columns followed by the row key
      */
     RowCursor scan(IndexDef index, KeyRange range, boolean descending);
 
     /**
-     * The entries of an index in its order, without a look at the rows they lead to. Each stands in the place of a row: the
-     * cursor's key is the entry, its row the entry's value.
-     *
-     * @param index a public index of this table
-     * @param range of entries: (encoded index columns, encoded row key)
+     * Scans a range of an active index without fetching rows. The cursor returns the entry as its key and the included
+     * columns as its row.
      */
     RowCursor scanEntries(IndexDef index, KeyRange range, boolean descending);
 
-    /** The exact number of rows. O(log n) plus the transaction's own changes. */
+    /** Returns the exact row count. Costs one lookup for each row that the transaction has changed. */
     long count();
 
-    /** The same number, for planning: that it was asked for counts as no read. */
+    /** Returns the row count for planning, without recording a read. */
     default long estimate() {
         return count();
     }
 
-    /** The number of rows in the range, not counting the transaction's own changes. O(log n). For planning. */
+    /** Returns the number of rows in the range in O(log n) time, ignoring the write set. */
     long estimate(KeyRange range);
 
-    /** The number of entries of an index in the range, not counting the transaction's own changes. O(log n). */
+    /** Returns the number of index entries in the range in O(log n) time, ignoring the write set. */
     long estimate(IndexDef index, KeyRange range);
 }

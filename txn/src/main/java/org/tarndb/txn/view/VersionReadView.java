@@ -8,9 +8,9 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.isolation.TableReads;
 
-/** A version with a transaction's changes on top. */
+/** A read view over a database version and a write set. */
 public final class VersionReadView implements ReadView {
-    /** Never asked: a view without changes has no entries of its own. */
+    /** A placeholder for views with an empty write set, which never use it. */
     private static final DeltaIndexes NO_INDEXES = new DeltaIndexes();
 
     private final DatabaseVersion version;
@@ -20,10 +20,10 @@ public final class VersionReadView implements ReadView {
     private final @Nullable ReadSet reads;
 
     /**
-     * A view.
+     * Creates a view.
      *
-     * @param catalog the version's, or one with the transaction's own changes
-     * @param reads where to note what is read of the version; null for nowhere
+     * @param catalog the version's catalog with the transaction's changes
+     * @param reads the read set to record reads in, or null
      */
     public VersionReadView(
             DatabaseVersion version, Catalog catalog, Delta delta, DeltaIndexes deltaIndexes, @Nullable ReadSet reads) {
@@ -34,12 +34,12 @@ public final class VersionReadView implements ReadView {
         this.reads = reads;
     }
 
-    /** A view of which nobody notes what is read. */
+    /** Creates a view that does not track reads. */
     public VersionReadView(DatabaseVersion version, Catalog catalog, Delta delta, DeltaIndexes deltaIndexes) {
         this(version, catalog, delta, deltaIndexes, null);
     }
 
-    /** A version as it is. */
+    /** Returns a view of the version with an empty write set. */
     public static VersionReadView of(DatabaseVersion version) {
         return new VersionReadView(version, version.catalog(), Delta.EMPTY, NO_INDEXES);
     }
@@ -48,7 +48,6 @@ public final class VersionReadView implements ReadView {
         return version;
     }
 
-    /** The changes merged on top. */
     public Delta delta() {
         return delta;
     }
@@ -73,7 +72,7 @@ public final class VersionReadView implements ReadView {
         TableVersion found = version.table(table.id());
         VersionTableView view = new VersionTableView(
                 table, found == null ? TableVersion.empty() : found, delta.changesOf(table.id()), deltaIndexes);
-        TableReads noted = reads == null ? null : reads.table(table.id());
-        return noted == null ? view : new NotingTableView(view, noted);
+        TableReads tableReads = reads == null ? null : reads.table(table.id());
+        return tableReads == null ? view : new NotingTableView(view, tableReads);
     }
 }

@@ -11,7 +11,7 @@ import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 
-/** A table of a version with a transaction's changes on top. */
+/** A table view over a table version and the transaction's changes to it. */
 final class VersionTableView implements TableView {
     private final TableDef table;
     private final TableVersion version;
@@ -49,7 +49,7 @@ final class VersionTableView implements TableView {
                 : new MergingRowCursor(rows, changes.cursor(range, descending), descending);
     }
 
-    /** Whether the row is the transaction's own, or gone by its own change: the version's does not matter then. */
+    /** Returns whether the transaction has written or deleted the row. */
     boolean isChanged(byte[] key) {
         return !changes.isEmpty() && changes.get(key) != null;
     }
@@ -62,22 +62,22 @@ final class VersionTableView implements TableView {
                 entries,
                 version.rows(),
                 changes,
-                publicEntries(index).cursor(range, descending),
+                activeEntries(index).cursor(range, descending),
                 own.cursor(range, descending),
                 descending);
     }
 
     @Override
     public RowCursor scanEntries(IndexDef index, KeyRange range, boolean descending) {
-        Cursor<byte[]> ofVersion = publicEntries(index).cursor(range, descending);
+        Cursor<byte[]> versionEntries = activeEntries(index).cursor(range, descending);
         if (changes.isEmpty()) {
-            return new PlainRowCursor(ofVersion);
+            return new PlainRowCursor(versionEntries);
         }
         IndexEntries entries = table.entries(index);
         return new EntryCursor(
                 entries,
                 changes,
-                ofVersion,
+                versionEntries,
                 deltaIndexes.entries(entries, changes).cursor(range, descending),
                 descending);
     }
@@ -87,9 +87,9 @@ final class VersionTableView implements TableView {
         long count = version.rows().size();
         Cursor<byte[]> changed = changes.cursor(KeyRange.all());
         while (changed.next()) {
-            boolean was = version.rows().get(changed.key()) != null;
-            boolean is = changed.value() != Delta.DELETED;
-            count += was == is ? 0 : is ? 1 : -1;
+            boolean existed = version.rows().get(changed.key()) != null;
+            boolean exists = changed.value() != Delta.DELETED;
+            count += existed == exists ? 0 : exists ? 1 : -1;
         }
         return count;
     }
@@ -101,14 +101,14 @@ final class VersionTableView implements TableView {
 
     @Override
     public long estimate(IndexDef index, KeyRange range) {
-        return publicEntries(index).count(range);
+        return activeEntries(index).count(range);
     }
 
-    private Tree<byte[]> publicEntries(IndexDef index) {
+    private Tree<byte[]> activeEntries(IndexDef index) {
         IndexVersion found = version.index(index.id());
         if (found == null) {
             if (version.rows().isEmpty()) {
-                return Tree.empty(); // a table created by this transaction
+                return Tree.empty(); // This transaction created the table.
             }
             throw TarnException.internal("index " + index.name() + " is not in the version that is read");
         }

@@ -1,4 +1,4 @@
-/** What a statement reads: a version of the database with a transaction's own changes merged on top. */
+/** Write sets, and the read views that merge them with a database version. */
 @NullMarked
 package org.tarndb.txn.view;
 
