@@ -26,13 +26,13 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.view.TableView;
 
 /**
- * Random transactions that alter a table and write to it, with rollbacks, savepoints, checkpoints and crashes, against maps
- * of values by column name. Every value is an integer; each column has its own name for ever.
+ * Runs random {@code ALTER TABLE} and DML statements with rollbacks, savepoints, checkpoints and crashes, and compares
+ * the table with an in-memory model. All values are integers, and column names are never reused.
  */
 class AlterTableModelTest {
     private static final int SEEDS = 4 * Integer.getInteger("tarn.test.budget", 1);
 
-    /** Key -> column -> value; and the columns behind A, in order. */
+    /** The expected non-key columns in order, and the expected values by primary key and column name. */
     private record Model(List<String> columns, TreeMap<Long, Map<String, @Nullable Long>> rows) {
         Model copy() {
             TreeMap<Long, Map<String, @Nullable Long>> copied = new TreeMap<>();
@@ -122,13 +122,13 @@ class AlterTableModelTest {
             });
         }
 
-        private void step(Transaction transaction, Model to) {
+        private void step(Transaction transaction, Model expected) {
             switch (random.nextInt(9)) {
-                case 0 -> add(transaction, to);
-                case 1 -> drop(transaction, to);
+                case 0 -> add(transaction, expected);
+                case 1 -> drop(transaction, expected);
                 case 2 -> changeType(transaction);
-                case 3, 4 -> delete(transaction, to);
-                default -> put(transaction, to);
+                case 3, 4 -> delete(transaction, expected);
+                default -> put(transaction, expected);
             }
         }
 
@@ -146,25 +146,27 @@ class AlterTableModelTest {
             });
         }
 
-        private void add(Transaction transaction, Model to) {
+        private void add(Transaction transaction, Model expected) {
             String name = "C" + ++lastColumn;
-            Long absent = random.nextInt(3) == 0 ? null : (long) random.nextInt(100);
-            alter(transaction, new TableAlteration.AddColumn(new ColumnDef(name, SqlType.INTEGER, true, null), absent));
-            to.columns.add(name);
-            to.rows.values().forEach(row -> row.put(name, absent));
+            Long fillValue = random.nextInt(3) == 0 ? null : (long) random.nextInt(100);
+            alter(
+                    transaction,
+                    new TableAlteration.AddColumn(new ColumnDef(name, SqlType.INTEGER, true, null), fillValue));
+            expected.columns.add(name);
+            expected.rows.values().forEach(row -> row.put(name, fillValue));
         }
 
-        /** B stays: the index has it. */
-        private void drop(Transaction transaction, Model to) {
-            int place = random.nextInt(to.columns.size());
-            if (!to.columns.get(place).equals("B")) {
-                String name = to.columns.remove(place);
-                alter(transaction, new TableAlteration.DropColumn(place + 1, List.of(), false));
-                to.rows.values().forEach(row -> row.remove(name));
+        /** Drops a random column other than the indexed column B. */
+        private void drop(Transaction transaction, Model expected) {
+            int position = random.nextInt(expected.columns.size());
+            if (!expected.columns.get(position).equals("B")) {
+                String name = expected.columns.remove(position);
+                alter(transaction, new TableAlteration.DropColumn(position + 1, List.of(), false));
+                expected.rows.values().forEach(row -> row.remove(name));
             }
         }
 
-        /** From INTEGER to BIGINT, or back: a wider one touches no row outside keys, a narrower one writes all anew. */
+        /** Switches a column between INTEGER and BIGINT. Narrowing it, or changing a key column, rewrites the table. */
         private void changeType(Transaction transaction) {
             TableDef table = table(transaction);
             int ordinal = random.nextInt(table.columns().size());
@@ -173,16 +175,16 @@ class AlterTableModelTest {
             alter(transaction, new TableAlteration.ChangeType(ordinal, type, ZoneOffset.UTC));
         }
 
-        private void put(Transaction transaction, Model to) {
+        private void put(Transaction transaction, Model expected) {
             long a = random.nextInt(20);
             TableDef table = table(transaction);
             Map<String, @Nullable Long> row = new HashMap<>();
-            Object[] values = new Object[to.columns.size() + 1];
+            Object[] values = new Object[expected.columns.size() + 1];
             values[0] = a;
-            for (int i = 0; i < to.columns.size(); i++) {
+            for (int i = 0; i < expected.columns.size(); i++) {
                 Long value = random.nextInt(4) == 0 ? null : (long) random.nextInt(50);
                 values[i + 1] = value;
-                row.put(to.columns.get(i), value);
+                row.put(expected.columns.get(i), value);
             }
             byte[] bytes = table.layout().encode(values);
             transaction.execute("PUT", Cancellation.never(), statement -> {
@@ -195,10 +197,10 @@ class AlterTableModelTest {
                 }
                 return 0;
             });
-            to.rows.put(a, row);
+            expected.rows.put(a, row);
         }
 
-        private void delete(Transaction transaction, Model to) {
+        private void delete(Transaction transaction, Model expected) {
             long a = random.nextInt(20);
             TableDef table = table(transaction);
             transaction.execute("DELETE", Cancellation.never(), statement -> {
@@ -206,7 +208,7 @@ class AlterTableModelTest {
                 byte[] old = statement.view().table(table).get(key);
                 return old != null && statement.delete(table, key, old);
             });
-            to.rows.remove(a);
+            expected.rows.remove(a);
         }
 
         private static String text(Transaction transaction) {
@@ -244,7 +246,7 @@ class AlterTableModelTest {
     }
 
     @Test
-    void rowsAreWhatTheModelSays() {
+    void randomAlterationsMatchModel() {
         for (long seed = 0; seed < SEEDS; seed++) {
             try {
                 new Run(seed).run();

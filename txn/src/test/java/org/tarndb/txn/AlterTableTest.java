@@ -29,7 +29,7 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.IndexBuild;
 import org.tarndb.txn.indexbuild.TestBuild;
 
-/** ALTER TABLE beside writers, readers and builds that began before it. */
+/** Tests {@code ALTER TABLE} with concurrent writers, readers and index builds. */
 class AlterTableTest {
     private static final TableAlteration ADD_C =
             new TableAlteration.AddColumn(new ColumnDef("C", SqlType.INTEGER, false, "7"), 7L);
@@ -62,7 +62,7 @@ class AlterTableTest {
         db.run("commit", transaction::commit);
     }
 
-    private void altered(TableAlteration alteration) {
+    private void commitAlteration(TableAlteration alteration) {
         db.run("alter", () -> alterAndCommit(alteration));
     }
 
@@ -76,7 +76,7 @@ class AlterTableTest {
         }
     }
 
-    /** Lets all go on, with a journal that takes all. */
+    /** Acknowledges journal records until no commit is pending. */
     private void finish() {
         while (!db.journal.pendingCsns().isEmpty()) {
             db.journal.acknowledgeAll();
@@ -84,7 +84,7 @@ class AlterTableTest {
         }
     }
 
-    /** The table as a statement of before saw it. */
+    /** Inserts a row using {@code planned}, which may be an outdated table definition. */
     private static void insert(Transaction transaction, TableDef planned, @Nullable Object... values) {
         transaction.execute("INSERT", Cancellation.never(), statement -> {
             statement.insert(planned, planned.layout().encode(values));
@@ -92,7 +92,7 @@ class AlterTableTest {
         });
     }
 
-    /** The confirmed rows, as lists of their values. */
+    /** Returns the confirmed rows as text. */
     private String rows() {
         TableVersion version = db.database.confirmedVersion().table(db.table().id());
         assertNotNull(version);
@@ -104,17 +104,17 @@ class AlterTableTest {
         return rows.toString();
     }
 
-    private static void fails(ErrorCode code, Call<?> call) {
+    private static void assertFails(ErrorCode code, Call<?> call) {
         assertEquals(code, call.failure(TarnException.class).code());
     }
 
     @Test
-    void addingAColumnLetsWritersGoOn() {
+    void addColumnDoesNotBlockWriters() {
         db.load(1, 10);
         TableDef before = db.table();
         Transaction writer = db.begin();
         insert(writer, before, 2L, 20L);
-        altered(ADD_C);
+        commitAlteration(ADD_C);
         insert(writer, before, 3L, 30L);
         insert(writer, db.table(), 4L, 40L, 4L);
         commit(writer);
@@ -122,25 +122,25 @@ class AlterTableTest {
     }
 
     @Test
-    void droppingAColumnLetsWritersGoOn() {
+    void dropColumnDoesNotBlockWriters() {
         db.load(1, 10);
         TableDef before = db.table();
         Transaction writer = db.begin();
         insert(writer, before, 2L, 20L);
-        altered(DROP_B);
+        commitAlteration(DROP_B);
         insert(writer, before, 3L, 30L);
         commit(writer);
         assertEquals("[[1], [2], [3]]", rows());
     }
 
     @Test
-    void aSnapshotKeepsItsColumns() {
+    void readSnapshotKeepsOldColumns() {
         db.load(1, 10);
         TableDef before = db.table();
         Transaction reader = db.database.begin(IsolationLevel.REPEATABLE_READ, false);
         assertEquals(2, columnsIn(reader));
-        altered(DROP_B);
-        altered(ADD_C);
+        commitAlteration(DROP_B);
+        commitAlteration(ADD_C);
         assertEquals(2, columnsIn(reader));
         assertEquals(10, before.layout().getLong(row(reader, before), 1));
         insert(reader, before, 2L, 20L);
@@ -160,10 +160,10 @@ class AlterTableTest {
         return row;
     }
 
-    /** Nobody may write a row that the constraint does not allow, also who planned before it was there. */
+    /** The constraint must also apply to a statement that was planned before it was added. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void notNullWaitsForWritersAndIsKeptByLaterOnes(boolean readCommitted) {
+    void setNotNullWaitsForWritersAndConstrainsLaterOnes(boolean readCommitted) {
         db.load(1, 10);
         TableDef before = db.table();
         Transaction snapshot = db.database.begin(
@@ -196,17 +196,16 @@ class AlterTableTest {
             commit(snapshot);
             assertEquals("[[1, 10], [2, 20], [3, 30]]", rows());
         } else {
-            fails(ErrorCode.SCHEMA_CHANGED, late);
+            assertFails(ErrorCode.SCHEMA_CHANGED, late);
             assertEquals("[[1, 10], [2, 20]]", rows());
         }
     }
 
-    /** An alteration that the journal refuses is gone, and with it what was written on top of it. */
     @ParameterizedTest
     @ValueSource(strings = {"add", "drop", "not null", "type", "key type"})
-    void arefusedAlterationIsGone(String what) {
+    void journalRejectionRollsBackAlterationAndDependentWrites(String kind) {
         db.load(1, 10, 2, 20);
-        TableAlteration alteration = switch (what) {
+        TableAlteration alteration = switch (kind) {
             case "add" -> ADD_C;
             case "drop" -> DROP_B;
             case "not null" -> B_NOT_NULL;
@@ -222,21 +221,21 @@ class AlterTableTest {
         insert(
                 other,
                 prepared,
-                what.equals("drop")
+                kind.equals("drop")
                         ? new Object[] {3L}
-                        : what.equals("add") ? new Object[] {3L, 30L, 3L} : new Object[] {3L, 30L});
+                        : kind.equals("add") ? new Object[] {3L, 30L, 3L} : new Object[] {3L, 30L});
         Call<?> cascade = db.scheduler.actor("cascade").call(other::commit);
         db.journal.reject(db.journal.pendingCsns().get(0));
         db.scheduler.runUntilIdle();
-        fails(ErrorCode.COMMIT_ROLLED_BACK, commit);
-        fails(ErrorCode.COMMIT_ROLLED_BACK, cascade);
+        assertFails(ErrorCode.COMMIT_ROLLED_BACK, commit);
+        assertFails(ErrorCode.COMMIT_ROLLED_BACK, cascade);
         assertEquals("[[1, 10], [2, 20]]", rows());
         assertEquals(before.columns(), db.table().columns());
-        altered(alteration);
+        commitAlteration(alteration);
     }
 
     @Test
-    void twoAlterationsOfATableFollowEachOther() {
+    void serializesAlterationsOfSameTable() {
         db.load(1, 10);
         Transaction first = db.begin();
         alter(first, ADD_C);
@@ -249,13 +248,13 @@ class AlterTableTest {
     }
 
     @Test
-    void aSnapshotAltersOnlyWhatItKnows() {
+    void rejectsAlterationFromStaleSnapshot() {
         db.load(1, 10);
         Transaction late = db.database.begin(IsolationLevel.REPEATABLE_READ, false);
         late.view();
-        altered(ADD_C);
+        commitAlteration(ADD_C);
         Call<?> drop = db.scheduler.actor("drop").call(() -> alter(late, DROP_B));
-        fails(ErrorCode.SCHEMA_CHANGED, drop);
+        assertFails(ErrorCode.SCHEMA_CHANGED, drop);
         Transaction rewriting = db.database.begin(IsolationLevel.REPEATABLE_READ, false);
         rewriting.view();
         db.run("insert", () -> {
@@ -263,13 +262,14 @@ class AlterTableTest {
             insert(other, db.table(), 2L, 20L, 2L);
             other.commit();
         });
-        fails(ErrorCode.SERIALIZATION_FAILURE, db.scheduler.actor("type").call(() -> alter(rewriting, A_TO_BIGINT)));
+        assertFails(
+                ErrorCode.SERIALIZATION_FAILURE, db.scheduler.actor("type").call(() -> alter(rewriting, A_TO_BIGINT)));
     }
 
-    /** Rows of the new schema are among what a step has to catch up with. */
+    /** The step must catch up with rows whose layout did not exist when its scan started. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
-    void aBuildStaysExactWhenAColumnComesAndGoes(int stepsBefore) {
+    void buildSurvivesAddedAndDroppedColumns(int stepsBefore) {
         db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
         db.load(1, 10, 2, 20, 3, 30, 4, 40, 5, 50, 6, 60);
         TableDef old = db.table();
@@ -289,21 +289,21 @@ class AlterTableTest {
         steps.step(() -> {
             if (!done[0]) {
                 done[0] = true;
-                altered(ADD_C);
+                commitAlteration(ADD_C);
                 change(db.begin());
-                altered(new TableAlteration.AddColumn(new ColumnDef("D", SqlType.INTEGER, true, null), null));
-                altered(new TableAlteration.DropColumn(2, List.of(), false));
+                commitAlteration(new TableAlteration.AddColumn(new ColumnDef("D", SqlType.INTEGER, true, null), null));
+                commitAlteration(new TableAlteration.DropColumn(2, List.of(), false));
             }
         });
         if (!done[0]) {
-            altered(ADD_C);
+            commitAlteration(ADD_C);
         }
         commit(writer);
         for (int i = 0; i < 20 && steps.step() != TestBuild.Outcome.COMPLETE; i++) {
             db.scheduler.runUntilIdle();
             db.checkInvariants();
         }
-        db.run("publish", steps::publish);
+        db.run("activate", steps::publish);
         assertFalse(build.index().isPublic());
         assertTrue(db.entries("I").contains("(70, 7)"));
         TableDef table = db.table();
@@ -321,9 +321,9 @@ class AlterTableTest {
         commit(transaction);
     }
 
-    /** More rows than are applied under the latch, of a schema that the tip does not have yet, beside a build. */
+    /** The write set is large enough to be applied outside the commit latch, and uses a layout that the tip lacks. */
     @Test
-    void aLargeTransactionAltersAndWrites() {
+    void largeTransactionAltersAndWritesDuringBuild() {
         db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
         db.load(1, 10);
         db.startBuild("I", true);
@@ -339,29 +339,29 @@ class AlterTableTest {
     }
 
     @Test
-    void aDroppedColumnAndAnIndexOnItDoNotMeet() {
+    void dropColumnConflictsWithBuildOnThatColumn() {
         db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
         db.load(1, 10);
         TableDef before = db.table();
         Transaction drop = db.begin();
         alter(drop, DROP_B);
         db.startBuild("I", false);
-        fails(ErrorCode.SCHEMA_CHANGED, db.scheduler.actor("commit").call(drop::commit));
+        assertFails(ErrorCode.SCHEMA_CHANGED, db.scheduler.actor("commit").call(drop::commit));
         assertEquals("[[1, 10]]", rows());
-        fails(ErrorCode.DEPENDENT_OBJECTS, db.scheduler.actor("drop").call(() -> alterAndCommit(DROP_B)));
-        fails(ErrorCode.OBJECT_IN_USE, db.scheduler.actor("type").call(() -> alterAndCommit(B_TO_BIGINT)));
-        altered(DROP_B_CASCADE);
+        assertFails(ErrorCode.DEPENDENT_OBJECTS, db.scheduler.actor("drop").call(() -> alterAndCommit(DROP_B)));
+        assertFails(ErrorCode.OBJECT_IN_USE, db.scheduler.actor("type").call(() -> alterAndCommit(B_TO_BIGINT)));
+        commitAlteration(DROP_B_CASCADE);
         assertFalse(db.indexExists("I"));
-        fails(
+        assertFails(
                 ErrorCode.SCHEMA_CHANGED,
                 db.scheduler
                         .actor("register")
                         .call(() -> db.database.builds().start(before, TestDatabase.indexOnB("J", false))));
     }
 
-    /** The rows could be left as they are, but the keys of the index are not those of the other type. */
+    /** Widening needs no row rewrite, but the new index has encoded its keys with the old type. */
     @Test
-    void aChangedTypeAndAnIndexThatItDoesNotKnowDoNotMeet() {
+    void typeChangeConflictsWithConcurrentlyBuiltIndex() {
         db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
         db.load(1, 10, 2, 20, 3, 30);
         Transaction type = db.begin();
@@ -370,20 +370,19 @@ class AlterTableTest {
         db.scheduler.background("tarn-build-I").unhold();
         db.scheduler.runUntilIdle();
         finish();
-        fails(ErrorCode.SCHEMA_CHANGED, db.scheduler.actor("commit").call(type::commit));
+        assertFails(ErrorCode.SCHEMA_CHANGED, db.scheduler.actor("commit").call(type::commit));
         assertEquals(SqlType.INTEGER, db.table().columns().get(1).type());
         assertTrue(db.indexExists("I"));
-        altered(B_TO_BIGINT);
+        commitAlteration(B_TO_BIGINT);
         assertEquals("[[1, 10], [2, 20], [3, 30]]", rows());
     }
 
-    /** The build's own thread notices that its index has gone with the column. */
     @Test
     void droppingTheColumnCancelsTheBuild() {
         db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
         db.load(1, 10, 2, 20, 3, 30);
         IndexBuild build = db.startBuild("I", false);
-        altered(DROP_B_CASCADE);
+        commitAlteration(DROP_B_CASCADE);
         db.scheduler.background("tarn-build-I").proceed();
         db.scheduler.runUntilIdle();
         assertTrue(build.isEnded());
@@ -391,7 +390,7 @@ class AlterTableTest {
     }
 
     @Test
-    void whatNeedsAllRowsWaitsForWritersAndFreesThem() {
+    void tableRewriteBlocksWritersUntilCommit() {
         db.load(1, 10, 2, 20);
         Transaction type = db.begin();
         alter(type, A_TO_BIGINT);
@@ -404,13 +403,13 @@ class AlterTableTest {
         commit(type);
         finish();
         assertEquals(SqlType.BIGINT, db.table().columns().get(0).type());
-        insert.failure(); // planned before, with another key: told to run again, or run again
+        insert.failure(); // The insert was planned with the old key type, so it may fail or be retried.
         assertTrue(rows().startsWith("[[1, 10], [2, 20]"));
     }
 
-    /** Marker, B and A of the row (1, 0) as the entry of an INTEGER are the bytes of this BIGINT. */
+    /** The new BIGINT key encodes to the same bytes as the old INTEGER index entry of row (1, 0). */
     @Test
-    void aKeyWithTheBytesOfAnEntryFromBeforeTheRewriteIsFree() {
+    void entryFromBeforeRewriteIsNotFalseDuplicate() {
         long sameBytes = 0x8000_0001L;
         db.run("index", () -> {
             Transaction transaction = db.begin();

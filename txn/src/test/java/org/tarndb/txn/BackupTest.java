@@ -20,12 +20,12 @@ import org.tarndb.txn.check.DirectoryCheck;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.recovery.BackupResult;
 
-/** A backup is the version of its CSN, or is refused when it is opened. */
+/** Tests that a backup either contains exactly the version at its CSN or cannot be opened. */
 class BackupTest {
     private static final Path TARGET = Path.of("/backups/one").toAbsolutePath();
     private static final Map<Long, Object> ROWS = new TreeMap<>(Map.of(1L, 10L, 2L, 20L, 3L, 30L));
 
-    /** With rows, an index, and a commit after the last checkpoint. */
+    /** Creates a database with rows, an index and commits that are not checkpointed. */
     private static TestDatabase database(SimulatedFileSystem files) {
         TestDatabase db =
                 TestDatabase.onFiles(1, files, DatabaseOptions.defaults(), BuildOptions.DEFAULT, name -> false);
@@ -40,7 +40,7 @@ class BackupTest {
         return db.database.backup(TARGET, Cancellation.never());
     }
 
-    private static Map<Long, Object> found(SimulatedFileSystem files) {
+    private static Map<Long, Object> readBackup(SimulatedFileSystem files) {
         CheckReport report = DirectoryCheck.run(files.env(5), TARGET);
         assertEquals(List.of(), report.problems());
         try (TestDatabase helper = database(new SimulatedFileSystem());
@@ -50,7 +50,7 @@ class BackupTest {
     }
 
     @Test
-    void aBackupIsADatabaseOfItsOwn() {
+    void backupIsDurableAndExcludesLaterCommits() {
         SimulatedFileSystem files = new SimulatedFileSystem();
         TestDatabase db = database(files);
         long csn = db.database.confirmedVersion().csn();
@@ -58,36 +58,35 @@ class BackupTest {
         assertEquals(TARGET, result.directory());
         assertEquals(csn, result.csn());
         db.load(4, 40);
-        assertEquals(ROWS, found(files.crash(3)), "durable on return, and without what was committed later");
+        assertEquals(ROWS, readBackup(files.crash(3)), "the backup is durable and excludes later commits");
         assertEquals(4, db.rows().size());
         db.close();
     }
 
-    /** The backup of a database that goes on is opened, written to, and opened again. */
     @Test
-    void aBackupGoesOnByItself() {
+    void backupIsWritableWhileSourceIsOpen() {
         SimulatedFileSystem files = new SimulatedFileSystem();
         TestDatabase db = database(files);
         backup(db);
-        try (TestDatabase ended = db) {
+        try (TestDatabase source = db) {
             try (Database opened = Database.open(TARGET, files.env(2), DatabaseOptions.defaults())) {
                 Transaction t = opened.begin(IsolationLevel.READ_COMMITTED, false);
-                ended.insert(t, 9, 90L);
+                source.insert(t, 9, 90L);
                 t.commit();
                 assertThrows(TarnException.class, () -> {
                     Transaction duplicate = opened.begin(IsolationLevel.READ_COMMITTED, false);
-                    ended.insert(duplicate, 10, 90L);
+                    source.insert(duplicate, 10, 90L);
                     duplicate.commit();
                 });
             }
             Map<Long, Object> expected = new TreeMap<>(ROWS);
             expected.put(9L, 90L);
-            assertEquals(expected, found(files));
+            assertEquals(expected, readBackup(files));
         }
     }
 
     @Test
-    void aBackupCutShortAnywhereIsWholeOrRefused() {
+    void backupAfterPowerFailureIsCompleteOrRejected() {
         boolean finished = false;
         for (long cut = 0; !finished; cut++) {
             SimulatedFileSystem files = new SimulatedFileSystem();
@@ -102,17 +101,17 @@ class BackupTest {
                 assertEquals(ErrorCode.IO_ERROR, e.code());
             }
             for (long seed = 0; seed < 4; seed++) {
-                checkCut(files.crash(seed), reported, "cut " + cut + ", seed " + seed);
+                checkAfterCrash(files.crash(seed), reported, "cut " + cut + ", seed " + seed);
             }
-            checkCut(files.kill(), reported, "cut " + cut + ", killed");
+            checkAfterCrash(files.kill(), reported, "cut " + cut + ", killed");
         }
     }
 
-    private static void checkCut(SimulatedFileSystem files, boolean reported, String context) {
+    private static void checkAfterCrash(SimulatedFileSystem files, boolean reported, String context) {
         boolean begun =
                 files.isDirectory(TARGET) && !files.list(TARGET).stream().allMatch(p -> p.endsWith("tarn.lock"));
         if (!begun) {
-            assertTrue(!reported, context + ": nothing is there");
+            assertTrue(!reported, context + ": a successful backup is missing");
             return;
         }
         try {
@@ -123,11 +122,11 @@ class BackupTest {
             assertTrue(!reported, context);
             return;
         }
-        assertEquals(ROWS, found(files), context);
+        assertEquals(ROWS, readBackup(files), context);
     }
 
     @Test
-    void aFailedBackupLeavesNoRowsAndCanBeTriedAgain() {
+    void failedBackupCannotBeOpenedAndCanBeRetried() {
         for (int passing = 0; passing < 12; passing++) {
             SimulatedFileSystem files = new SimulatedFileSystem();
             try (TestDatabase db = database(files)) {
@@ -144,13 +143,13 @@ class BackupTest {
                 }
                 files.heal();
                 assertEquals(db.database.confirmedVersion().csn(), result.csn());
-                assertEquals(ROWS, found(files));
+                assertEquals(ROWS, readBackup(files));
             }
         }
     }
 
     @Test
-    void aTargetThatHoldsSomethingIsLeftAlone() {
+    void rejectsNonEmptyTarget() {
         SimulatedFileSystem files = new SimulatedFileSystem();
         try (TestDatabase db = database(files)) {
             backup(db);
@@ -161,7 +160,7 @@ class BackupTest {
                     TarnException.class, () -> db.database.backup(TestDatabase.DIRECTORY, Cancellation.never()));
             assertEquals(ErrorCode.BACKUP_TARGET_NOT_EMPTY, own.code());
             assertEquals(before, files.allFiles());
-            assertEquals(ROWS, found(files));
+            assertEquals(ROWS, readBackup(files));
         }
     }
 }

@@ -34,16 +34,15 @@ import org.tarndb.txn.indexbuild.IndexBuild;
 import org.tarndb.txn.quorum.LocalQuorum;
 
 /**
- * Where a build can be, and what can happen to it there: the database closes or dies, the build is canceled, its index or
- * its table is dropped. Each in turn, on simulated files and virtual time; where a synchronous commit is undecided, with
- * both of its fates.
+ * Applies a shutdown, crash, cancellation or drop at every stage of a build, using simulated files and virtual time.
+ * Stages that wait for a synchronous commit are tested with both of its outcomes.
  */
 class BuildEventsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final BuildSettings ONE_A_SECOND = BuildSettings.DEFAULT.withMaxRowsPerSecond(1);
     private static final long ROWS = 3000;
     private static final long CHANGES = 200;
-    /** Of the row that the synchronous transaction inserts. */
+    /** The primary key of the row that the synchronous transaction inserts. */
     private static final long NEW_ROW = 100_000;
 
     private enum Place {
@@ -63,7 +62,7 @@ class BuildEventsTest {
 
     private enum Event {
         CLOSE,
-        /** The build's thread does not get to it before the database closes. */
+        /** The database closes before the build thread notices the cancellation. */
         CANCEL_AND_CLOSE,
         CRASH,
         KILL,
@@ -91,27 +90,31 @@ class BuildEventsTest {
 
     static Stream<Arguments> cases() {
         return Stream.of(Place.values())
-                .flatMap(place -> Stream.of(Event.values())
-                        .filter(event -> place != Place.REGISTERING
-                                || event != Event.DROP_INDEX) // nothing to be dropped is seen
-                        // closing undoes what is undecided, and with it a removal behind it
-                        .filter(event -> event != Event.CANCEL_AND_CLOSE || !place.hasUndecided())
-                        .flatMap(event -> place.hasUndecided()
-                                ? Stream.of(arguments(place, event, true), arguments(place, event, false))
-                                : Stream.of(arguments(place, event, true))));
+                .flatMap(stage -> Stream.of(Event.values())
+                        .filter(
+                                event -> stage != Place.REGISTERING
+                                        || event
+                                                != Event
+                                                        .DROP_INDEX) // The index is not visible yet. Closing would roll
+                                                                     // back an undecided commit and the
+                        // removal queued behind it.
+                        .filter(event -> event != Event.CANCEL_AND_CLOSE || !stage.hasUndecided())
+                        .flatMap(event -> stage.hasUndecided()
+                                ? Stream.of(arguments(stage, event, true), arguments(stage, event, false))
+                                : Stream.of(arguments(stage, event, true))));
     }
 
     @ParameterizedTest
     @MethodSource("cases")
-    void whereverABuildIs(Place place, Event event, boolean confirmed) {
+    void handlesEventAtEveryStage(Place stage, Event event, boolean confirmed) {
         TestDatabase db = open(true);
         fill(db);
-        bring(db, place);
+        advanceTo(db, stage);
         IndexBuild build = build(db);
         switch (event) {
             case CLOSE -> close(db);
             case CANCEL_AND_CLOSE -> {
-                build.cancel("the test");
+                build.cancel("test request");
                 close(db);
                 assertEquals(BuildPhase.CANCELED, build.status().phase());
             }
@@ -121,27 +124,27 @@ class BuildEventsTest {
                 db.close();
             }
             default -> {
-                end(db, build, event);
+                cancelOrDrop(db, build, event);
                 decide(db, confirmed);
-                assertEnded(db, build, place, event, confirmed);
+                assertEnded(db, build, stage, event, confirmed);
                 close(db);
             }
         }
         if (event == Event.CRASH) {
-            files = files.crash(place.ordinal());
+            files = files.crash(stage.ordinal());
         } else if (event == Event.KILL) {
             files = files.kill();
         }
-        TestDatabase again = open(false);
+        TestDatabase reopened = open(false);
         isRegistered = false;
         if (event == Event.CLOSE || event == Event.CRASH || event == Event.KILL) {
-            goOn(again, place, confirmed);
+            finishResumedBuild(reopened, stage, confirmed);
         } else {
-            assertEquals(0, again.database.builds().statuses().size(), "nothing is left to be taken up");
-            assertEquals(isKept(place, event, confirmed), again.indexExists("I"));
+            assertEquals(0, reopened.database.builds().statuses().size(), "no build should resume");
+            assertEquals(isKept(stage, event, confirmed), reopened.indexExists("I"));
         }
-        again.checkInvariants();
-        close(again);
+        reopened.checkInvariants();
+        close(reopened);
     }
 
     private static void fill(TestDatabase db) {
@@ -153,13 +156,13 @@ class BuildEventsTest {
         db.load(pairs);
     }
 
-    // --- to the place
+    // Reaching the stage
 
-    private void bring(TestDatabase db, Place place) {
-        if (place == Place.REGISTERING) {
+    private void advanceTo(TestDatabase db, Place stage) {
+        if (stage == Place.REGISTERING) {
             commitSynchronously(db, NEW_ROW, NEW_ROW);
         }
-        BuildSettings settings = place == Place.THROTTLED ? ONE_A_SECOND : BuildSettings.DEFAULT;
+        BuildSettings settings = stage == Place.THROTTLED ? ONE_A_SECOND : BuildSettings.DEFAULT;
         registration = db.scheduler
                 .actor("CREATE INDEX")
                 .call(() -> db.database
@@ -167,7 +170,7 @@ class BuildEventsTest {
                         .start(db.table(), TestDatabase.indexOnB("I", true).withOptions(settings.toOptions())));
         db.scheduler.runUntilIdle();
         isRegistered = registration.isDone();
-        switch (place) {
+        switch (stage) {
             case PAUSED -> {
                 IndexBuild build = build(db);
                 db.run("PAUSE", () -> build.alter(before -> before.withPaused(true), Cancellation.never()));
@@ -182,16 +185,16 @@ class BuildEventsTest {
             }
             default -> {}
         }
-        boolean stopped = place == Place.READING || place == Place.CATCHING_UP;
-        if (place != Place.REGISTERING && place != Place.NOT_BEGUN && !stopped) {
+        boolean stopped = stage == Place.READING || stage == Place.CATCHING_UP;
+        if (stage != Place.REGISTERING && stage != Place.NOT_BEGUN && !stopped) {
             thread(db).unhold();
             db.scheduler.runUntilIdle();
         }
-        assertAt(place, build(db).status());
+        assertAt(stage, build(db).status());
     }
 
-    private static void assertAt(Place place, BuildStatus status) {
-        BuildPhase expected = switch (place) {
+    private static void assertAt(Place stage, BuildStatus status) {
+        BuildPhase expected = switch (stage) {
             case REGISTERING -> BuildPhase.REGISTERING;
             case NOT_BEGUN, READING, THROTTLED -> BuildPhase.SCANNING;
             case PAUSED -> BuildPhase.PAUSED;
@@ -199,7 +202,7 @@ class BuildEventsTest {
             case WAITING_FOR_DUPLICATE -> BuildPhase.WAITING_FOR_DUPLICATE;
             case PUBLISHING -> BuildPhase.PUBLISHING;
         };
-        BuildWait.Reason waitsFor = switch (place) {
+        BuildWait.Reason waitsFor = switch (stage) {
             case REGISTERING -> BuildWait.Reason.REGISTRATION;
             case THROTTLED -> BuildWait.Reason.RATE_LIMIT;
             case PAUSED -> BuildWait.Reason.RESUME;
@@ -209,20 +212,20 @@ class BuildEventsTest {
         };
         assertEquals(expected, status.phase(), status::toString);
         assertEquals(waitsFor, status.waitsFor(), status::toString);
-        if (place == Place.READING) {
+        if (stage == Place.READING) {
             assertTrue(status.rowsDone() > 0 && status.rowsDone() < ROWS, status::toString);
         }
     }
 
-    /** Lets the build's thread go on until it looks at the time when the build is like this, and holds it there. */
-    private static void stopAt(TestDatabase db, Predicate<BuildStatus> where) {
+    /** Runs the build thread and suspends it at the first clock read at which its status matches. */
+    private static void stopAt(TestDatabase db, Predicate<BuildStatus> condition) {
         IndexBuild build = build(db);
         Actor thread = thread(db);
         boolean[] stopped = {false};
         db.onClock = () -> {
             if (Thread.currentThread().getName().startsWith("tarn-build")
                     && !stopped[0]
-                    && where.test(build.status())) {
+                    && condition.test(build.status())) {
                 stopped[0] = true;
                 thread.hold();
                 db.scheduler.yieldTurn();
@@ -234,7 +237,7 @@ class BuildEventsTest {
         assertTrue(stopped[0], () -> "not reached: " + build.status());
     }
 
-    /** More than a step applies under the latch without a round outside it. */
+    /** Commits enough changes to force a catch-up round. */
     private static void change(TestDatabase db) {
         long[] pairs = new long[(int) (2 * CHANGES)];
         for (int i = 0; i < CHANGES; i++) {
@@ -264,9 +267,9 @@ class BuildEventsTest {
         return db.scheduler.background("tarn-build");
     }
 
-    // --- what happens
+    // Applying the event
 
-    private void runHeld(TestDatabase db) {
+    private void releaseBuildThread(TestDatabase db) {
         db.scheduler.holdStarted(name -> false);
         if (isRegistered) {
             thread(db).unhold();
@@ -274,10 +277,10 @@ class BuildEventsTest {
         db.scheduler.runUntilIdle();
     }
 
-    /** The database closes without help: no time passes, and nobody decides anything. */
+    /** Closes the database, which must finish without time passing or the quorum responding. */
     private void close(TestDatabase db) {
         Call<?> closing = db.scheduler.actor("close").call(db.database::close);
-        runHeld(db);
+        releaseBuildThread(db);
         closing.result();
         if (undecided != null && !(undecided.isDone() && undecided.failure() == null)) {
             assertEquals(
@@ -293,9 +296,9 @@ class BuildEventsTest {
         db.close();
     }
 
-    private void end(TestDatabase db, IndexBuild build, Event event) {
+    private void cancelOrDrop(TestDatabase db, IndexBuild build, Event event) {
         if (event == Event.CANCEL) {
-            build.cancel("the test");
+            build.cancel("test request");
         } else {
             Transaction ddl = db.begin();
             drop = db.scheduler.actor("drop").call(() -> {
@@ -310,7 +313,7 @@ class BuildEventsTest {
                 ddl.commit();
             });
         }
-        runHeld(db);
+        releaseBuildThread(db);
     }
 
     private void decide(TestDatabase db, boolean confirmed) {
@@ -322,7 +325,7 @@ class BuildEventsTest {
         } else {
             db.scheduler.advance(TIMEOUT.toNanos());
         }
-        runHeld(db);
+        releaseBuildThread(db);
         if (confirmed) {
             undecided.result();
         } else {
@@ -333,16 +336,16 @@ class BuildEventsTest {
         undecided = null;
     }
 
-    /** Whether there is an index after all: a drop is rolled back with the commit before it. */
-    private static boolean isKept(Place place, Event event, boolean confirmed) {
-        return event != Event.CANCEL && place.hasUndecided() && !confirmed;
+    /** Returns whether the index survives because the drop rolls back with the undecided commit before it. */
+    private static boolean isKept(Place stage, Event event, boolean confirmed) {
+        return event != Event.CANCEL && stage.hasUndecided() && !confirmed;
     }
 
-    private void assertEnded(TestDatabase db, IndexBuild build, Place place, Event event, boolean confirmed) {
+    private void assertEnded(TestDatabase db, IndexBuild build, Place stage, Event event, boolean confirmed) {
         Call<?> dropping = drop;
         Call<IndexBuild> creating = registration;
         assertNotNull(creating);
-        boolean kept = isKept(place, event, confirmed);
+        boolean kept = isKept(stage, event, confirmed);
         if (dropping != null && kept) {
             assertEquals(
                     ErrorCode.COMMIT_ROLLED_BACK,
@@ -350,16 +353,16 @@ class BuildEventsTest {
         } else if (dropping != null) {
             dropping.result();
         }
-        if (place == Place.REGISTERING && event == Event.CANCEL) {
+        if (stage == Place.REGISTERING && event == Event.CANCEL) {
             assertEquals(
                     ErrorCode.INDEX_BUILD_CANCELED,
                     creating.failure(TarnException.class).code());
         } else {
             creating.result();
         }
-        boolean published = kept || (place == Place.PUBLISHING && event != Event.CANCEL);
+        boolean activated = kept || (stage == Place.PUBLISHING && event != Event.CANCEL);
         assertEquals(
-                published ? BuildPhase.DONE : BuildPhase.CANCELED,
+                activated ? BuildPhase.DONE : BuildPhase.CANCELED,
                 build.status().phase(),
                 () -> build.status().toString());
         assertEquals(1, db.database.builds().statuses().size());
@@ -367,9 +370,9 @@ class BuildEventsTest {
         db.checkNothingHeld();
     }
 
-    // --- afterwards
+    // Checking after the restart
 
-    private void goOn(TestDatabase db, Place place, boolean confirmed) {
+    private void finishResumedBuild(TestDatabase db, Place stage, boolean confirmed) {
         db.scheduler.runUntilIdle();
         if (confirmed) {
             quorum.acknowledge(0, quorum.appendedCsn());
@@ -380,7 +383,7 @@ class BuildEventsTest {
         IndexBuild build = db.database.builds().find(Schedule.INDEX);
         if (build != null) {
             assertTrue(
-                    place == Place.THROTTLED || place == Place.PAUSED,
+                    stage == Place.THROTTLED || stage == Place.PAUSED,
                     () -> build.status().toString());
             db.run("ALTER INDEX", () -> build.alter(before -> BuildSettings.DEFAULT, Cancellation.never()));
             db.scheduler.runUntilIdle();
@@ -388,7 +391,7 @@ class BuildEventsTest {
         Map<Long, Object> rows = db.rows();
         assertTrue(rows.size() >= ROWS);
         boolean duplicates = new HashSet<>(rows.values()).size() < rows.size();
-        if (place == Place.REGISTERING && !db.indexExists("I")) {
+        if (stage == Place.REGISTERING && !db.indexExists("I")) {
             assertNull(db.database.builds().find(Schedule.INDEX), "its registration was rolled back");
             return;
         }

@@ -27,18 +27,18 @@ import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.IndexBuild;
 import org.tarndb.txn.indexbuild.TestBuild;
 
-/** What becomes of a build, and that a writer beside it never notices: section 3.3 of docs/online-index.md. */
+/** Tests how builds fail, pause and get canceled, and that concurrent writers are not affected. */
 class BuildFatesTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void canceledBuildLeavesNothingAndHarmsNoWriter(int steps) {
+    void canceledBuildRemovesIndexWithoutAffectingWriters(int steps) {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             Writer inProgress = s.writer().insert(3, 3L);
             s.start(true);
             s.stepOver(steps);
             Writer prepared = s.writer().update(1, 10L).prepare();
             Writer undone = s.writer().update(2, 20L).prepare();
-            s.build().cancel("the test");
+            s.build().cancel("test request");
             s.runBuild();
             undone.logError();
             prepared.confirm();
@@ -50,7 +50,7 @@ class BuildFatesTest {
     }
 
     @Test
-    void failedBuildNamesTheRowsAndHarmsNoWriter() {
+    void failedBuildReportsRowsWithoutAffectingWriters() {
         try (Schedule s = new Schedule(1, 7, 2, 7)) {
             s.start(true);
             Writer inProgress = s.writer().insert(3, 7L);
@@ -70,7 +70,7 @@ class BuildFatesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void droppedTableEndsTheBuildOnceTheDropIsConfirmed(boolean confirmed) {
+    void dropTableCancelsBuildOnlyWhenConfirmed(boolean confirmed) {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             s.start(true);
             s.stepOver(1);
@@ -99,7 +99,7 @@ class BuildFatesTest {
             Writer ddl = s.writer();
             ddl.begin(() -> dropTable(s, ddl)).result();
             ddl.prepare();
-            s.build().cancel("by the test");
+            s.build().cancel("injected by test");
             s.runBuild();
             assertFalse(s.build().isEnded(), "the drop may still be rolled back");
             if (confirmed) {
@@ -109,7 +109,7 @@ class BuildFatesTest {
             } else {
                 ddl.logError();
                 s.finishWith(BuildPhase.CANCELED);
-                assertFalse(s.db.indexExists("I"), "nothing is left that nobody builds");
+                assertFalse(s.db.indexExists("I"), "the canceled index must be removed");
             }
         }
     }
@@ -123,7 +123,7 @@ class BuildFatesTest {
     }
 
     @Test
-    void droppedIndexIsGoneForWritersThatStartedBefore() {
+    void earlierWriterCommitsAfterIndexIsDropped() {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             s.start(true);
             s.finishDone();
@@ -141,10 +141,9 @@ class BuildFatesTest {
         }
     }
 
-    /** DROP INDEX in a transaction cancels the build by taking the index from the tip; rolled back, the build goes on. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void droppedIndexEndsItsBuildOnceTheDropIsConfirmed(boolean confirmed) {
+    void dropIndexCancelsBuildOnlyWhenConfirmed(boolean confirmed) {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             s.start(false);
             s.stepOver(1);
@@ -169,7 +168,7 @@ class BuildFatesTest {
     }
 
     @Test
-    void publicationIsUndoneWithAPreparedOneBeforeItAndMadeAgain() {
+    void retriesActivationAfterCascadingRollback() {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             s.start(true);
             s.stepOver(2);
@@ -182,9 +181,8 @@ class BuildFatesTest {
         }
     }
 
-    /** R8: the last step is gone when the publication is made. */
     @Test
-    void publicationIsRefusedWhenAStepHasRolledBack() {
+    void rejectsActivationAfterStepRolledBack() {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             s.start(true);
             Writer t = s.writer().update(1, 5L).prepare();
@@ -197,13 +195,13 @@ class BuildFatesTest {
     }
 
     @Test
-    void cancellationOfAPreparedPublicationTakesTheIndexAway() {
+    void cancelDuringActivationRemovesIndex() {
         try (Schedule s = new Schedule(1, 1)) {
             s.start(true);
             Writer t = s.writer().insert(2, 2L).prepare();
             s.runBuild();
             assertEquals(BuildPhase.PUBLISHING, s.build().status().phase());
-            s.build().cancel("the test");
+            s.build().cancel("test request");
             s.runBuild();
             t.confirm();
             s.finishWith(BuildPhase.CANCELED);
@@ -212,8 +210,8 @@ class BuildFatesTest {
     }
 
     /**
-     * A foreign key is registered on an index whose publication is prepared, and then the build is canceled: too late, unless
-     * the publication rolls back and the key with it.
+     * A foreign key starts to depend on the index while the activation is prepared. A later cancellation removes the
+     * index only if the foreign key's registration rolls back.
      */
     @ParameterizedTest
     @CsvSource({
@@ -223,7 +221,7 @@ class BuildFatesTest {
         "true, true, false",
         "true, true, true"
     })
-    void cancellationOfAPreparedPublicationThatAForeignKeyNeeds(boolean unique, boolean confirmed, boolean keyRefused) {
+    void cancelDuringActivationKeepsIndexNeededByForeignKey(boolean unique, boolean confirmed, boolean keyRefused) {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             s.start(unique);
             Writer t = s.writer().insert(3, 3L).prepare();
@@ -244,9 +242,9 @@ class BuildFatesTest {
                             .builds()
                             .startForeignKey(s.db.table(), key, new TreeMap<>(), Cancellation.never()));
             assertTrue(adding.isBlocked(), () -> String.valueOf(adding.failure()));
-            s.build().cancel("the test");
+            s.build().cancel("test request");
             s.runBuild();
-            assertFalse(s.build().isEnded(), "nothing is decided");
+            assertFalse(s.build().isEnded(), "the activation is still pending");
             if (keyRefused) {
                 List<Long> pending = s.db.journal.pendingCsns();
                 s.db.journal.acknowledge(pending.get(pending.size() - 2));
@@ -268,7 +266,7 @@ class BuildFatesTest {
                     stays ? BuildPhase.DONE : BuildPhase.CANCELED,
                     s.build().status().phase());
             assertEquals(stays, s.db.indexExists("I"));
-            boolean isAdded = stays || (!confirmed && !unique); // made again, with an index of its own
+            boolean isAdded = stays || (!confirmed && !unique); // The retried registration creates its own index.
             if (isAdded) {
                 adding.result();
             } else {
@@ -283,7 +281,7 @@ class BuildFatesTest {
     }
 
     @Test
-    void removalIsRepeatedWhenItIsRolledBack() {
+    void retriesRemovalAfterCascadingRollback() {
         try (Schedule s = new Schedule(1, 7, 2, 7)) {
             s.start(true);
             Writer t = s.writer().insert(3, 3L).prepare();
@@ -294,7 +292,7 @@ class BuildFatesTest {
     }
 
     @Test
-    void pausedBuildStaysAndIsMaintained() {
+    void writersMaintainPausedIndex() {
         try (Schedule s = new Schedule(1, 1, 2, 2, 3, 3)) {
             s.start(true);
             s.step(PREPARED);
@@ -309,19 +307,19 @@ class BuildFatesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void pausedBuildEndsWithTheDropOfItsTable(boolean pausedAfterIt) {
+    void dropTableCancelsPausedBuild(boolean pauseAfterDrop) {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             s.start(true);
             s.step(PREPARED);
-            if (!pausedAfterIt) {
+            if (!pauseAfterDrop) {
                 s.build().pause();
                 s.runBuild();
             }
             Writer ddl = s.writer();
             ddl.begin(() -> dropTable(s, ddl)).result();
             ddl.prepare().confirm();
-            assertNull(s.db.database.builds().find(s.build().indexName()), "the name may be another index's");
-            if (pausedAfterIt) {
+            assertNull(s.db.database.builds().find(s.build().indexName()), "the dropped index's name must be free");
+            if (pauseAfterDrop) {
                 s.build().pause();
             }
             s.runBuild();
@@ -350,13 +348,13 @@ class BuildFatesTest {
             s.start(true);
             s.build().pause();
             s.runBuild();
-            s.build().cancel("the test");
+            s.build().cancel("test request");
             s.finishWith(BuildPhase.CANCELED);
         }
     }
 
     @Test
-    void failedJournalEndsTheBuildWithTheReason() {
+    void journalFailureFailsBuild() {
         try (Schedule s = new Schedule(1, 1)) {
             s.start(true);
             Writer t = s.writer().insert(2, 2L).prepare();
@@ -370,16 +368,15 @@ class BuildFatesTest {
         }
     }
 
-    /** O6: every wait can be ended and is visible. */
     @Test
-    void waitForABuildCanBeCanceledAndTheBuildGoesOn() {
+    void cancelingWaitDoesNotCancelBuild() {
         try (Schedule s = new Schedule(1, 1)) {
             s.start(true);
             IndexBuild build = s.build();
             Cancellation cancellation = new Cancellation();
             Call<?> waiting = s.db.scheduler.actor("session").call(() -> build.await(cancellation));
             assertTrue(waiting.isBlocked());
-            cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "the test"));
+            cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "test request"));
             s.db.scheduler.runUntilIdle();
             assertEquals(
                     ErrorCode.QUERY_CANCELED,
@@ -390,7 +387,7 @@ class BuildFatesTest {
     }
 
     @Test
-    void twoBuildsOfOneNameAreRefused() {
+    void rejectsDuplicateIndexName() {
         try (Schedule s = new Schedule(1, 1)) {
             s.start(true);
             TarnException e = assertThrows(

@@ -9,19 +9,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.txn.Schedule.Writer;
 
 /**
- * Table 3.1 of docs/online-index.md, generated: one writer whose change involves no duplicate, at each place, of each
- * kind, with each fate, in interleavings of its events (statement, prepare, fate) with those of the build (registration, one
- * step for each row, publication). A plain build plays each interleaving with a part of the places, kinds and fates, {@code
- * -Dtarn.test.budget=} all with all. Both succeed, the index has what the rows say, and the oracles hold
- * after every event.
+ * Interleaves one writer (statement, prepare, outcome) with a build (registration, one step per row, activation) for
+ * each row position and kind of change. No duplicates occur, so the build must succeed and match the table. Use
+ * {@code -Dtarn.test.budget=2} to run all combinations instead of a sample.
  */
 class BuildInterleavingsTest {
     private static final long[] ROWS = {2, 20, 4, 40, 6, 60};
-    /** Of the interleavings, a plain build plays every so manieth; another part for each place, kind and fate. */
+    /** The sampling interval. Each combination of position, kind and outcome starts at a different offset. */
     private static final int STRIDE = Integer.getInteger("tarn.test.budget", 1) > 1 ? 1 : 5;
 
     private static final int WRITER_EVENTS = 3;
-    /** The registration, a step for each row and one for an inserted row, the publication. */
+    /** The registration, four steps (three initial rows and one inserted row) and the activation. */
     private static final int BUILD_EVENTS = 6;
 
     private enum Kind {
@@ -38,19 +36,19 @@ class BuildInterleavingsTest {
 
     @ParameterizedTest
     @MethodSource("kinds")
-    void everyInterleavingOfOneWriterWithABuild(Kind kind, boolean unique) {
+    void buildSucceedsInEveryInterleaving(Kind kind, boolean unique) {
         List<List<Boolean>> all = interleavings(WRITER_EVENTS, BUILD_EVENTS);
-        int part = kind.ordinal() + (unique ? 1 : 0);
-        for (int place = 0; place < 3; place++) {
+        int offset = kind.ordinal() + (unique ? 1 : 0);
+        for (int position = 0; position < 3; position++) {
             for (boolean confirmed : new boolean[] {true, false}) {
-                for (int i = part++ % STRIDE; i < all.size(); i += STRIDE) {
-                    run(kind, unique, place, all.get(i), confirmed);
+                for (int i = offset++ % STRIDE; i < all.size(); i += STRIDE) {
+                    run(kind, unique, position, all.get(i), confirmed);
                 }
             }
         }
     }
 
-    /** All orders in which two sequences can be merged; true for the first one's turn. */
+    /** Returns all interleavings of two sequences with the given lengths. True selects the first sequence. */
     private static List<List<Boolean>> interleavings(int first, int second) {
         List<List<Boolean>> all = new ArrayList<>();
         if (first == 0 && second == 0) {
@@ -72,8 +70,8 @@ class BuildInterleavingsTest {
         return all;
     }
 
-    private static void run(Kind kind, boolean unique, int place, List<Boolean> turns, boolean confirmed) {
-        String name = kind + (unique ? ", unique" : "") + ", place " + place + ", turns of the writer " + turns
+    private static void run(Kind kind, boolean unique, int position, List<Boolean> turns, boolean confirmed) {
+        String name = kind + (unique ? ", unique" : "") + ", position " + position + ", turns of the writer " + turns
                 + (confirmed ? ", confirmed" : ", log error");
         try (Schedule s = new Schedule(ROWS)) {
             Writer writer = s.writer();
@@ -81,21 +79,21 @@ class BuildInterleavingsTest {
             int buildEvents = 0;
             for (boolean writersTurn : turns) {
                 if (writersTurn) {
-                    writerEvent(writer, writerEvents++, kind, place, confirmed);
+                    writerEvent(writer, writerEvents++, kind, position, confirmed);
                 } else {
                     buildEvent(s, buildEvents++, unique);
                 }
             }
             s.finishDone();
-            s.assertRows(confirmed ? after(kind, place) : before());
+            s.assertRows(confirmed ? after(kind, position) : before());
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(name + ": " + e.getMessage(), e);
         }
     }
 
-    private static void writerEvent(Writer writer, int number, Kind kind, int place, boolean confirmed) {
+    private static void writerEvent(Writer writer, int number, Kind kind, int position, boolean confirmed) {
         switch (number) {
-            case 0 -> statement(writer, kind, place);
+            case 0 -> statement(writer, kind, position);
             case 1 -> writer.prepare();
             default -> {
                 if (confirmed) {
@@ -107,9 +105,9 @@ class BuildInterleavingsTest {
         }
     }
 
-    private static void statement(Writer writer, Kind kind, int place) {
-        long row = ROWS[2 * place];
-        long key = ROWS[2 * place + 1];
+    private static void statement(Writer writer, Kind kind, int position) {
+        long row = ROWS[2 * position];
+        long key = ROWS[2 * position + 1];
         switch (kind) {
             case INSERT -> writer.insert(row - 1, 100L);
             case UPDATE_OF_KEY -> writer.update(row, 100L);
@@ -133,11 +131,11 @@ class BuildInterleavingsTest {
         return new Object[] {2, 20, 4, 40, 6, 60};
     }
 
-    private static Object[] after(Kind kind, int place) {
+    private static Object[] after(Kind kind, int position) {
         List<Object> rows = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             long row = ROWS[2 * i];
-            if (i != place || kind == Kind.UPDATE_OF_OTHER_COLUMN) {
+            if (i != position || kind == Kind.UPDATE_OF_OTHER_COLUMN) {
                 rows.addAll(List.of(row, ROWS[2 * i + 1]));
             } else if (kind == Kind.INSERT) {
                 rows.addAll(List.of(row - 1, 100L, row, ROWS[2 * i + 1]));

@@ -23,7 +23,7 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
-/** Builds on keys of every kind, on rows without primary key, and several builds of one table at once. */
+/** Tests builds with various key definitions, on tables without a primary key, and concurrently on one table. */
 class BuildKeysTest {
     private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT.withStepRows(2));
 
@@ -68,7 +68,7 @@ class BuildKeysTest {
 
     @ParameterizedTest
     @MethodSource("keys")
-    void keysOfEveryKind(List<IndexColumn> columns) {
+    void buildsIndexForEachKeyDefinition(List<IndexColumn> columns) {
         loadWithNull();
         db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
         IndexBuild build = start("I", columns, true);
@@ -96,7 +96,7 @@ class BuildKeysTest {
     }
 
     @Test
-    void severalBuildsOfOneTableAtOnce() {
+    void runsConcurrentBuildsOnSameTable() {
         loadWithNull();
         db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
         IndexBuild first = start("I", List.of(new IndexColumn(1, false, false)), true);
@@ -111,7 +111,7 @@ class BuildKeysTest {
         }
         db.scheduler.runUntilIdle();
         db.checkInvariants();
-        failing.cancel("the test");
+        failing.cancel("test request");
         db.scheduler.runUntilIdle();
         db.journal.reject(db.journal.pendingCsns().get(0));
         db.scheduler.runUntilIdle();
@@ -126,7 +126,7 @@ class BuildKeysTest {
     }
 
     @Test
-    void rowsWithoutPrimaryKey() {
+    void buildsIndexOnTableWithoutPrimaryKey() {
         TableName name = new TableName("PUBLIC", "U");
         Transaction ddl = db.begin();
         TableDef table = ddl.execute(

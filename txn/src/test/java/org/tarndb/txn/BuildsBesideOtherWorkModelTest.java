@@ -49,13 +49,15 @@ import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.indexbuild.BuildSettings;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
 /**
- * Online builds on a parent and on its children beside all that else is done to the two: writers and referential actions,
- * columns added and dropped, indexes and tables dropped, backups; with pauses, rate limits, cancels and refused records. All
- * is drawn from a seed. After every event every table of every open version is clean and no child lacks its parent; a build
- * fails only for two rows with one key; and a backup has the rows of its version and takes the builds up.
+ * Runs online builds on a parent and a child table under a seeded random workload: DML with referential actions, DDL,
+ * backups, pauses, rate limits, cancellations and journal errors.
+ *
+ * <p>After each event, all indexes must be consistent and no child may be an orphan. A build may fail only on a
+ * duplicate key. A backup must contain the rows of its version and resume the unfinished builds.
  */
 class BuildsBesideOtherWorkModelTest {
     private static final int EVENTS = 110;
@@ -80,8 +82,8 @@ class BuildsBesideOtherWorkModelTest {
             ErrorCode.COMMIT_ROLLED_BACK,
             ErrorCode.DEADLOCK_DETECTED);
 
-    /** Its own record is refused, or the table is altered or dropped meanwhile. */
-    private static final Set<ErrorCode> REGISTRATION_FAILS =
+    /** The errors allowed for a registration: a rejected journal record, or a concurrent ALTER or DROP. */
+    private static final Set<ErrorCode> REGISTRATION_ERRORS =
             EnumSet.of(ErrorCode.COMMIT_ROLLED_BACK, ErrorCode.SCHEMA_CHANGED, ErrorCode.UNDEFINED_TABLE);
 
     static LongStream seeds() {
@@ -90,7 +92,7 @@ class BuildsBesideOtherWorkModelTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void allIsCleanAfterEveryEvent(long seed) {
+    void invariantsHoldAfterEveryEvent(long seed) {
         Run run = new Run(seed);
         try (TestDatabase closed = run.db) {
             run.run();
@@ -100,7 +102,7 @@ class BuildsBesideOtherWorkModelTest {
         }
     }
 
-    /** The rows of a table, without regard to the order of the columns that were added. */
+    /** Returns the table's rows as maps from column name to value. */
     private static List<Map<String, Object>> rows(DatabaseVersion version, TableName name) {
         List<Map<String, Object>> rows = new ArrayList<>();
         TableDef table = version.catalog().table(name);
@@ -127,10 +129,10 @@ class BuildsBesideOtherWorkModelTest {
     }
 
     private static boolean hasDuplicate(DatabaseVersion version, TableName name) {
-        long with = rows(version, name).stream()
+        long nonNullCount = rows(version, name).stream()
                 .filter(row -> !"NULL".equals(row.get("X")))
                 .count();
-        return values(version, name, "X").size() < with;
+        return values(version, name, "X").size() < nonNullCount;
     }
 
     private static final class Run {
@@ -142,13 +144,13 @@ class BuildsBesideOtherWorkModelTest {
         private final List<String> trace = new ArrayList<>();
         private final ForeignKeySpec foreignKey;
         private int backups;
-        /** A build that is registered beside a drop in progress goes with it, too. */
+        /** Whether a drop of the child table has started. It can also cancel builds that register later. */
         private boolean childMayBeDropped;
 
         Run(long seed) {
             random = new Random(seed);
             foreignKey = new ForeignKeySpec(
-                    "FK", List.of(1), PARENT, List.of(), draw(ACTIONS), draw(ACTIONS), random.nextBoolean(), false);
+                    "FK", List.of(1), PARENT, List.of(), pick(ACTIONS), pick(ACTIONS), random.nextBoolean(), false);
             db = TestDatabase.withBackups(
                     seed,
                     files,
@@ -163,18 +165,18 @@ class BuildsBesideOtherWorkModelTest {
                 execute(transaction, statement -> statement.createTable(parent()));
                 execute(transaction, statement -> statement.createTable(child()));
                 for (long id = 0; id < IDS; id++) {
-                    long each = id;
-                    execute(transaction, statement -> insert(statement, PARENT, each, 10 * each));
+                    long key = id;
+                    execute(transaction, statement -> insert(statement, PARENT, key, 10 * key));
                 }
                 for (long id = 0; id < IDS; id++) {
-                    long each = id;
-                    execute(transaction, statement -> insert(statement, CHILD, each, IDS - 1 - each, 10 * each));
+                    long key = id;
+                    execute(transaction, statement -> insert(statement, CHILD, key, IDS - 1 - key, 10 * key));
                 }
                 transaction.commit();
             });
         }
 
-        private <T> T draw(T[] from) {
+        private <T> T pick(T[] from) {
             return from[random.nextInt(from.length)];
         }
 
@@ -193,7 +195,7 @@ class BuildsBesideOtherWorkModelTest {
                     .with(List.of(), List.of(foreignKey));
         }
 
-        // --- the schedule
+        // Schedule
 
         void run() {
             for (int i = 0; i < EVENTS; i++) {
@@ -207,7 +209,7 @@ class BuildsBesideOtherWorkModelTest {
                 builds.forEach(Build::goOn);
                 settle();
             }
-            assertTrue(isQuiet(), () -> "all come to an end: " + sessions + builds);
+            assertTrue(isQuiet(), () -> "all participants must finish: " + sessions + builds);
             builds.forEach(Build::checkEnd);
             db.checkNothingHeld();
         }
@@ -225,7 +227,7 @@ class BuildsBesideOtherWorkModelTest {
                 backup();
             } else if (kind == 1 && !pending.isEmpty()) {
                 long csn = pending.get(random.nextInt(pending.size()));
-                trace.add("refused from " + csn);
+                trace.add("journal rejects from " + csn);
                 db.journal.reject(csn);
             } else if (kind <= 8 && !pending.isEmpty()) {
                 confirm(pending.get(0));
@@ -268,7 +270,7 @@ class BuildsBesideOtherWorkModelTest {
             }
         }
 
-        // --- backups
+        // Backups
 
         private void backup() {
             DatabaseVersion confirmed = db.database.confirmedVersion();
@@ -289,7 +291,7 @@ class BuildsBesideOtherWorkModelTest {
             }
         }
 
-        /** Builds were taken up, but those that were paused. */
+        /** Checks that the opened backup has finished every build that has no rate limit. */
         private static void checkBackup(DatabaseVersion found, TableDef before) {
             TableDef table = Objects.requireNonNull(found.catalog().table(before.name()));
             for (CheckResult result : TableCheck.check(found, table, Cancellation.never())) {
@@ -300,21 +302,27 @@ class BuildsBesideOtherWorkModelTest {
                 boolean isDone = now != null && now.isPublic();
                 boolean hasFailed = now == null && index.unique() && hasDuplicate(found, before.name());
                 assertTrue(
-                        isDone || hasFailed || now != null && now.options().containsKey("max_rows_per_second"),
-                        () -> "the build of " + index + " goes on in the backup: " + now);
+                        isDone
+                                || hasFailed
+                                || now != null
+                                        && now.options()
+                                                .equals(BuildSettings.DEFAULT
+                                                        .withMaxRowsPerSecond(1)
+                                                        .toOptions()),
+                        () -> "the build of " + index + " should resume in the backup: " + now);
             }
         }
 
-        // --- statements
+        // Statements
 
         private static void execute(Transaction transaction, java.util.function.Consumer<StatementScope> body) {
-            transaction.execute("by the schedule", Cancellation.never(), statement -> {
+            transaction.execute("scheduled event", Cancellation.never(), statement -> {
                 body.accept(statement);
                 return 0;
             });
         }
 
-        /** The values of the first columns; those that were added become NULL. */
+        /** Inserts a row with the given leading values and nulls in any added columns. */
         private static void insert(StatementScope statement, TableName name, @Nullable Object... values) {
             TableDef table = statement.view().catalog().table(name);
             if (table != null) {
@@ -344,14 +352,15 @@ class BuildsBesideOtherWorkModelTest {
             }
         }
 
-        private static void addColumn(StatementScope statement, TableName name, String column, @Nullable Long absent) {
+        private static void addColumn(
+                StatementScope statement, TableName name, String column, @Nullable Long fillValue) {
             TableDef table = statement.view().catalog().table(name);
             if (table != null && table.columns().size() < 6) {
-                statement.alterTable(table, new TableAlteration.AddColumn(column(column, true), absent));
+                statement.alterTable(table, new TableAlteration.AddColumn(column(column, true), fillValue));
             }
         }
 
-        /** One that was added; no index has it. */
+        /** Drops the first added column, if any. Added columns are never indexed. */
         private static void dropColumn(StatementScope statement, TableName name) {
             TableDef table = statement.view().catalog().table(name);
             int first = name.equals(CHILD) ? 3 : 2;
@@ -370,7 +379,7 @@ class BuildsBesideOtherWorkModelTest {
             }
         }
 
-        /** One build and the index that it makes. */
+        /** A build that receives random events. */
         private final class Build {
             private final TableName name;
             private final TableName table;
@@ -384,25 +393,22 @@ class BuildsBesideOtherWorkModelTest {
                 this.name = new TableName("PUBLIC", name);
                 boolean hasChild = db.database.confirmedVersion().catalog().table(CHILD) != null;
                 table = hasChild && random.nextInt(3) > 0 ? CHILD : PARENT;
-                TableDef in = Objects.requireNonNull(
+                TableDef tableDef = Objects.requireNonNull(
                         db.database.confirmedVersion().catalog().table(table));
                 trace.add(name + " on " + table.name() + (unique ? ", unique" : "") + (limited ? ", limited" : ""));
                 IndexSpec spec = spec(name);
                 start = db.scheduler
                         .actor("CREATE INDEX " + name)
-                        .call(() -> db.database.builds().start(in, spec));
+                        .call(() -> db.database.builds().start(tableDef, spec));
             }
 
             private IndexSpec spec(String indexName) {
                 IndexColumn x = new IndexColumn(table.equals(CHILD) ? 2 : 1, random.nextBoolean(), false);
-                TreeMap<String, String> options = new TreeMap<>();
-                if (limited) {
-                    options.put("max_rows_per_second", "1");
-                }
-                return new IndexSpec(indexName, new IndexShape(List.of(x), unique), false, options);
+                BuildSettings settings = BuildSettings.DEFAULT.withMaxRowsPerSecond(limited ? 1 : 0);
+                return new IndexSpec(indexName, new IndexShape(List.of(x), unique), false, settings.toOptions());
             }
 
-            private boolean isGoingOn() {
+            private boolean isRunning() {
                 return start.isDone() && !start.isFailed() && !start.result().isEnded();
             }
 
@@ -415,7 +421,7 @@ class BuildsBesideOtherWorkModelTest {
             }
 
             void event() {
-                if (!isGoingOn()) {
+                if (!isRunning()) {
                     return;
                 }
                 IndexBuild build = start.result();
@@ -423,7 +429,7 @@ class BuildsBesideOtherWorkModelTest {
                 trace.add(name.name() + " " + choice + ", " + build.status().phase());
                 if (choice == 0) {
                     mayBeCanceled = true;
-                    build.cancel("by the schedule");
+                    build.cancel("scheduled event");
                 } else if (choice <= 2) {
                     build.pause();
                 } else if (choice <= 5) {
@@ -433,14 +439,14 @@ class BuildsBesideOtherWorkModelTest {
                 }
             }
 
-            /** Its thread goes on until it waits; where it is limited, by a row or two. */
+            /** Advances time by a second and runs the build thread until it blocks. */
             private void run() {
                 db.scheduler.advance(Duration.ofSeconds(1).toNanos());
                 db.scheduler.background("tarn-build-" + name.name()).proceed();
             }
 
             void goOn() {
-                if (isGoingOn()) {
+                if (isRunning()) {
                     start.result().resume();
                     run();
                 }
@@ -451,7 +457,7 @@ class BuildsBesideOtherWorkModelTest {
                 duplicateSeen |= !isOver() && hasDuplicate(confirmed, table);
                 if (start.isFailed()) {
                     ErrorCode code = start.failure(TarnException.class).code();
-                    assertTrue(REGISTRATION_FAILS.contains(code), () -> name + ": " + start.failure());
+                    assertTrue(REGISTRATION_ERRORS.contains(code), () -> name + ": " + start.failure());
                 } else if (isOver() && start.result().status().phase() == BuildPhase.FAILED) {
                     assertTrue(
                             unique && duplicateSeen,
@@ -473,11 +479,11 @@ class BuildsBesideOtherWorkModelTest {
 
             @Override
             public String toString() {
-                return name.name() + (isGoingOn() ? start.result().status().toString() : "");
+                return name.name() + (isRunning() ? start.result().status().toString() : "");
             }
         }
 
-        /** One thread and the transaction it is in. */
+        /** A client thread that runs random transactions. */
         private final class Session {
             private final Actor actor;
             private final Map<String, Integer> columns = new HashMap<>();
@@ -494,10 +500,10 @@ class BuildsBesideOtherWorkModelTest {
 
             void act() {
                 if (call != null) {
-                    return; // it waits
+                    return; // The previous call is still blocked.
                 }
                 if (isOver()) {
-                    transaction = db.database.begin(draw(IsolationLevel.values()), false);
+                    transaction = db.database.begin(pick(IsolationLevel.values()), false);
                 }
                 Transaction running = Objects.requireNonNull(transaction);
                 int choice = random.nextInt(26);
@@ -524,10 +530,10 @@ class BuildsBesideOtherWorkModelTest {
                     long other,
                     @Nullable Long x,
                     @Nullable Build build) {
-                TableName either = id % 2 == 0 ? PARENT : CHILD;
+                TableName target = id % 2 == 0 ? PARENT : CHILD;
                 switch (choice) {
-                    case 7 -> addColumn(statement, either, column(), x);
-                    case 8 -> dropColumn(statement, either);
+                    case 7 -> addColumn(statement, target, column(), x);
+                    case 8 -> dropColumn(statement, target);
                     case 9 -> dropIndex(statement, build);
                     case 10 -> dropOrCreateChild(statement);
                     case 11, 12, 13 -> insert(statement, PARENT, id, x);

@@ -30,7 +30,7 @@ import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.indexbuild.BuildOptions;
 
-/** A column of an index's expressions is renamed beside builds and commits whose fates are open. */
+/** Tests altering a column that an index expression uses, concurrently with builds and prepared commits. */
 class ComputedIndexAlterationsTest {
     private static final TableName INDEX = new TableName("PUBLIC", "I");
 
@@ -70,7 +70,9 @@ class ComputedIndexAlterationsTest {
         return db.database.pipeline().tip().catalog().index(INDEX);
     }
 
-    /** As the statement does it: with the texts of the indexes that it sees. */
+    /**
+     * Renames the column and, as the planner does, rewrites the expressions of the indexes visible to the statement.
+     */
     private static void rename(Transaction transaction, String from, String to) {
         transaction.execute("RENAME", Cancellation.never(), statement -> {
             TableDef table = statement.view().catalog().table(TestDatabase.T);
@@ -84,7 +86,7 @@ class ComputedIndexAlterationsTest {
         });
     }
 
-    private void letBuild() {
+    private void finishBuild() {
         db.scheduler.background("tarn-build-I").unhold();
         db.scheduler.runUntilIdle();
         while (!db.journal.pendingCsns().isEmpty()) {
@@ -103,7 +105,7 @@ class ComputedIndexAlterationsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theFateOfTheRename(boolean confirmed) {
+    void indexExpressionFollowsRenameOutcome(boolean confirmed) {
         create();
         Transaction transaction = db.begin();
         rename(transaction, "B", "C");
@@ -129,23 +131,23 @@ class ComputedIndexAlterationsTest {
         assertIndexOn(confirmed ? "C" : "B");
     }
 
-    /** The index is registered between the statement and its prepare: its text has the old name. */
+    /** The index is registered between the rename and its commit, so its expression has the old column name. */
     @Test
-    void anIndexThatTheRenameDoesNotKnow() {
+    void renameConflictsWithConcurrentRegistration() {
         Transaction transaction = db.begin();
         rename(transaction, "B", "C");
         db.run("register", () -> db.database.builds().start(db.table(), spec("B")));
         TarnException refusal =
                 db.scheduler.actor("commit").call(transaction::commit).failure(TarnException.class);
         assertEquals(ErrorCode.SCHEMA_CHANGED, refusal.code());
-        letBuild();
+        finishBuild();
         assertIndexOn("B");
     }
 
-    /** An expression may give something else, and an entry has the included value as the row had it. */
+    /** A type change can alter an expression's result or the encoding of an included column. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anIndexThatTheChangeOfATypeDoesNotKnow(boolean included) {
+    void typeChangeConflictsWithConcurrentRegistration(boolean included) {
         IndexShape covering = new IndexShape(List.of(new IndexColumn(0, false, false)), false).withIncluded(List.of(1));
         Transaction transaction = db.begin();
         transaction.execute("ALTER TABLE", Cancellation.never(), statement -> {
@@ -159,12 +161,12 @@ class ComputedIndexAlterationsTest {
         TarnException refusal =
                 db.scheduler.actor("commit").call(transaction::commit).failure(TarnException.class);
         assertEquals(ErrorCode.SCHEMA_CHANGED, refusal.code());
-        letBuild();
+        finishBuild();
         assertEquals(SqlType.INTEGER, db.table().columns().get(1).type());
     }
 
     @Test
-    void aRegistrationBehindARename() {
+    void rejectsRegistrationPlannedBeforeRename() {
         TableDef before = db.table();
         Transaction transaction = db.begin();
         rename(transaction, "B", "C");
@@ -175,17 +177,17 @@ class ComputedIndexAlterationsTest {
                 .failure(TarnException.class);
         assertEquals(ErrorCode.SCHEMA_CHANGED, refusal.code());
         db.run("register again", () -> db.database.builds().start(db.table(), spec("C")));
-        letBuild();
+        finishBuild();
         assertIndexOn("C");
     }
 
     @Test
-    void aRenameDuringTheBuild() {
+    void buildSurvivesColumnRename() {
         db.run("register", () -> db.database.builds().start(db.table(), spec("B")));
         Transaction transaction = db.begin();
         rename(transaction, "B", "C");
         db.run("rename", transaction::commit);
-        letBuild();
+        finishBuild();
         assertIndexOn("C");
     }
 }

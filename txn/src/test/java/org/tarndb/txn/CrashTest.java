@@ -26,9 +26,9 @@ import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
 
 /**
- * A workload of commits, schema changes, an online build and checkpoints, with the power cut at every change of a file. I7:
- * what was reported durable is there, what was reported as rolled back is not, what was under way is there whole or not
- * at all; a build goes on and becomes exact.
+ * Cuts the power at every file modification in a workload of commits, DDL, online builds and checkpoints. After
+ * recovery, acknowledged commits must be present, rolled-back commits absent, and the commit in flight atomic.
+ * Unfinished builds must resume and complete.
  */
 class CrashTest {
     private static final int CRASH_SEEDS = 2 * Integer.getInteger("tarn.test.budget", 1);
@@ -39,7 +39,7 @@ class CrashTest {
         void run(TestDatabase db);
     }
 
-    /** Each either happens or not. The last state they lead to is compared. */
+    /** The actions, each of which must be atomic in a crash. */
     private static final List<Action> WORKLOAD = List.of(
             db -> write(db, t -> {
                 db.insert(t, 1, 10L);
@@ -111,7 +111,7 @@ class CrashTest {
                         List.of())));
     }
 
-    /** The rows of T and the names of tables and indexes. */
+    /** The rows of table T, the database properties, and the names of all schemas, tables and indexes. */
     private record State(Map<Long, Object> rows, TreeSet<String> names) {
         static State of(TestDatabase db) {
             DatabaseVersion version = db.database.confirmedVersion();
@@ -129,7 +129,7 @@ class CrashTest {
         return TestDatabase.onFiles(1, files, DatabaseOptions.defaults(), BUILDS, name -> false);
     }
 
-    /** What an action failed with, or null. */
+    /** Runs an action and returns its exception, or null if it succeeded. */
     private static @Nullable Throwable perform(TestDatabase db, Action action) {
         Call<?> call = db.scheduler.actor("action").submit(() -> action.run(db));
         db.scheduler.runUntilIdle();
@@ -140,24 +140,24 @@ class CrashTest {
     private static SimulatedFileSystem newDatabase() {
         SimulatedFileSystem files = new SimulatedFileSystem();
         TestDatabase db = open(files);
-        assertNull(perform(db, Database -> Database.database.close()));
+        assertNull(perform(db, opened -> opened.database.close()));
         db.close();
         return files;
     }
 
     @Test
-    void powerCutAtEveryChange() {
+    void recoversFromPowerFailureAtEveryFileChange() {
         SimulatedFileSystem empty = newDatabase();
         List<State> states = new ArrayList<>();
         SimulatedFileSystem files = empty.kill();
-        TestDatabase whole = open(files);
-        states.add(State.of(whole));
+        TestDatabase reference = open(files);
+        states.add(State.of(reference));
         for (Action action : WORKLOAD) {
-            assertNull(perform(whole, action));
-            states.add(State.of(whole));
+            assertNull(perform(reference, action));
+            states.add(State.of(reference));
         }
         long changes = files.changes();
-        whole.close();
+        reference.close();
         assertTrue(changes > 60, "changes of files: " + changes);
         for (long cut = 0; cut < changes; cut++) {
             for (long crashSeed = 0; crashSeed < CRASH_SEEDS; crashSeed++) {
@@ -171,7 +171,7 @@ class CrashTest {
         try {
             files.cutPowerAt(cut);
             int done = 0;
-            boolean mayBeThere = true;
+            boolean mayBeCommitted = true;
             try {
                 TestDatabase db = open(files);
                 Throwable failure = null;
@@ -179,26 +179,27 @@ class CrashTest {
                     failure = perform(db, WORKLOAD.get(done));
                     done += failure == null ? 1 : 0;
                 }
-                mayBeThere = !(failure instanceof TarnException e && e.code() == ErrorCode.COMMIT_ROLLED_BACK);
+                mayBeCommitted = !(failure instanceof TarnException e && e.code() == ErrorCode.COMMIT_ROLLED_BACK);
                 db.close();
             } catch (TarnException e) {
                 assertTrue(done == 0, () -> "opening failed: " + e);
             }
-            SimulatedFileSystem found = files.crash(crashSeed);
-            check(found, states, done, mayBeThere);
+            SimulatedFileSystem crashImage = files.crash(crashSeed);
+            check(crashImage, states, done, mayBeCommitted);
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(name + ": " + e, e);
         }
     }
 
-    private static void check(SimulatedFileSystem found, List<State> states, int done, boolean nextMayBeThere) {
-        TestDatabase db = open(found);
+    private static void check(
+            SimulatedFileSystem crashImage, List<State> states, int done, boolean nextMayBeCommitted) {
+        TestDatabase db = open(crashImage);
         State state = State.of(db);
         State before = states.get(done);
         State after = states.get(Math.min(done + 1, states.size() - 1));
         assertTrue(
-                state.equals(before) || (nextMayBeThere && state.equals(after)),
-                () -> "found " + state + ", reported " + before + ", under way " + after);
+                state.equals(before) || (nextMayBeCommitted && state.equals(after)),
+                () -> "found " + state + ", reported " + before + ", in flight " + after);
         db.scheduler.runUntilIdle();
         db.checkInvariants();
         for (TableDef table : db.database.confirmedVersion().catalog().tables()) {
@@ -208,9 +209,9 @@ class CrashTest {
         assertNull(perform(db, d -> d.database.checkpoint()));
         assertNull(perform(db, d -> d.database.close()));
         db.close();
-        TestDatabase again = open(found);
-        assertEquals(state.rows().size() + 1, again.rows().size());
-        again.checkInvariants();
-        again.close();
+        TestDatabase reopened = open(crashImage);
+        assertEquals(state.rows().size() + 1, reopened.rows().size());
+        reopened.checkInvariants();
+        reopened.close();
     }
 }

@@ -22,11 +22,11 @@ import org.tarndb.txn.check.CheckReport;
 import org.tarndb.txn.check.DirectoryCheck;
 import org.tarndb.txn.indexbuild.BuildOptions;
 
-/** Damage to any file of a closed database is told with the file's name, or does no harm. */
+/** Tests that corruption of any file in a closed database is either reported with the file name or harmless. */
 class DirectoryCheckTest {
     /**
-     * Each file kind is there: two generations of the count of openings, a checkpoint, a journal with records after it, for
-     * closing could not write its own.
+     * Creates a closed database with every kind of file. The final checkpoint is made to fail, so that the journal
+     * contains records newer than the last checkpoint.
      */
     private static SimulatedFileSystem closedDatabase() {
         SimulatedFileSystem files = new SimulatedFileSystem();
@@ -69,7 +69,7 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void aSoundDatabaseHasNoProblemsAndIsNotChanged() {
+    void acceptsIntactDatabaseWithoutModifyingIt() {
         SimulatedFileSystem files = closedDatabase();
         Map<Path, byte[]> before = contents(files);
         CheckReport report = check(files);
@@ -92,36 +92,36 @@ class DirectoryCheckTest {
         return contents;
     }
 
-    /** What a flipped byte may do without a problem being told: nothing, or what a note says. */
     @Test
-    void everyFlippedByteIsToldOrHarmless() {
+    void bitFlipsAreReportedOrHarmless() {
         SimulatedFileSystem files = closedDatabase();
-        List<String> untold = new ArrayList<>();
+        List<String> unreported = new ArrayList<>();
         for (Path path : files.allFiles()) {
             byte[] good = files.contents(path);
             int step = path.endsWith("tarn.opens") || path.endsWith("tarn.lock") ? 29 : 3;
-            for (int at = 0; at < good.length; at += step) {
+            for (int offset = 0; offset < good.length; offset += step) {
                 byte[] bad = good.clone();
-                bad[at] ^= (byte) (1 << (at % 8));
+                bad[offset] ^= (byte) (1 << (offset % 8));
                 SimulatedFileSystem damaged = files.kill();
                 damaged.setContents(path, bad);
-                if (!tells(damaged, path)) {
-                    untold.add(path + " at " + at);
-                    assertEquals(Map.of(1L, 10L, 2L, 20L, 3L, 30L, 4L, 40L), rows(damaged), path + " at " + at);
+                if (!isReported(damaged, path)) {
+                    unreported.add(path + " at " + offset);
+                    assertEquals(Map.of(1L, 10L, 2L, 20L, 3L, 30L, 4L, 40L), rows(damaged), path + " at " + offset);
                 }
             }
         }
-        // The lock's text is for people. Of the count of openings one slot is enough, and the rest of it is padding.
+        // The lock file is informational, and the open counter has a redundant slot and padding. A damaged final
+        // journal frame looks like a torn write.
         assertTrue(
-                untold.stream()
-                        .allMatch(place -> place.contains("tarn.lock")
-                                || place.contains("tarn.opens")
-                                || place.contains(".journal")),
-                untold::toString);
+                unreported.stream()
+                        .allMatch(location -> location.contains("tarn.lock")
+                                || location.contains("tarn.opens")
+                                || location.contains(".journal")),
+                unreported::toString);
     }
 
-    /** Whether a problem names the file, or a note does: the frame that says a journal was closed may be torn. */
-    private static boolean tells(SimulatedFileSystem files, Path path) {
+    /** Returns whether the check finds problems, and asserts that each of them names the file. */
+    private static boolean isReported(SimulatedFileSystem files, Path path) {
         CheckReport report = check(files);
         String name = String.valueOf(path.getFileName());
         assertTrue(report.problems().stream().allMatch(line -> line.contains(name)), report::toString);
@@ -129,7 +129,7 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void everyTruncationAndDeletionIsTold() {
+    void reportsTruncatedAndDeletedFiles() {
         SimulatedFileSystem files = closedDatabase();
         List<Path> journal = files.list(TestDatabase.DIRECTORY.resolve("journal"));
         Path lastSegment = journal.get(journal.size() - 1);
@@ -140,16 +140,16 @@ class DirectoryCheckTest {
             for (int length : new int[] {0, 1, good.length / 2}) {
                 SimulatedFileSystem damaged = files.kill();
                 damaged.setContents(path, Arrays.copyOf(good, length));
-                // Of the last segment what is behind the cut can't be missed, its header can; of the openings one slot
-                // is enough.
-                boolean told =
+                // Truncation of the last segment is detectable only within its header. The open counter needs just one
+                // intact slot.
+                boolean reported =
                         name.equals("tarn.opens") ? length < 512 : needed && !(path.equals(lastSegment) && length > 88);
-                assertEquals(!told, check(damaged).isSound(), path + " cut to " + length);
+                assertEquals(!reported, check(damaged).isSound(), path + " cut to " + length);
             }
             SimulatedFileSystem damaged = files.kill();
             damaged.delete(path);
             if (name.equals("tarn.identity")) {
-                TarnException e = assertThrowsRefused(damaged);
+                TarnException e = assertOpenFails(damaged);
                 assertTrue(e.toString().contains(name), e::toString);
             } else if (needed && !path.equals(lastSegment)) {
                 assertFalse(check(damaged).isSound(), path + " deleted");
@@ -157,9 +157,9 @@ class DirectoryCheckTest {
         }
     }
 
-    /** What can't be missed at the end of the journal is in the checkpoint that closing has made, however little it was. */
+    /** A lost journal tail is undetectable, so a clean shutdown must checkpoint even the smallest change. */
     @Test
-    void whatWasClosedInOrderIsThereWithoutTheEndOfItsJournal() {
+    void cleanShutdownSurvivesJournalTruncation() {
         SimulatedFileSystem files = new SimulatedFileSystem();
         Map<Long, Object> expected = new TreeMap<>();
         for (long opening = 0; opening < 8; opening++) {
@@ -183,15 +183,15 @@ class DirectoryCheckTest {
         }
     }
 
-    private static TarnException assertThrowsRefused(SimulatedFileSystem files) {
+    private static TarnException assertOpenFails(SimulatedFileSystem files) {
         CheckReport report = check(files);
         assertFalse(report.isSound());
         return assertThrows(TarnException.class, () -> rows(files));
     }
 
-    /** Everything in a directory at once: an empty database must not come of it. */
+    /** A database that has lost all of these files must not be mistaken for a new, empty one. */
     @Test
-    void anEmptiedDirectoryIsTold() {
+    void reportsEmptiedDirectories() {
         for (List<String> emptied :
                 List.of(List.of("journal"), List.of("checkpoint"), List.of("journal", "checkpoint"))) {
             SimulatedFileSystem files = closedDatabase();
@@ -205,7 +205,7 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void anOpenDatabaseAndOtherDirectoriesAreRefused() {
+    void rejectsOpenOrMissingDatabase() {
         SimulatedFileSystem files = closedDatabase();
         try (Database open = Database.open(TestDatabase.DIRECTORY, files.env(1), DatabaseOptions.defaults())) {
             TarnException e = assertThrows(TarnException.class, () -> check(files));
@@ -214,6 +214,6 @@ class DirectoryCheckTest {
         SimulatedFileSystem empty = new SimulatedFileSystem();
         TarnException e = assertThrows(TarnException.class, () -> check(empty));
         assertEquals(ErrorCode.CANNOT_CONNECT, e.code());
-        assertEquals(List.of(), empty.allFiles(), "nothing is made");
+        assertEquals(List.of(), empty.allFiles(), "the check must not create files");
     }
 }

@@ -15,10 +15,13 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.Schedule.Writer;
 import org.tarndb.txn.indexbuild.BuildOptions;
 
-/** The classes D1 to D11 of docs/online-index.md: what becomes of a writer and of a unique build that meet in one key. */
+/**
+ * Tests duplicate keys between a writer and a unique index build. The labels D1 to D11 refer to the duplicate cases in
+ * {@code docs/internals/online-index-build.md}.
+ */
 class DuplicateRulesTest {
     @Test
-    void d1HeldByAConfirmedRowThatIsInTheIndex() {
+    void d1RejectsKeyOfIndexedRow() {
         try (Schedule s = new Schedule(1, 1, 2, 2, 3, 3)) {
             s.start(true);
             s.stepOver(1);
@@ -31,7 +34,7 @@ class DuplicateRulesTest {
     }
 
     @Test
-    void d1StatementFromBeforeTheRegistrationIsRefusedAtItsPrepare() {
+    void d1RejectsWriteFromBeforeRegistrationAtPrepare() {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             Writer w = s.writer().insert(9, 1L);
             s.start(true);
@@ -43,7 +46,7 @@ class DuplicateRulesTest {
     }
 
     @Test
-    void d2ConfirmedBeforeTheBuildReachesTheOtherRow() {
+    void d2ConfirmedDuplicateFailsBuild() {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             s.start(true);
             s.writer().insert(9, 2L).prepare().confirm();
@@ -53,7 +56,7 @@ class DuplicateRulesTest {
     }
 
     @Test
-    void d2ConfirmedButNoDuplicateAnyMore() {
+    void d2DuplicateDeletedInTimeIsIgnored() {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             s.start(true);
             s.writer().insert(9, 2L).prepare().confirm();
@@ -65,7 +68,7 @@ class DuplicateRulesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void d2PreparedWhenTheBuildReachesTheOtherRow(boolean confirmed) {
+    void d2BuildWaitsForPreparedDuplicate(boolean confirmed) {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             s.start(true);
             Writer w = s.writer().insert(0, 2L).prepare();
@@ -83,7 +86,7 @@ class DuplicateRulesTest {
     }
 
     @Test
-    void d2InProgressWhenTheBuildReachesTheOtherRow() {
+    void d2RejectsInProgressDuplicateAtPrepare() {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             s.start(true);
             Writer w = s.writer().insert(9, 2L);
@@ -93,9 +96,9 @@ class DuplicateRulesTest {
         }
     }
 
-    /** O6: a transaction in progress blocks neither a step nor the publication. */
+    /** An in-progress transaction blocks neither the steps nor the activation. */
     @Test
-    void d2InProgressWhenTheIndexIsPublished() {
+    void d2RejectsInProgressDuplicateAfterActivation() {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             s.start(true);
             Writer w = s.writer().insert(9, 2L);
@@ -106,7 +109,7 @@ class DuplicateRulesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void d3LockedByATransactionInProgress(boolean committed) {
+    void d3WaitsForTransactionInsertingKey(boolean committed) {
         for (int steps = 0; steps <= 2; steps++) {
             try (Schedule s = new Schedule(1, 1, 2, 2)) {
                 s.start(true);
@@ -118,7 +121,7 @@ class DuplicateRulesTest {
                 if (committed) {
                     holder.prepare();
                     s.db.scheduler.runUntilIdle();
-                    assertTrue(call.isBlocked(), "it is prepared now, and its fate open");
+                    assertTrue(call.isBlocked(), "must wait while the holder is prepared");
                     holder.confirm();
                     assertEquals(
                             ErrorCode.UNIQUE_VIOLATION,
@@ -135,10 +138,9 @@ class DuplicateRulesTest {
         }
     }
 
-    /** The key is still in the index, but its owner is about to give it up. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void d3FreedByATransactionInProgress(boolean committed) {
+    void d3WaitsForTransactionFreeingKey(boolean committed) {
         for (int steps = 1; steps <= 3; steps++) {
             try (Schedule s = new Schedule(1, 1, 2, 2)) {
                 s.start(true);
@@ -172,7 +174,7 @@ class DuplicateRulesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void d4HeldByAPreparedRow(boolean confirmed) {
+    void d4WaitsForPreparedRowWithKey(boolean confirmed) {
         for (int steps = 0; steps <= 3; steps++) {
             try (Schedule s = new Schedule(1, 1, 3, 3)) {
                 s.start(true);
@@ -193,7 +195,7 @@ class DuplicateRulesTest {
                 } else {
                     holder.logError();
                     call.result();
-                    // It had read the row that vanished.
+                    // The writer has read the row that was rolled back.
                     w.prepareRefused(ErrorCode.DEPENDENCY_ROLLED_BACK);
                     s.finishDone();
                 }
@@ -201,9 +203,8 @@ class DuplicateRulesTest {
         }
     }
 
-    /** The prepared row right of the cursor does not hold the key any more: another prepared transaction has changed it. */
     @Test
-    void d4HeldByAPreparedRowThatWasChangedAgain() {
+    void d4AcceptsKeyFreedByLaterPreparedUpdate() {
         try (Schedule s = new Schedule(1, 1, 3, 3)) {
             s.start(true);
             s.writer().update(3, 8L).prepare();
@@ -214,9 +215,8 @@ class DuplicateRulesTest {
         }
     }
 
-    /** As D9, but the row that gives the key away was written by a prepared transaction. */
     @Test
-    void d4HeldByAPreparedRowThatTheWriterChanges() {
+    void d4AcceptsKeyFreedByOwnUpdateOfPreparedRow() {
         try (Schedule s = new Schedule(1, 1, 3, 3)) {
             s.start(true);
             s.writer().update(3, 8L).prepare();
@@ -228,7 +228,7 @@ class DuplicateRulesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void d5FreedByAPreparedOneThenTaken(boolean confirmed) {
+    void d5WriterSharesOutcomeOfTransactionThatFreedKey(boolean confirmed) {
         for (int steps = 0; steps <= 2; steps++) {
             try (Schedule s = new Schedule(1, 1, 2, 2)) {
                 s.start(true);
@@ -252,7 +252,7 @@ class DuplicateRulesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void d6FreedByAPreparedOneAndHeldByARowFurtherOn(boolean confirmed) {
+    void d6BuildDependsOnPreparedRepair(boolean confirmed) {
         try (Schedule s = new Schedule(1, 7, 2, 7, 3, 3)) {
             s.start(true);
             Writer t = s.writer().update(1, 1L).prepare();
@@ -269,7 +269,7 @@ class DuplicateRulesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void d7TwoRowsHeldTheKeyBefore(boolean changedInTime) {
+    void d7ExistingDuplicateFailsBuildUnlessRepaired(boolean changedInTime) {
         try (Schedule s = new Schedule(1, 7, 2, 2, 3, 7)) {
             s.start(true);
             s.stepOver(2);
@@ -285,7 +285,7 @@ class DuplicateRulesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
-    void d9OneTransactionMovesTheKeyFromRowToRow(int steps) {
+    void d9AllowsMovingKeyBetweenRows(int steps) {
         for (boolean confirmed : new boolean[] {true, false}) {
             try (Schedule s = new Schedule(1, 1, 2, 2, 3, 3)) {
                 s.start(true);
@@ -306,7 +306,7 @@ class DuplicateRulesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void d10WrittenAgainWithTheSameKey(int steps) {
+    void d10AllowsRewritingRowWithSameKey(int steps) {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             s.start(true);
             s.stepOver(steps);
@@ -333,7 +333,7 @@ class DuplicateRulesTest {
     }
 
     @Test
-    void d11NullsInOneStep() {
+    void d11AllowsSeveralNullsInOneStep() {
         try (Schedule s = new Schedule(BuildOptions.DEFAULT)) {
             s.writer().insert(1, null).insert(2, 2L).insert(3, null).prepare().confirm();
             s.start(true);

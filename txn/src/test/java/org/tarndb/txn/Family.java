@@ -30,17 +30,18 @@ import org.tarndb.txn.view.TableView;
 import org.tarndb.txn.view.VersionReadView;
 
 /**
- * Two tables on a controlled journal: PARENT (ID primary key, U unique, X) with U always equal to ID + 100, and CHILD (ID
- * primary key, P), where P refers to the ID or to the U of a parent. Children are told by the parent's ID in either case.
+ * A fixture with the tables {@code PARENT (ID PRIMARY KEY, U UNIQUE, X)} and {@code CHILD (ID PRIMARY KEY, P)}. Column
+ * P references either ID or U, which always equals ID + 100. The helper methods identify a parent by its ID in both
+ * cases.
  */
 final class Family implements AutoCloseable {
     static final TableName PARENT = new TableName("PUBLIC", "PARENT");
     static final TableName CHILD = new TableName("PUBLIC", "CHILD");
 
     /**
-     * A foreign key.
+     * The options of the foreign key.
      *
-     * @param toUnique whether U is referred to, not ID
+     * @param toUnique whether the key references the unique column U instead of the primary key
      */
     record Key(boolean toUnique, ReferentialAction onDelete, ReferentialAction onUpdate, boolean deferred) {
         static Key noAction(boolean toUnique) {
@@ -56,7 +57,7 @@ final class Family implements AutoCloseable {
         this(key, new TestDatabase(1, BuildOptions.DEFAULT), true);
     }
 
-    /** One to which the foreign key is yet to be added; the tables may be there. */
+    /** Returns a fixture without the foreign key, creating the tables if they do not exist. */
     static Family withoutKey(Key key, TestDatabase db) {
         return new Family(key, db, false);
     }
@@ -139,8 +140,8 @@ final class Family implements AutoCloseable {
         });
     }
 
-    private void run(Transaction transaction, String what, java.util.function.Consumer<StatementScope> body) {
-        transaction.execute(what, Cancellation.never(), statement -> {
+    private void run(Transaction transaction, String description, java.util.function.Consumer<StatementScope> body) {
+        transaction.execute(description, Cancellation.never(), statement -> {
             body.accept(statement);
             return 0;
         });
@@ -165,12 +166,12 @@ final class Family implements AutoCloseable {
         });
     }
 
-    /** Changes both keys of a parent. */
+    /** Updates both ID and U of a parent. */
     void moveParent(Transaction transaction, long from, long to) {
         changeParent(transaction, from, to, 0);
     }
 
-    /** Changes what nothing refers to. */
+    /** Updates the parent's unreferenced column X. */
     void touchParent(Transaction transaction, long id) {
         changeParent(transaction, id, id, 7);
     }
@@ -205,7 +206,7 @@ final class Family implements AutoCloseable {
         });
     }
 
-    /** Gives a child another primary key. */
+    /** Updates a child's primary key. */
     void renumberChild(Transaction transaction, long from, long to) {
         TableDef table = table(CHILD);
         byte[] rowKey = table.keyCodec().encode(from);
@@ -229,7 +230,7 @@ final class Family implements AutoCloseable {
         });
     }
 
-    /** Child -> parent in the confirmed version; -1 for none. */
+    /** Returns the confirmed parent ID by child ID, with -1 for null. */
     Map<Long, Long> children() {
         DatabaseVersion version = db.database.confirmedVersion();
         TableDef table = table(CHILD);
@@ -246,7 +247,7 @@ final class Family implements AutoCloseable {
         return children;
     }
 
-    /** A transaction in a thread of its own. */
+    /** A transaction that runs on its own thread. */
     final class Writer {
         final Actor actor = db.scheduler.actor("T" + ++actors);
         final Transaction transaction;
@@ -256,7 +257,7 @@ final class Family implements AutoCloseable {
         private Writer(IsolationLevel isolation) {
             transaction = db.database.begin(isolation, false);
             actor.call(() -> {
-                transaction.view(); // a snapshot is taken now
+                transaction.view(); // Takes the read snapshot.
             });
         }
 
@@ -275,7 +276,7 @@ final class Family implements AutoCloseable {
             does(transaction::rollback);
         }
 
-        /** Prepares: the commit waits for the journal. */
+        /** Starts the commit and leaves it waiting for the journal. */
         void prepare() {
             Call<?> call = actor.call(transaction::commit);
             commit = call;
@@ -291,7 +292,7 @@ final class Family implements AutoCloseable {
             commit().result();
         }
 
-        /** The journal refuses its record. */
+        /** Makes the journal reject the commit record. */
         void refuse() {
             db.journal.reject(csn);
             settle();
@@ -312,7 +313,7 @@ final class Family implements AutoCloseable {
         }
     }
 
-    /** Lets all go on that can; then no open version breaks an invariant. */
+    /** Runs all threads until they block, then checks the invariants. */
     void settle() {
         db.scheduler.runUntilIdle();
         db.checkInvariants();

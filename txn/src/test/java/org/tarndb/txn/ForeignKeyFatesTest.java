@@ -25,19 +25,18 @@ import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.TableAlteration;
 
 /**
- * A row that refers to a key and a transaction that takes the key away, in either order, at every isolation level and for
- * each fate of the first one. Which of the two may succeed follows from the order of commits: it is the first, if it
- * happened at all. After every step no open version has an orphan (I8).
+ * Races a transaction that references a parent key against one that removes it, in both orders, at every isolation
+ * level and for each outcome of the first transaction. The first to commit wins, and no version may contain an orphan.
  */
 class ForeignKeyFatesTest {
-    /** What becomes of the first transaction while the second one waits for it. */
+    /** The outcome of the first transaction, for which the second one is waiting. */
     enum Fate {
         ROLLED_BACK,
         CONFIRMED,
         REFUSED_BY_THE_JOURNAL
     }
 
-    /** How the parent's key goes. */
+    /** The statement that removes the parent key. */
     enum Change {
         DELETE,
         UPDATE
@@ -57,7 +56,7 @@ class ForeignKeyFatesTest {
         return cases.stream();
     }
 
-    private static void leave(Family family, Family.Writer writer, Change change) {
+    private static void removeParentKey(Family family, Family.Writer writer, Change change) {
         if (change == Change.DELETE) {
             family.deleteParent(writer.transaction, 1);
         } else {
@@ -66,13 +65,13 @@ class ForeignKeyFatesTest {
     }
 
     private static void decide(Family.Writer first, Fate fate, Call<?> second) {
-        assertTrue(second.isBlocked(), "it waits while the first is in progress: " + second.failure());
+        assertTrue(second.isBlocked(), "must wait while the first transaction is in progress: " + second.failure());
         if (fate == Fate.ROLLED_BACK) {
             first.rollback();
             return;
         }
         first.prepare();
-        assertTrue(second.isBlocked(), "it waits while the first is prepared: " + second.failure());
+        assertTrue(second.isBlocked(), "must wait while the first transaction is prepared: " + second.failure());
         if (fate == Fate.CONFIRMED) {
             first.confirm();
         } else {
@@ -82,27 +81,27 @@ class ForeignKeyFatesTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void childFirst(IsolationLevel isolation, Change change, Fate fate, boolean toUnique) {
+    void parentRemovalWaitsForChildInsert(IsolationLevel isolation, Change change, Fate fate, boolean toUnique) {
         try (Family family = new Family(Family.Key.noAction(toUnique))) {
             family.load(new long[] {1, 2}, new long[][] {});
             Family.Writer first = family.writer(isolation);
             Family.Writer second = family.writer(isolation);
             first.does(() -> family.insertChild(first.transaction, 10, 1L));
-            Call<?> leaving = second.begin(() -> leave(family, second, change));
-            decide(first, fate, leaving);
+            Call<?> removal = second.begin(() -> removeParentKey(family, second, change));
+            decide(first, fate, removal);
             switch (fate) {
                 case ROLLED_BACK -> {
-                    leaving.result();
+                    removal.result();
                     second.commitAll();
                     assertEquals(Map.of(), family.children());
                 }
                 case CONFIRMED -> {
-                    assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, leaving);
+                    assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, removal);
                     second.rollback();
                     assertEquals(Map.of(10L, 1L), family.children());
                 }
                 case REFUSED_BY_THE_JOURNAL -> {
-                    assertFailed(ErrorCode.DEPENDENCY_ROLLED_BACK, leaving);
+                    assertFailed(ErrorCode.DEPENDENCY_ROLLED_BACK, removal);
                     assertEquals(Map.of(), family.children());
                 }
             }
@@ -112,47 +111,45 @@ class ForeignKeyFatesTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void parentFirst(IsolationLevel isolation, Change change, Fate fate, boolean toUnique) {
+    void childInsertWaitsForParentRemoval(IsolationLevel isolation, Change change, Fate fate, boolean toUnique) {
         try (Family family = new Family(Family.Key.noAction(toUnique))) {
             family.load(new long[] {1, 2}, new long[][] {{5, 2}});
             Family.Writer first = family.writer(isolation);
             Family.Writer second = family.writer(isolation);
-            first.does(() -> leave(family, first, change));
-            Call<?> referring = second.begin(() -> family.insertChild(second.transaction, 10, 1L));
-            decide(first, fate, referring);
+            first.does(() -> removeParentKey(family, first, change));
+            Call<?> childInsert = second.begin(() -> family.insertChild(second.transaction, 10, 1L));
+            decide(first, fate, childInsert);
             switch (fate) {
                 case ROLLED_BACK -> {
-                    referring.result();
+                    childInsert.result();
                     second.commitAll();
                     assertEquals(Map.of(5L, 2L, 10L, 1L), family.children());
                 }
-                case CONFIRMED -> assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, referring);
-                case REFUSED_BY_THE_JOURNAL -> assertFailed(ErrorCode.DEPENDENCY_ROLLED_BACK, referring);
+                case CONFIRMED -> assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, childInsert);
+                case REFUSED_BY_THE_JOURNAL -> assertFailed(ErrorCode.DEPENDENCY_ROLLED_BACK, childInsert);
             }
             second.rollback();
             family.db.checkNothingHeld();
         }
     }
 
-    /** The child moves to the key instead of being put in. */
     @ParameterizedTest
     @EnumSource(IsolationLevel.class)
-    void aChildThatMovesMeetsTheSameLock(IsolationLevel isolation) {
+    void parentDeleteWaitsForChildUpdate(IsolationLevel isolation) {
         try (Family family = new Family(Family.Key.noAction(false))) {
             family.load(new long[] {1, 2}, new long[][] {{5, 2}});
             Family.Writer first = family.writer(isolation);
             Family.Writer second = family.writer(isolation);
             first.does(() -> family.moveChild(first.transaction, 5, 1L));
-            Call<?> leaving = second.begin(() -> family.deleteParent(second.transaction, 1));
-            decide(first, Fate.CONFIRMED, leaving);
-            assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, leaving);
+            Call<?> removal = second.begin(() -> family.deleteParent(second.transaction, 1));
+            decide(first, Fate.CONFIRMED, removal);
+            assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, removal);
         }
     }
 
-    /** What nobody refers to may change while rows begin to refer to the parent. */
     @ParameterizedTest
     @EnumSource(IsolationLevel.class)
-    void otherColumnsOfTheParentAreNotInTheWay(IsolationLevel isolation) {
+    void nonKeyParentUpdateDoesNotBlockChildren(IsolationLevel isolation) {
         for (boolean toUnique : new boolean[] {false, true}) {
             try (Family family = new Family(Family.Key.noAction(toUnique))) {
                 family.load(new long[] {1}, new long[][] {});
@@ -170,25 +167,24 @@ class ForeignKeyFatesTest {
         }
     }
 
-    /** A child that another transaction is about to delete does not make the parent's delete fail at once. */
     @ParameterizedTest
     @EnumSource(IsolationLevel.class)
-    void theLastChildsDeleteIsWaitedFor(IsolationLevel isolation) {
+    void parentDeleteWaitsForDeleteOfLastChild(IsolationLevel isolation) {
         for (Fate fate : Fate.values()) {
             try (Family family = new Family(Family.Key.noAction(false))) {
                 family.load(new long[] {1}, new long[][] {{10, 1}});
                 Family.Writer first = family.writer(isolation);
                 Family.Writer second = family.writer(isolation);
                 first.does(() -> family.deleteChild(first.transaction, 10));
-                Call<?> leaving = second.begin(() -> family.deleteParent(second.transaction, 1));
-                assertTrue(leaving.isBlocked());
+                Call<?> removal = second.begin(() -> family.deleteParent(second.transaction, 1));
+                assertTrue(removal.isBlocked());
                 if (fate == Fate.ROLLED_BACK) {
                     first.rollback();
-                    assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, leaving);
+                    assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, removal);
                     continue;
                 }
                 first.prepare();
-                leaving.result(); // it builds on the delete, and shares its fate
+                removal.result(); // The statement now depends on the prepared delete.
                 if (fate == Fate.CONFIRMED) {
                     first.confirm();
                     second.commitAll();
@@ -201,25 +197,24 @@ class ForeignKeyFatesTest {
         }
     }
 
-    /** A parent that another transaction is about to put in is waited for. */
     @ParameterizedTest
     @EnumSource(IsolationLevel.class)
-    void theParentsInsertIsWaitedFor(IsolationLevel isolation) {
+    void childInsertWaitsForParentInsert(IsolationLevel isolation) {
         for (boolean toUnique : new boolean[] {false, true}) {
             for (Fate fate : Fate.values()) {
                 try (Family family = new Family(Family.Key.noAction(toUnique))) {
                     Family.Writer first = family.writer(isolation);
                     Family.Writer second = family.writer(isolation);
                     first.does(() -> family.insertParent(first.transaction, 1));
-                    Call<?> referring = second.begin(() -> family.insertChild(second.transaction, 10, 1L));
-                    assertTrue(referring.isBlocked());
+                    Call<?> childInsert = second.begin(() -> family.insertChild(second.transaction, 10, 1L));
+                    assertTrue(childInsert.isBlocked());
                     if (fate == Fate.ROLLED_BACK) {
                         first.rollback();
-                        assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, referring);
+                        assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, childInsert);
                         continue;
                     }
                     first.prepare();
-                    referring.result();
+                    childInsert.result();
                     Call<?> commit = second.begin(second.transaction::commit);
                     if (fate == Fate.CONFIRMED) {
                         first.confirm();
@@ -237,10 +232,9 @@ class ForeignKeyFatesTest {
         }
     }
 
-    /** An action follows what the tip has, not the snapshot: a child that it can't see is still no orphan. */
     @ParameterizedTest
     @EnumSource(IsolationLevel.class)
-    void aChildThatAppearedAfterTheSnapshot(IsolationLevel isolation) {
+    void referentialActionDetectsChildNewerThanSnapshot(IsolationLevel isolation) {
         for (ReferentialAction action :
                 new ReferentialAction[] {ReferentialAction.CASCADE, ReferentialAction.SET_NULL}) {
             try (Family family = new Family(new Family.Key(false, action, action, false))) {
@@ -248,15 +242,15 @@ class ForeignKeyFatesTest {
                 Family.Writer second = family.writer(isolation);
                 Family.Writer first = family.writer(isolation);
                 first.does(() -> family.insertChild(first.transaction, 11, 1L)).commitAll();
-                Call<?> leaving = second.begin(() -> family.deleteParent(second.transaction, 1));
+                Call<?> removal = second.begin(() -> family.deleteParent(second.transaction, 1));
                 if (isolation == IsolationLevel.READ_COMMITTED) {
-                    leaving.result();
+                    removal.result();
                     second.commitAll();
                     assertEquals(
                             action == ReferentialAction.CASCADE ? Map.of() : Map.of(10L, -1L, 11L, -1L),
                             family.children());
                 } else {
-                    assertFailed(ErrorCode.SERIALIZATION_FAILURE, leaving);
+                    assertFailed(ErrorCode.SERIALIZATION_FAILURE, removal);
                     assertEquals(Map.of(10L, 1L, 11L, 1L), family.children());
                 }
                 family.db.checkNothingHeld();
@@ -264,10 +258,9 @@ class ForeignKeyFatesTest {
         }
     }
 
-    /** Deferred checks are made at the commit, where the same locks and waits hold. */
     @ParameterizedTest
     @EnumSource(IsolationLevel.class)
-    void deferredChecksMeetAtTheCommit(IsolationLevel isolation) {
+    void deferredCheckWaitsForKeyLockAtCommit(IsolationLevel isolation) {
         try (Family family =
                 new Family(new Family.Key(false, ReferentialAction.NO_ACTION, ReferentialAction.NO_ACTION, true))) {
             family.load(new long[] {1, 2}, new long[][] {{5, 2}});
@@ -276,7 +269,7 @@ class ForeignKeyFatesTest {
             first.does(() -> family.deleteParent(first.transaction, 1));
             second.does(() -> family.insertChild(second.transaction, 10, 1L));
             Call<?> commit = second.begin(second.transaction::commit);
-            assertTrue(commit.isBlocked(), "it waits for the key's lock");
+            assertTrue(commit.isBlocked(), "the commit must wait for the key lock");
             first.commitAll();
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, commit);
             assertFalse(second.transaction.isActive());
@@ -286,7 +279,7 @@ class ForeignKeyFatesTest {
     }
 
     @Test
-    void whatIsRolledBackToASavepointIsNotChecked() {
+    void deferredCheckIgnoresChangesRolledBackToSavepoint() {
         try (Family family =
                 new Family(new Family.Key(false, ReferentialAction.NO_ACTION, ReferentialAction.NO_ACTION, true))) {
             family.load(new long[] {1, 2}, new long[][] {{5, 2}});
@@ -303,9 +296,8 @@ class ForeignKeyFatesTest {
         }
     }
 
-    /** A foreign key is added once all writers of both tables are done, and finds what they left. */
     @Test
-    void aKeyThatIsAddedMissesNobody() {
+    void addForeignKeyWaitsForWritersAndValidatesTheirChanges() {
         try (Family family = new Family(Family.Key.noAction(false))) {
             family.load(new long[] {1}, new long[][] {{10, 1}});
             Family.Writer dropping = family.writer(IsolationLevel.READ_COMMITTED);
@@ -314,9 +306,9 @@ class ForeignKeyFatesTest {
                 return 0;
             }));
             dropping.commitAll();
-            Family.Writer leaving = family.writer(IsolationLevel.READ_COMMITTED);
+            Family.Writer removal = family.writer(IsolationLevel.READ_COMMITTED);
             Family.Writer adding = family.writer(IsolationLevel.READ_COMMITTED);
-            leaving.does(() -> family.deleteParent(leaving.transaction, 1));
+            removal.does(() -> family.deleteParent(removal.transaction, 1));
             Call<?> add = adding.begin(() -> adding.transaction.execute("ADD", Cancellation.never(), s -> {
                 s.addForeignKey(
                         family.table(Family.CHILD),
@@ -332,17 +324,17 @@ class ForeignKeyFatesTest {
                 return 0;
             }));
             assertTrue(add.isBlocked());
-            leaving.prepare();
-            assertTrue(add.isBlocked(), "what is prepared may still go");
-            leaving.confirm();
+            removal.prepare();
+            assertTrue(add.isBlocked(), "the prepared delete can still roll back");
+            removal.confirm();
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, add);
         }
     }
 
-    /** Rows of the tip can't be read as the table is then; what they were referred to by is known all the same. */
+    /** After the rewrite, the committed parent rows have a different layout from the transaction's own rows. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void deferredCheckAfterTheReferencedTableWasWrittenAnew(boolean deleted) {
+    void deferredCheckWorksAfterParentRewrite(boolean deleted) {
         Family.Key deferred = new Family.Key(false, ReferentialAction.NO_ACTION, ReferentialAction.NO_ACTION, true);
         try (Family family = new Family(deferred)) {
             family.load(new long[] {1, 2}, new long[][] {{10, 1}});

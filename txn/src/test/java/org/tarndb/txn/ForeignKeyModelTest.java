@@ -17,15 +17,15 @@ import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 
 /**
- * Random transactions on parents and children, at random levels, with random fates. The oracle is I8 itself, with I1 to I5:
- * after every event no open version has a row that refers to a key that is not there.
+ * Runs random transactions on a parent and a child table, with random isolation levels and outcomes. After each event,
+ * every confirmed or prepared version must have consistent indexes and no orphan rows.
  */
 class ForeignKeyModelTest {
     private static final int EVENTS = 120;
     private static final int WRITERS = 4;
     private static final int IDS = 4;
 
-    /** What may refuse a statement or a commit here. */
+    /** The errors that this workload can legitimately cause. */
     private static final Set<ErrorCode> EXPECTED = EnumSet.of(
             ErrorCode.FOREIGN_KEY_VIOLATION,
             ErrorCode.UNIQUE_VIOLATION,
@@ -54,14 +54,14 @@ class ForeignKeyModelTest {
     private static final class Run {
         private final Family family;
         private final Random random;
-        private final String what;
+        private final String context;
         private final List<Session> sessions = new ArrayList<>();
         private int committed;
 
-        Run(Family family, Random random, String what) {
+        Run(Family family, Random random, String context) {
             this.family = family;
             this.random = random;
-            this.what = what;
+            this.context = context;
             for (int i = 0; i < WRITERS; i++) {
                 sessions.add(new Session("W" + i));
             }
@@ -74,7 +74,7 @@ class ForeignKeyModelTest {
                 sessions.forEach(Session::collect);
             }
             finish();
-            assertTrue(committed > 0, what + ": nothing was committed");
+            assertTrue(committed > 0, context + ": nothing was committed");
             family.db.checkNothingHeld();
         }
 
@@ -104,7 +104,7 @@ class ForeignKeyModelTest {
             sessions.forEach(Session::collect);
         }
 
-        /** One thread and the transaction it is in. */
+        /** A client thread that runs random transactions. */
         private final class Session {
             private final Actor actor;
             private @Nullable Transaction transaction;
@@ -117,7 +117,7 @@ class ForeignKeyModelTest {
 
             void act() {
                 if (call != null) {
-                    return; // it waits
+                    return; // The previous call is still blocked.
                 }
                 Transaction current = transaction;
                 if (current == null || !current.isActive()) {
@@ -153,7 +153,7 @@ class ForeignKeyModelTest {
                 call = null;
                 if (done.isFailed()) {
                     ErrorCode code = done.failure(TarnException.class).code();
-                    assertTrue(EXPECTED.contains(code), what + ": " + done.failure());
+                    assertTrue(EXPECTED.contains(code), context + ": " + done.failure());
                 } else {
                     committed += isCommit ? 1 : 0;
                 }

@@ -26,14 +26,14 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
-/** Builds that are begun, paused and cancelled by several threads, beside a writer; their own threads are among them. */
+/** Explores thread interleavings of starting, pausing and canceling builds while a writer commits. */
 @Tag(Interleavings.TAG)
 @Timeout(120)
 class IndexBuildsInterleavingTest {
     private static final TableName T = TestDatabase.T;
     private static final TableName I = new TableName("PUBLIC", "I");
 
-    /** A database with a few rows. */
+    /** An in-memory database with three rows. */
     private static final class Scene implements AutoCloseable {
         final Database database = Database.openInMemory("test", Env.system(), DatabaseOptions.defaults());
 
@@ -78,7 +78,7 @@ class IndexBuildsInterleavingTest {
             return database.confirmed().catalog().index(I) != null;
         }
 
-        /** I3 and I5; the rows are all there. */
+        /** Asserts that the indexes are consistent, the row count is right and no locks are held. */
         void assertSound(long rows) {
             DatabaseVersion version = database.confirmedVersion();
             for (CheckResult result : TableCheck.check(version, table(), Cancellation.never())) {
@@ -101,7 +101,7 @@ class IndexBuildsInterleavingTest {
         return table;
     }
 
-    private static boolean ends(IndexBuild build) {
+    private static boolean awaitSuccess(IndexBuild build) {
         try {
             build.await(Cancellation.never());
             return true;
@@ -112,37 +112,40 @@ class IndexBuildsInterleavingTest {
     }
 
     @Test
-    void aBuildBesideAWriterIsWhole() {
+    void buildIncludesConcurrentWrites() {
         explore(() -> {
-            try (Scene scene = new Scene()) {
-                inParallel(() -> assertTrue(ends(scene.start())), () -> scene.write(4, 5));
-                assertTrue(scene.indexExists());
-                scene.assertSound(5);
+            try (Scene fixture = new Scene()) {
+                inParallel(() -> assertTrue(awaitSuccess(fixture.start())), () -> fixture.write(4, 5));
+                assertTrue(fixture.indexExists());
+                fixture.assertSound(5);
             }
         });
     }
 
     @Test
-    void aBuildThatIsCancelledIsWholeOrGone() {
+    void canceledBuildCompletesOrRemovesIndex() {
         explore(() -> {
-            try (Scene scene = new Scene()) {
-                IndexBuild build = scene.start();
+            try (Scene fixture = new Scene()) {
+                IndexBuild build = fixture.start();
                 boolean[] built = new boolean[1];
-                inParallel(() -> built[0] = ends(build), () -> build.cancel("by the test"), () -> scene.write(4, 4));
-                assertEquals(built[0], scene.indexExists());
-                scene.assertSound(4);
+                inParallel(
+                        () -> built[0] = awaitSuccess(build),
+                        () -> build.cancel("injected by test"),
+                        () -> fixture.write(4, 4));
+                assertEquals(built[0], fixture.indexExists());
+                fixture.assertSound(4);
             }
         });
     }
 
     @Test
-    void oneOfTwoThatBeginTheSameIndex() {
+    void onlyOneBuildWithSameNameSucceeds() {
         explore(() -> {
-            try (Scene scene = new Scene()) {
+            try (Scene fixture = new Scene()) {
                 AtomicInteger built = new AtomicInteger();
                 Interleavings.Action starter = () -> {
                     try {
-                        assertTrue(ends(scene.start()));
+                        assertTrue(awaitSuccess(fixture.start()));
                         built.incrementAndGet();
                     } catch (TarnException e) {
                         assertTrue(e.code() == ErrorCode.DUPLICATE_OBJECT || e.code() == ErrorCode.OBJECT_IN_USE);
@@ -150,21 +153,21 @@ class IndexBuildsInterleavingTest {
                 };
                 inParallel(starter, starter);
                 assertEquals(1, built.get());
-                scene.assertSound(3);
+                fixture.assertSound(3);
             }
         });
     }
 
     @Test
-    void aPauseThatIsOverDelaysNobodyForEver() {
+    void resumeAlwaysWakesPausedBuild() {
         explore(() -> {
-            try (Scene scene = new Scene()) {
-                IndexBuild build = scene.start();
-                inParallel(() -> assertTrue(ends(build)), () -> {
+            try (Scene fixture = new Scene()) {
+                IndexBuild build = fixture.start();
+                inParallel(() -> assertTrue(awaitSuccess(build)), () -> {
                     build.pause();
                     build.resume();
                 });
-                scene.assertSound(3);
+                fixture.assertSound(3);
             }
         });
     }
@@ -172,14 +175,14 @@ class IndexBuildsInterleavingTest {
     @Test
     void closingTheDatabaseEndsItsBuilds() {
         explore(() -> {
-            Scene scene = new Scene();
-            IndexBuild build = scene.start();
-            inParallel(scene::close, () -> endsOrDatabaseCloses(build));
+            Scene fixture = new Scene();
+            IndexBuild build = fixture.start();
+            inParallel(fixture::close, () -> awaitSuccessOrShutdown(build));
             assertTrue(build.isEnded());
         });
     }
 
-    private static void endsOrDatabaseCloses(IndexBuild build) {
+    private static void awaitSuccessOrShutdown(IndexBuild build) {
         try {
             build.await(Cancellation.never());
         } catch (TarnException e) {

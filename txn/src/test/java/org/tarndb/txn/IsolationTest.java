@@ -23,7 +23,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.view.ReadView;
 
-/** The rules of READ COMMITTED and REPEATABLE READ: what a transaction sees, waits for and is refused. */
+/** Tests visibility, waits and conflicts under {@code READ COMMITTED} and {@code REPEATABLE READ}. */
 class IsolationTest {
     private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT);
 
@@ -47,11 +47,11 @@ class IsolationTest {
         return db.database.begin(isolation, false);
     }
 
-    private Map<Long, Object> seen(Transaction transaction) {
-        return seen(transaction.view());
+    private Map<Long, Object> visibleRows(Transaction transaction) {
+        return visibleRows(transaction.view());
     }
 
-    private Map<Long, Object> seen(ReadView view) {
+    private Map<Long, Object> visibleRows(ReadView view) {
         Map<Long, Object> rows = new java.util.TreeMap<>();
         Schedule.scan(view.table(db.table()), null).forEach(row -> rows.put((Long) row.get(0), row.get(1)));
         return rows;
@@ -61,7 +61,7 @@ class IsolationTest {
         db.run("commit", transaction::commit);
     }
 
-    /** Commits, and leaves it in the limbo. */
+    /** Starts the commit and leaves it waiting for the journal. */
     private Call<?> prepare(Transaction transaction) {
         Call<?> commit = db.scheduler.actor("commit " + transaction.id()).call(transaction::commit);
         assertTrue(commit.isBlocked());
@@ -90,45 +90,45 @@ class IsolationTest {
         return message;
     }
 
-    // What is seen.
+    // Visibility
 
     @ParameterizedTest
     @EnumSource(IsolationLevel.class)
-    void nothingUnconfirmedIsSeen(IsolationLevel isolation) {
+    void hidesUnconfirmedChanges(IsolationLevel isolation) {
         db.load(1, 10);
         Transaction reader = begin(isolation);
         Transaction writer = begin(IsolationLevel.READ_COMMITTED);
         db.update(writer, 1, 11L);
         db.insert(writer, 2, 20L);
-        assertEquals(Map.of(1L, 10L), seen(reader), "in progress");
+        assertEquals(Map.of(1L, 10L), visibleRows(reader), "in progress");
         prepare(writer);
-        assertEquals(Map.of(1L, 10L), seen(reader), "prepared");
-        assertEquals(Map.of(1L, 10L), seen(begin(isolation)));
+        assertEquals(Map.of(1L, 10L), visibleRows(reader), "prepared");
+        assertEquals(Map.of(1L, 10L), visibleRows(begin(isolation)));
     }
 
     @Test
-    void readCommittedSeesWhatIsConfirmedAndRepeatableReadItsSnapshot() {
+    void onlyReadCommittedSeesLaterCommits() {
         db.load(1, 10);
         Transaction committed = begin(IsolationLevel.READ_COMMITTED);
         Transaction repeatable = begin(IsolationLevel.REPEATABLE_READ);
-        seen(repeatable);
+        visibleRows(repeatable);
         db.load(2, 20);
-        assertEquals(Map.of(1L, 10L, 2L, 20L), seen(committed));
-        assertEquals(Map.of(1L, 10L), seen(repeatable));
+        assertEquals(Map.of(1L, 10L, 2L, 20L), visibleRows(committed));
+        assertEquals(Map.of(1L, 10L), visibleRows(repeatable));
         db.insert(repeatable, 3, 30L);
-        assertEquals(Map.of(1L, 10L, 3L, 30L), seen(repeatable), "its own changes");
-        assertEquals(Map.of(1L, 10L, 2L, 20L), seen(committed));
+        assertEquals(Map.of(1L, 10L, 3L, 30L), visibleRows(repeatable), "its own changes");
+        assertEquals(Map.of(1L, 10L, 2L, 20L), visibleRows(committed));
         repeatable.rollback();
     }
 
     @Test
-    void snapshotIsTakenAtTheFirstStatementAndNotAtTheBeginning() {
+    void takesSnapshotAtFirstStatement() {
         Transaction repeatable = begin(IsolationLevel.REPEATABLE_READ);
         db.load(1, 10);
-        assertEquals(Map.of(1L, 10L), seen(repeatable));
+        assertEquals(Map.of(1L, 10L), visibleRows(repeatable));
     }
 
-    // Changed rows.
+    // Write conflicts
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
@@ -166,7 +166,7 @@ class IsolationTest {
     void firstUpdaterWins() {
         db.load(1, 10);
         Transaction loser = begin(IsolationLevel.REPEATABLE_READ);
-        seen(loser);
+        visibleRows(loser);
         Transaction winner = begin(IsolationLevel.REPEATABLE_READ);
         db.update(winner, 1, 11L);
         Call<Integer> second = db.scheduler.actor("loser").call(() -> db.update(loser, 1, 12L));
@@ -175,11 +175,11 @@ class IsolationTest {
         db.scheduler.runUntilIdle();
         assertFails(ErrorCode.SERIALIZATION_FAILURE, second);
         assertEquals("40001", ErrorCode.SERIALIZATION_FAILURE.sqlState());
-        assertFalse(loser.isActive(), "it is rolled back");
+        assertFalse(loser.isActive(), "the second updater is rolled back");
     }
 
     @Test
-    void updaterOfAnUnchangedRowGoesOnWhenTheFirstRollsBack() {
+    void secondUpdaterProceedsWhenFirstRollsBack() {
         db.load(1, 10);
         Transaction second = begin(IsolationLevel.REPEATABLE_READ);
         Transaction first = begin(IsolationLevel.REPEATABLE_READ);
@@ -194,10 +194,10 @@ class IsolationTest {
     }
 
     @Test
-    void rowOfTheSnapshotThatWasDeletedSinceIsNotInsertedAgain() {
+    void rejectsReinsertOfRowDeletedAfterSnapshot() {
         db.load(1, 10);
         Transaction repeatable = begin(IsolationLevel.REPEATABLE_READ);
-        seen(repeatable);
+        visibleRows(repeatable);
         Transaction deleter = db.begin();
         db.delete(deleter, 1);
         commit(deleter);
@@ -205,24 +205,24 @@ class IsolationTest {
     }
 
     @Test
-    void readCommittedStatementThatFoundAChangedRowSeesTheNewRow() {
+    void readCommittedRestartsOnPreparedVersion() {
         db.load(1, 10);
         Transaction first = db.begin();
         db.delete(first, 1);
-        Call<?> fate = prepare(first);
+        Call<?> pendingCommit = prepare(first);
         Transaction second = db.begin();
-        assertEquals(0, db.update(second, 1, 11L), "run again on the prepared version, the row is gone");
+        assertEquals(0, db.update(second, 1, 11L), "the restarted statement sees the prepared delete");
         Call<?> commit = db.scheduler.actor("second").call(second::commit);
-        assertTrue(commit.isBlocked(), "that no row was changed holds only if the deletion does (I6)");
+        assertTrue(commit.isBlocked(), "the update count depends on the prepared delete");
         rejectLast();
-        assertFails(ErrorCode.COMMIT_ROLLED_BACK, fate);
+        assertFails(ErrorCode.COMMIT_ROLLED_BACK, pendingCommit);
         assertFails(ErrorCode.DEPENDENCY_ROLLED_BACK, commit);
         assertEquals(Map.of(1L, 10L), db.rows());
     }
 
-    /** What the first run did is undone: else the first row would be changed twice. */
+    /** Without the undo, row 1 would be incremented twice. */
     @Test
-    void statementThatIsRunAgainBeginsFromNothing() {
+    void restartUndoesFirstAttempt() {
         db.load(1, 10, 2, 20);
         Transaction first = db.begin();
         db.update(first, 2, 30L);
@@ -238,7 +238,7 @@ class IsolationTest {
                     }
                     return 0;
                 }));
-        assertTrue(increments.isBlocked(), "it has changed row 1 and waits for row 2");
+        assertTrue(increments.isBlocked(), "the statement has updated row 1 and waits for row 2");
         commit(first);
         db.scheduler.runUntilIdle();
         increments.result();
@@ -246,9 +246,9 @@ class IsolationTest {
         assertEquals(Map.of(1L, 11L, 2L, 31L), db.rows());
     }
 
-    /** Else another one could change a row between the comparison with what was read and the prepare. */
+    /** Releasing locks earlier would let another transaction change a row between its validation and the prepare. */
     @Test
-    void locksAreHeldUntilTheCommitIsPreparedAndNoLonger() {
+    void releasesLocksRightAfterPrepare() {
         Transaction t = db.begin();
         db.insert(t, 1, 10L);
         long held = db.database.locks().heldCount();
@@ -261,46 +261,49 @@ class IsolationTest {
     }
 
     @Test
-    void commitWithoutChangesAfterItsSourceRolledBackFails() {
+    void emptyCommitFailsWhenDependencyRollsBack() {
         db.load(1, 10);
         Transaction first = db.begin();
         db.delete(first, 1);
-        Call<?> fate = prepare(first);
+        Call<?> pendingCommit = prepare(first);
         Transaction second = db.begin();
         assertEquals(0, db.update(second, 1, 11L));
         rejectLast();
-        assertFails(ErrorCode.COMMIT_ROLLED_BACK, fate);
+        assertFails(ErrorCode.COMMIT_ROLLED_BACK, pendingCommit);
         TarnException e = assertFails(ErrorCode.DEPENDENCY_ROLLED_BACK, second::commit);
         assertTrue(message(e).contains("run it again"), e::toString);
     }
 
-    // Own changes on top of what is prepared.
+    // Dependencies on prepared commits
 
     private Call<Map<Long, Object>> query(Transaction transaction) {
-        return db.scheduler.actor("query").call(() -> seen(transaction.queryView(Cancellation.never())));
+        return db.scheduler.actor("query").call(() -> visibleRows(transaction.queryView(Cancellation.never())));
     }
 
     @Test
-    void statementsSeeTheWholeOfWhatOwnChangesBuildOn() {
+    void statementSeesAllChangesOfDependency() {
         db.load(1, 100, 2, 100);
         Transaction first = db.begin();
         db.update(first, 1, 101L);
         db.update(first, 2, 99L);
-        Call<?> fate = prepare(first);
+        Call<?> pendingCommit = prepare(first);
         Transaction second = db.begin();
         db.update(second, 1, 102L);
-        assertEquals(Map.of(1L, 102L, 2L, 99L), seen(second.view()), "for a statement that is undone with it");
+        assertEquals(
+                Map.of(1L, 102L, 2L, 99L),
+                visibleRows(second.view()),
+                "a write statement sees the whole prepared commit");
         Call<Map<Long, Object>> query = query(second);
-        assertTrue(query.isBlocked(), "what a query tells must be confirmed (I6)");
-        assertEquals(Map.of(1L, 100L, 2L, 100L), seen(db.begin()), "others see what is confirmed");
+        assertTrue(query.isBlocked(), "a query must wait until its rows are confirmed");
+        assertEquals(Map.of(1L, 100L, 2L, 100L), visibleRows(db.begin()), "other transactions see only confirmed rows");
         acknowledge();
-        fate.result();
+        pendingCommit.result();
         assertEquals(Map.of(1L, 102L, 2L, 99L), query.result());
         second.rollback();
     }
 
     @Test
-    void rowPutInThePlaceOfADeletedOneBuildsOnTheDeletion() {
+    void reinsertDependsOnPreparedDelete() {
         db.load(1, 10);
         Transaction mover = db.begin();
         db.delete(mover, 1);
@@ -308,14 +311,14 @@ class IsolationTest {
         prepare(mover);
         Transaction second = db.begin();
         db.insert(second, 1, 11L);
-        assertEquals(Map.of(1L, 11L, 2L, 20L), seen(second.view()));
+        assertEquals(Map.of(1L, 11L, 2L, 20L), visibleRows(second.view()));
         acknowledge();
         assertEquals(Map.of(1L, 11L, 2L, 20L), query(second).result());
         second.rollback();
     }
 
     @Test
-    void uniqueKeyThatIsFreeInThePreparedVersionIsNeverSeenTwice() {
+    void reusedUniqueKeyIsNeverVisibleTwice() {
         db.load(1, 10);
         db.startBuild("I", true);
         acknowledge();
@@ -324,14 +327,14 @@ class IsolationTest {
         prepare(first);
         Transaction second = db.begin();
         db.insert(second, 2, 10L);
-        assertEquals(Map.of(1L, 11L, 2L, 10L), seen(second.view()));
+        assertEquals(Map.of(1L, 11L, 2L, 10L), visibleRows(second.view()));
         acknowledge();
         assertEquals(Map.of(1L, 11L, 2L, 10L), query(second).result());
         second.rollback();
     }
 
     @Test
-    void rowsThatNobodyElseChangedNeedNoWait() {
+    void queryDoesNotWaitForUnrelatedPreparedCommit() {
         db.load(1, 10, 2, 20);
         Transaction other = db.begin();
         db.update(other, 2, 21L);
@@ -344,31 +347,31 @@ class IsolationTest {
     }
 
     @Test
-    void queryFailsWhenWhatOwnChangesBuildOnRollsBack() {
+    void queryFailsWhenDependencyRollsBack() {
         db.load(1, 10);
         Transaction first = db.begin();
         db.update(first, 1, 11L);
-        Call<?> fate = prepare(first);
+        Call<?> pendingCommit = prepare(first);
         Transaction second = db.begin();
         db.update(second, 1, 12L);
         Call<Map<Long, Object>> query = query(second);
         assertTrue(query.isBlocked());
         rejectLast();
-        assertFails(ErrorCode.COMMIT_ROLLED_BACK, fate);
+        assertFails(ErrorCode.COMMIT_ROLLED_BACK, pendingCommit);
         assertFails(ErrorCode.DEPENDENCY_ROLLED_BACK, query);
         assertFalse(second.isActive());
     }
 
     @Test
-    void doomedTransactionLearnsItAtItsNextQuery() {
+    void abortedTransactionFailsAtNextQuery() {
         db.load(1, 10);
         Transaction first = db.begin();
         db.update(first, 1, 11L);
-        Call<?> fate = prepare(first);
+        Call<?> pendingCommit = prepare(first);
         Transaction second = db.begin();
         db.update(second, 1, 12L);
         rejectLast();
-        assertFails(ErrorCode.COMMIT_ROLLED_BACK, fate);
+        assertFails(ErrorCode.COMMIT_ROLLED_BACK, pendingCommit);
         db.load(2, 20);
         second.view();
         assertFails(ErrorCode.DEPENDENCY_ROLLED_BACK, query(second));
@@ -376,44 +379,44 @@ class IsolationTest {
     }
 
     @Test
-    void doomedTransactionLearnsItAtItsNextStatement() {
+    void abortedTransactionFailsAtNextStatement() {
         db.load(1, 10);
         Transaction first = db.begin();
         db.update(first, 1, 11L);
-        Call<?> fate = prepare(first);
+        Call<?> pendingCommit = prepare(first);
         Transaction second = db.begin();
         db.update(second, 1, 12L);
         rejectLast();
-        assertFails(ErrorCode.COMMIT_ROLLED_BACK, fate);
+        assertFails(ErrorCode.COMMIT_ROLLED_BACK, pendingCommit);
         assertFails(ErrorCode.DEPENDENCY_ROLLED_BACK, () -> db.insert(second, 2, 20L));
         assertFalse(second.isActive());
     }
 
     @Test
-    void doomEndsALockWait() {
+    void cascadingRollbackEndsLockWait() {
         db.load(1, 10, 2, 20);
         Transaction source = db.begin();
         db.update(source, 1, 11L);
-        Call<?> fate = prepare(source);
+        Call<?> pendingCommit = prepare(source);
         Transaction holder = db.begin();
         db.load(3, 30);
         db.journal.pendingCsns();
-        fate.result();
+        pendingCommit.result();
         db.update(holder, 2, 21L);
         Transaction source2 = db.begin();
         db.update(source2, 1, 12L);
-        Call<?> fate2 = prepare(source2);
+        Call<?> pendingCommit2 = prepare(source2);
         Transaction waiter = db.begin();
         db.update(waiter, 1, 13L);
         Call<Integer> waiting = db.scheduler.actor("waiter").call(() -> db.update(waiter, 2, 22L));
         assertTrue(waiting.isBlocked());
         rejectLast();
-        assertFails(ErrorCode.COMMIT_ROLLED_BACK, fate2);
+        assertFails(ErrorCode.COMMIT_ROLLED_BACK, pendingCommit2);
         assertFails(ErrorCode.DEPENDENCY_ROLLED_BACK, waiting);
         holder.rollback();
     }
 
-    // Waiting.
+    // Waits
 
     @Test
     void deadlockNamesBothStatements() {
@@ -434,7 +437,7 @@ class IsolationTest {
     }
 
     @Test
-    void lockTimeoutNamesTheHolderAndUndoesTheStatementAlone() {
+    void lockTimeoutNamesHolderAndUndoesOnlyStatement() {
         db.load(1, 10, 2, 20);
         Transaction holder = db.begin();
         db.update(holder, 2, 21L);
@@ -483,7 +486,7 @@ class IsolationTest {
                     return 0;
                 }));
         assertTrue(call.isBlocked());
-        cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "the test"));
+        cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "test request"));
         db.scheduler.runUntilIdle();
         assertFails(ErrorCode.QUERY_CANCELED, call);
         assertTrue(waiter.isActive());
@@ -492,7 +495,7 @@ class IsolationTest {
     }
 
     @Test
-    void interruptedLockWaitFailsWithItsFlagKept() {
+    void interruptedLockWaitPreservesInterruptStatus() {
         Transaction holder = db.begin();
         db.insert(holder, 1, 10L);
         Transaction waiter = db.begin();
@@ -512,7 +515,7 @@ class IsolationTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void interruptLeavesNoCommitUndecided(boolean confirmed) {
+    void interruptedCommitStillWaitsForOutcome(boolean confirmed) {
         Transaction t = db.begin();
         db.insert(t, 1, 10L);
         Actor actor = db.scheduler.actor("T");
@@ -527,14 +530,14 @@ class IsolationTest {
         });
         actor.interrupt();
         db.scheduler.runUntilIdle();
-        assertTrue(call.isBlocked(), "it goes on waiting");
+        assertTrue(call.isBlocked(), "the commit keeps waiting");
         if (confirmed) {
             db.journal.acknowledgeAll();
         } else {
             rejectLast();
         }
         db.scheduler.runUntilIdle();
-        assertTrue(call.result(), "the flag is kept");
+        assertTrue(call.result(), "the interrupt status is preserved");
         assertEquals(confirmed ? Map.of(1L, 10L) : Map.of(), db.rows());
     }
 
@@ -551,7 +554,7 @@ class IsolationTest {
         TarnException e = assertFails(ErrorCode.DATABASE_READ_ONLY, () -> db.insert(writer, 3, 30L));
         assertEquals("25006", e.code().sqlState());
         assertTrue(message(e).contains("the disk is full"), e::toString);
-        assertEquals(Map.of(1L, 10L), seen(db.begin()), "reads go on");
+        assertEquals(Map.of(1L, 10L), visibleRows(db.begin()), "reads still work");
     }
 
     @Test
@@ -565,9 +568,9 @@ class IsolationTest {
         assertFails(ErrorCode.OUTCOME_UNKNOWN, commit);
     }
 
-    /** A step is confirmed with a CSN that the journal never sees, so the journal's failure may begin below it. */
+    /** Build steps use CSNs without journal records, so a journal failure can name a CSN that is already confirmed. */
     @Test
-    void journalFailsAfterAStepWasConfirmedBeyondItsLastRecord() {
+    void journalFailureDoesNotRollBackConfirmedStep() {
         db.load(1, 10);
         long last = db.database.confirmedVersion().csn();
         db.database.pipeline().prepare((tip, guard) -> tip, null);
@@ -576,7 +579,9 @@ class IsolationTest {
         db.update(reader, 1, 11L);
         db.journal.fail(last + 1);
         assertEquals(
-                Map.of(1L, 11L), seen(reader.queryView(Cancellation.never())), "what it read has not been rolled back");
+                Map.of(1L, 11L),
+                visibleRows(reader.queryView(Cancellation.never())),
+                "the transaction must not be aborted");
         TarnException e = assertFails(ErrorCode.DATABASE_READ_ONLY, reader::commit);
         assertTrue(message(e).contains("read-only"), e::toString);
     }

@@ -24,7 +24,7 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
-/** A family whose foreign key FK is added ONLINE, step by step: the build's thread goes on when the test says so. */
+/** A fixture that adds a foreign key online. The build thread runs only when the test allows it. */
 final class KeyBuild implements AutoCloseable {
     final Family family;
     final TestDatabase db;
@@ -40,7 +40,7 @@ final class KeyBuild implements AutoCloseable {
         family = Family.withoutKey(key, db);
     }
 
-    /** Registers the key; where something is prepared before it, the registration waits for that. */
+    /** Starts the registration, and confirms it unless it is queued behind another prepared commit. */
     void register() {
         Call<IndexBuild> call = db.scheduler
                 .actor("ADD FOREIGN KEY")
@@ -74,21 +74,21 @@ final class KeyBuild implements AutoCloseable {
         db.scheduler.runUntilIdle();
     }
 
-    /** Lets the build's thread go on until it waits. */
+    /** Runs the build thread until it blocks. */
     void run() {
         Actor thread = db.scheduler.background("tarn-build");
         thread.proceed();
         family.settle();
     }
 
-    /** The index is complete, the key is enforced in the tip, and that is not confirmed. */
+    /** Builds the supporting index and leaves the commit that enforces the key prepared but unconfirmed. */
     void prepareEnforcement() {
         run();
         assertEquals(ForeignKeyState.VALIDATING, state(db.database.pipeline().tip()));
         assertEquals(ForeignKeyState.BUILDING, state(db.database.confirmedVersion()));
     }
 
-    /** The key is enforced, and that is confirmed; no row has been looked at. */
+    /** Advances until enforcement is confirmed, stopping before any row is validated. */
     void enforce() {
         if (state(db.database.confirmedVersion()) == ForeignKeyState.BUILDING) {
             prepareEnforcement();
@@ -114,7 +114,7 @@ final class KeyBuild implements AutoCloseable {
                 : child.foreignKeys().get(0);
     }
 
-    /** Lets the build's thread go on, and the journal say yes to all, until the build is over. */
+    /** Runs the build to its end, confirming all commits, and checks the phase and the catalog. */
     void finish(BuildPhase expected) {
         for (int i = 0; i < 100 && !(isRegistered() && build().isEnded()); i++) {
             confirmAll();
@@ -131,20 +131,22 @@ final class KeyBuild implements AutoCloseable {
         if (expected == BuildPhase.DONE) {
             assertEquals(ForeignKeyState.PUBLIC, state(version));
         } else {
-            assertNull(key(version), "nothing is left of the key");
+            assertNull(key(version), "the foreign key must be removed");
             TableDef child = version.catalog().table(Family.CHILD);
-            assertFalse(child != null && child.indexes().stream().anyMatch(IndexDef::constraint), "nor of its index");
+            assertFalse(
+                    child != null && child.indexes().stream().anyMatch(IndexDef::constraint),
+                    "the supporting index must be removed");
         }
     }
 
-    /** The build fails, naming the child and the key that it refers to. */
+    /** Asserts that the build fails with an error that names the child row and the missing key. */
     void finishFailed(long child, String key) {
         finish(BuildPhase.FAILED);
         String error = String.valueOf(build().status().error());
         assertTrue(error.contains("(ID) = (" + child + ")") && error.contains(key), error);
     }
 
-    /** A committed transaction. */
+    /** Runs {@code body} in a transaction and commits it. */
     void commit(Consumer<Transaction> body) {
         db.run("commit", () -> {
             Transaction transaction = db.begin();
@@ -153,9 +155,9 @@ final class KeyBuild implements AutoCloseable {
         });
     }
 
-    /** A transaction whose statement is refused. */
+    /** Asserts that {@code body} fails with {@code code} in a new transaction. */
     void refused(ErrorCode code, Consumer<Transaction> body) {
-        db.run("refused", () -> {
+        db.run("rejected", () -> {
             Transaction transaction = db.begin();
             TarnException e = assertThrows(TarnException.class, () -> body.accept(transaction));
             transaction.rollback();

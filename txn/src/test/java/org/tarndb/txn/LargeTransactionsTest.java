@@ -29,8 +29,8 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
 /**
- * Large transactions, which are prepared outside the commit latch, race small ones and index builds on real threads. Every
- * row is a counter: at the end each shows exactly the increments that were committed.
+ * Races large transactions, which are applied outside the commit latch, against small transactions and index builds on
+ * real threads. Each row is a counter that must end up equal to its number of committed increments.
  */
 class LargeTransactionsTest {
     private static final int ROWS = 600;
@@ -71,10 +71,10 @@ class LargeTransactionsTest {
     }
 
     private static byte[] row(TableDef table, long a, long n) {
-        return table.layout().encode(new Object[] {a, n * ROWS + a}); // B is different in every row
+        return table.layout().encode(new Object[] {a, n * ROWS + a}); // Keeps column B unique.
     }
 
-    /** Increments every {@code stride}-th row in ascending order, so that nobody deadlocks. */
+    /** Increments every {@code stride}-th row, in ascending order to avoid deadlocks. */
     private void increment(int from, int stride) {
         Transaction t = db.begin(IsolationLevel.READ_COMMITTED, false);
         t.execute("UPDATE", Cancellation.never(), statement -> {
@@ -107,7 +107,7 @@ class LargeTransactionsTest {
     }
 
     @Test
-    void nothingIsLostAndIndexesStayExact() throws InterruptedException {
+    void losesNoUpdatesAndKeepsIndexesConsistent() throws InterruptedException {
         List<Threads.Handle> threads = new ArrayList<>();
         threads.add(start("large", () -> {
             for (int i = 0; i < ROUNDS; i++) {

@@ -24,26 +24,26 @@ import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionStatus;
 
 /**
- * Power cuts at every change of a file, in the middle of synchronous commits: one that returned is there and its status
- * says so; one that was rolled back is not; of the others the status after the restart tells what became of them.
+ * Cuts the power at every file modification during synchronous commits. After recovery, successful commits must be
+ * present, rolled-back commits must be absent, and every transaction's status must match the data.
  */
 class LimboCrashTest {
     private static final int CRASH_SEEDS = Integer.getInteger("tarn.test.budget", 1);
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-    /** Acknowledges what it is handed, at once, while it is told to. */
+    /** A quorum that acknowledges each record immediately while it is available. */
     private static final class WillingQuorum implements Quorum {
-        private boolean willing = true;
+        private boolean available = true;
         private Listener listener = csn -> {};
 
         @Override
-        public void start(Listener told) {
-            listener = told;
+        public void start(Listener newListener) {
+            listener = newListener;
         }
 
         @Override
         public void appended(long csn) {
-            if (willing) {
+            if (available) {
                 listener.reached(csn);
             }
         }
@@ -52,7 +52,7 @@ class LimboCrashTest {
         public void close() {}
     }
 
-    /** A transaction of the workload: inserts a row with its key. */
+    /** A workload transaction, which inserts the row with the given key. */
     private record Written(long key, TransactionId id, Call<?> commit) {
         @Nullable
         ErrorCode failure() {
@@ -64,7 +64,7 @@ class LimboCrashTest {
         }
     }
 
-    /** One opening of the database, from its begin to the power cut or its end. */
+    /** One lifetime of the database, from opening to power failure or shutdown. */
     private static final class Run {
         final WillingQuorum quorum = new WillingQuorum();
         final TestDatabase db;
@@ -98,10 +98,10 @@ class LimboCrashTest {
             Call<?> call = db.scheduler.actor("action").submit(action::run);
             db.scheduler.runUntilIdle();
             assertTrue(call.isDone(), "no action hangs");
-            call.failure(); // may be: the power is off
+            call.failure(); // Failure is allowed, because the power may be off.
         }
 
-        /** Takes note of failures: each is looked at after the restart. */
+        /** Marks commit failures as observed and stops the scheduler. The outcomes are verified after the restart. */
         void end() {
             written.forEach(Written::failure);
             db.close();
@@ -109,21 +109,21 @@ class LimboCrashTest {
 
         void workload() {
             commit(1, true);
-            begin(2, true); // together, so that one decision serves them
+            begin(2, true); // These commits run concurrently, so they can share a quorum decision.
             begin(3, false);
             begin(4, true);
             db.scheduler.runUntilIdle();
             perform(db.database::checkpoint);
-            quorum.willing = false;
+            quorum.available = false;
             commit(5, true);
             commit(6, false);
             perform(db.database::checkpoint);
             db.scheduler.advance(TIMEOUT.toNanos());
             db.scheduler.runUntilIdle();
-            quorum.willing = true;
+            quorum.available = true;
             commit(7, false);
             commit(8, true);
-            quorum.willing = false;
+            quorum.available = false;
             commit(9, true);
             commit(10, false);
         }
@@ -138,12 +138,12 @@ class LimboCrashTest {
     }
 
     @Test
-    void powerCutAtEveryChange() {
+    void recoversFromPowerFailureAtEveryFileChange() {
         SimulatedFileSystem empty = newDatabase();
-        SimulatedFileSystem whole = empty.kill();
-        Run complete = new Run(whole);
+        SimulatedFileSystem referenceFiles = empty.kill();
+        Run complete = new Run(referenceFiles);
         complete.workload();
-        long changes = whole.changes();
+        long changes = referenceFiles.changes();
         assertEquals(
                 List.of(1L, 2L, 3L, 4L, 7L, 8L),
                 complete.written.stream()
@@ -151,13 +151,13 @@ class LimboCrashTest {
                         .map(Written::key)
                         .toList());
         complete.end();
-        Set<TransactionId> given = new HashSet<>();
+        Set<TransactionId> usedIds = new HashSet<>();
         for (long cut = 0; cut <= changes; cut++) {
             for (long seed = 0; seed < CRASH_SEEDS; seed++) {
-                given.clear();
+                usedIds.clear();
                 String name = "power cut at change " + cut + ", crash seed " + seed;
                 try {
-                    crash(empty.kill(), cut, seed, given);
+                    crash(empty.kill(), cut, seed, usedIds);
                 } catch (AssertionError | RuntimeException e) {
                     throw new AssertionError(name + ": " + e, e);
                 }
@@ -165,7 +165,7 @@ class LimboCrashTest {
         }
     }
 
-    private static void crash(SimulatedFileSystem files, long cut, long seed, Set<TransactionId> given) {
+    private static void crash(SimulatedFileSystem files, long cut, long seed, Set<TransactionId> usedIds) {
         files.cutPowerAt(cut);
         List<Written> written = List.of();
         try {
@@ -176,11 +176,11 @@ class LimboCrashTest {
         } catch (TarnException e) {
             assertTrue(written.isEmpty(), () -> "opening failed: " + e);
         }
-        SimulatedFileSystem found = files.crash(seed);
-        written.forEach(each -> given.add(each.id));
-        Map<Long, Object> rows = check(found.kill(), written, given);
-        // Once more: what was rolled back at the restart stays so, and new ids are new.
-        Run second = new Run(found);
+        SimulatedFileSystem crashImage = files.crash(seed);
+        written.forEach(attempt -> usedIds.add(attempt.id));
+        Map<Long, Object> rows = check(crashImage.kill(), written, usedIds);
+        // Crash again to check that recovery's rollbacks persist and that transaction IDs are not reused.
+        Run second = new Run(crashImage);
         second.commit(100, true);
         second.perform(second.db.database::checkpoint);
         assertTrue(
@@ -190,27 +190,28 @@ class LimboCrashTest {
         second.end();
         List<Written> all = new ArrayList<>(written);
         all.addAll(second.written);
-        second.written.forEach(each -> assertTrue(given.add(each.id), () -> each.id + " is given twice"));
-        assertEquals(rows, check(found.crash(seed), all, given));
+        second.written.forEach(attempt -> assertTrue(usedIds.add(attempt.id), () -> attempt.id + " was reused"));
+        assertEquals(rows, check(crashImage.crash(seed), all, usedIds));
     }
 
-    private static Map<Long, Object> check(SimulatedFileSystem found, List<Written> written, Set<TransactionId> given) {
-        Run run = new Run(found);
+    private static Map<Long, Object> check(
+            SimulatedFileSystem crashImage, List<Written> written, Set<TransactionId> usedIds) {
+        Run run = new Run(crashImage);
         run.db.checkInvariants();
         Map<Long, Object> rows = new TreeMap<>(run.db.rows());
-        for (Written each : written) {
-            boolean there = rows.containsKey(each.key);
-            TransactionStatus status = run.db.database.status(each.id);
-            assertEquals(there ? TransactionStatus.COMMITTED : TransactionStatus.ROLLED_BACK, status, "" + each);
-            if (each.returned()) {
-                assertTrue(there, () -> each + " returned (I7)");
+        for (Written attempt : written) {
+            boolean present = rows.containsKey(attempt.key);
+            TransactionStatus status = run.db.database.status(attempt.id);
+            assertEquals(present ? TransactionStatus.COMMITTED : TransactionStatus.ROLLED_BACK, status, "" + attempt);
+            if (attempt.returned()) {
+                assertTrue(present, () -> attempt + " succeeded but was lost");
             }
-            if (each.failure() == ErrorCode.COMMIT_ROLLED_BACK) {
-                assertTrue(!there, () -> each + " was rolled back (I7)");
+            if (attempt.failure() == ErrorCode.COMMIT_ROLLED_BACK) {
+                assertTrue(!present, () -> attempt + " was rolled back but is present");
             }
         }
         Transaction fresh = run.db.begin();
-        assertTrue(!given.contains(fresh.id()), () -> fresh.id() + " is given twice");
+        assertTrue(!usedIds.contains(fresh.id()), () -> fresh.id() + " was reused");
         run.db.close();
         return rows;
     }

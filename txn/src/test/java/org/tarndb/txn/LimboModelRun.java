@@ -25,8 +25,8 @@ import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionStatus;
 
 /**
- * A random order of {prepared, durable, acknowledged, timed out, refused, failed} for chains of synchronous and asynchronous
- * commits, against a plain model; after each event also what a crash at that moment would leave.
+ * One random schedule of synchronous and asynchronous commits, journal writes and failures, quorum acknowledgments and
+ * timeouts. After each event, both the live state and the state that recovery would produce are compared with a model.
  */
 final class LimboModelRun {
     private static final int EVENTS = 14;
@@ -39,7 +39,7 @@ final class LimboModelRun {
         UNKNOWN
     }
 
-    /** A commit as the model has it. */
+    /** The model's view of a commit. */
     private static final class Modelled {
         final long key;
         final boolean synchronous;
@@ -47,7 +47,7 @@ final class LimboModelRun {
         final Call<?> call;
         final long csn;
         final long preparedNanos;
-        /** The record that decides it; 0 for none. */
+        /** The CSN of the quorum decision record, or 0 if there is none. */
         long decisionCsn;
 
         Fate fate = Fate.OPEN;
@@ -67,7 +67,7 @@ final class LimboModelRun {
     private final TestDatabase db;
     private final List<Modelled> commits = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
-    /** Decisions that were durable, by the CSN that they reach. */
+    /** The CSN of the newest durable journal record. */
     private long durableCsn;
 
     private long reachedCsn;
@@ -82,7 +82,6 @@ final class LimboModelRun {
         durableCsn = db.database.confirmedVersion().csn();
     }
 
-    /** Runs what a seed says. */
     static void run(long seed) {
         LimboModelRun run = new LimboModelRun(seed);
         try {
@@ -152,21 +151,23 @@ final class LimboModelRun {
         confirm();
     }
 
-    /** What the quorum has reached and nothing decided gets one record. */
+    /** Checks that all newly acknowledged commits share one decision record, and stores its CSN. */
     private void decide(List<Long> before) {
         List<Long> after = new ArrayList<>(db.journal.pendingCsns());
         after.removeAll(before);
         List<Modelled> decided = commits.stream()
-                .filter(each ->
-                        each.fate == Fate.OPEN && each.synchronous && each.decisionCsn == 0 && each.csn <= reachedCsn)
+                .filter(commit -> commit.fate == Fate.OPEN
+                        && commit.synchronous
+                        && commit.decisionCsn == 0
+                        && commit.csn <= reachedCsn)
                 .toList();
         after.removeIf(csn -> !isDecision(csn));
-        assertEquals(decided.isEmpty() ? 0 : 1, after.size(), "records of decisions");
-        decided.forEach(each -> each.decisionCsn = after.get(0));
+        assertEquals(decided.isEmpty() ? 0 : 1, after.size(), "decision records");
+        decided.forEach(commit -> commit.decisionCsn = after.get(0));
     }
 
     private boolean isDecision(long csn) {
-        return CommitRecord.decode(db.journal.pendingRecord(csn), "the test") instanceof JournalEntry.Confirm;
+        return CommitRecord.decode(db.journal.pendingRecord(csn), "test request") instanceof JournalEntry.Confirm;
     }
 
     private void passTime() {
@@ -176,18 +177,18 @@ final class LimboModelRun {
         db.scheduler.runUntilIdle();
         long now = db.scheduler.nanoTime();
         commits.stream()
-                .filter(each -> each.fate == Fate.OPEN
-                        && each.synchronous
-                        && each.decisionCsn == 0
-                        && now - each.preparedNanos >= TIMEOUT_NANOS)
+                .filter(commit -> commit.fate == Fate.OPEN
+                        && commit.synchronous
+                        && commit.decisionCsn == 0
+                        && now - commit.preparedNanos >= TIMEOUT_NANOS)
                 .findFirst()
                 .ifPresent(first -> cutFrom(first.csn, Fate.ROLLED_BACK));
     }
 
     private void cutFrom(long csn, Fate fate) {
         commits.stream()
-                .filter(each -> each.fate == Fate.OPEN && each.csn >= csn)
-                .forEach(each -> each.fate = fate);
+                .filter(commit -> commit.fate == Fate.OPEN && commit.csn >= csn)
+                .forEach(commit -> commit.fate = fate);
     }
 
     private void refuse() {
@@ -198,23 +199,23 @@ final class LimboModelRun {
         long from = pending.get(random.nextInt(pending.size()));
         boolean permanent = random.nextInt(3) == 0;
         boolean unknown = permanent && random.nextBoolean();
-        events.add((permanent ? unknown ? "unknown from " : "failed from " : "refused from ") + from);
+        events.add((permanent ? unknown ? "unknown from " : "failed from " : "journal rejects from ") + from);
         long firstUndecided = commits.stream()
-                .filter(each -> each.fate == Fate.OPEN && each.synchronous && each.decisionCsn == 0)
-                .mapToLong(each -> each.csn)
+                .filter(commit -> commit.fate == Fate.OPEN && commit.synchronous && commit.decisionCsn == 0)
+                .mapToLong(commit -> commit.csn)
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
         cutFrom(firstUndecided, permanent ? Fate.ROLLED_BACK : Fate.OPEN);
         cutFrom(from, unknown ? Fate.UNKNOWN : Fate.ROLLED_BACK);
         long firstUnsettled = commits.stream()
-                .filter(each -> each.fate == Fate.OPEN && each.synchronous && each.decisionCsn >= from)
-                .mapToLong(each -> each.csn)
+                .filter(commit -> commit.fate == Fate.OPEN && commit.synchronous && commit.decisionCsn >= from)
+                .mapToLong(commit -> commit.csn)
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
         if (permanent) {
             cutFrom(firstUnsettled, unknown ? Fate.UNKNOWN : Fate.ROLLED_BACK);
         }
-        commits.forEach(each -> each.decisionCsn = each.decisionCsn >= from ? 0 : each.decisionCsn);
+        commits.forEach(commit -> commit.decisionCsn = commit.decisionCsn >= from ? 0 : commit.decisionCsn);
         List<Long> kept = pending.stream().filter(csn -> csn < from).toList();
         if (!permanent) {
             db.journal.reject(from);
@@ -222,20 +223,21 @@ final class LimboModelRun {
         } else {
             failed = true;
             db.journal.fail(
-                    from, new TarnException(unknown ? ErrorCode.OUTCOME_UNKNOWN : ErrorCode.IO_ERROR, "by the test"));
+                    from,
+                    new TarnException(unknown ? ErrorCode.OUTCOME_UNKNOWN : ErrorCode.IO_ERROR, "injected by test"));
         }
         confirm();
     }
 
-    /** In order, what is durable and needs no decision or has one that is durable. */
+    /** Confirms, in order, the commits whose record and any required decision are durable. */
     private void confirm() {
-        for (Modelled each : commits) {
-            if (each.fate == Fate.OPEN) {
-                boolean decided = each.decisionCsn != 0 && each.decisionCsn <= durableCsn;
-                if (each.csn > durableCsn || (each.synchronous && !decided)) {
+        for (Modelled commit : commits) {
+            if (commit.fate == Fate.OPEN) {
+                boolean decided = commit.decisionCsn != 0 && commit.decisionCsn <= durableCsn;
+                if (commit.csn > durableCsn || (commit.synchronous && !decided)) {
                     return;
                 }
-                each.fate = Fate.CONFIRMED;
+                commit.fate = Fate.CONFIRMED;
             }
         }
     }
@@ -244,32 +246,32 @@ final class LimboModelRun {
         db.scheduler.runUntilIdle();
         db.checkInvariants();
         Map<Long, Object> rows = new TreeMap<>();
-        for (Modelled each : commits) {
-            assertEquals(outcome(each.fate), outcome(each.call), "commit " + each.key);
-            assertEquals(status(each.fate), db.database.status(each.id), "status of " + each.key);
-            if (each.fate == Fate.CONFIRMED) {
-                rows.put(each.key, each.key);
+        for (Modelled commit : commits) {
+            assertEquals(outcome(commit.fate), outcome(commit.call), "commit " + commit.key);
+            assertEquals(status(commit.fate), db.database.status(commit.id), "status of " + commit.key);
+            if (commit.fate == Fate.CONFIRMED) {
+                rows.put(commit.key, commit.key);
             }
         }
         assertEquals(rows, db.rows(), "confirmed rows");
         assertEquals(
                 commits.stream()
-                        .filter(each -> each.fate == Fate.OPEN)
-                        .map(each -> each.csn)
+                        .filter(commit -> commit.fate == Fate.OPEN)
+                        .map(commit -> commit.csn)
                         .toList(),
                 db.database.limbo().stream().map(LimboEntry::csn).toList(),
                 "limbo");
         checkRecovered(rows);
     }
 
-    /** I7, and that what was not decided is nowhere: a crash now leaves what is confirmed, no more and no less. */
+    /** Checks that a crash at this point would recover exactly the confirmed commits. */
     private void checkRecovered(Map<Long, Object> rows) {
         Origin recovered = Replays.replay(db.journal.durableRecords());
         assertEquals(rows, db.rows(recovered.version()), "recovered rows");
-        for (Modelled each : commits) {
+        for (Modelled commit : commits) {
             TransactionStatus expected =
-                    each.fate == Fate.CONFIRMED ? TransactionStatus.COMMITTED : TransactionStatus.ROLLED_BACK;
-            assertEquals(expected, recovered.outcomes().of(each.id, 2, 0), "recovered status of " + each.key);
+                    commit.fate == Fate.CONFIRMED ? TransactionStatus.COMMITTED : TransactionStatus.ROLLED_BACK;
+            assertEquals(expected, recovered.outcomes().of(commit.id, 2, 0), "recovered status of " + commit.key);
         }
     }
 

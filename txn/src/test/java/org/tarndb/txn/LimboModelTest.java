@@ -6,7 +6,7 @@ class LimboModelTest {
     private static final int RUNS = 400 * Integer.getInteger("tarn.test.budget", 1);
 
     @Test
-    void commitsFareAsTheModelSays() {
+    void commitOutcomesMatchModel() {
         for (long seed = 0; seed < RUNS; seed++) {
             LimboModelRun.run(seed);
         }

@@ -28,7 +28,7 @@ import org.tarndb.txn.indexbuild.TestBuild;
 import org.tarndb.txn.quorum.LocalQuorum;
 import org.tarndb.txn.status.TransactionStatus;
 
-/** Synchronous and asynchronous commits in one queue, index builds among them: one story each. */
+/** Tests the limbo, the queue of prepared commits, with synchronous commits, asynchronous commits and index builds. */
 class LimboTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final BuildOptions ONE_ROW_STEPS = BuildOptions.DEFAULT.withStepRows(1);
@@ -55,7 +55,7 @@ class LimboTest {
         return transaction;
     }
 
-    /** Calls in a thread of its own. */
+    /** Runs the action on a new thread until it blocks or ends. */
     private Call<?> call(Runnable action) {
         Call<?> call = db.scheduler.actor("T" + ++actors).call(() -> action.run());
         return call;
@@ -71,7 +71,7 @@ class LimboTest {
         return commit(transaction);
     }
 
-    private void durable() {
+    private void flushJournal() {
         db.journal.acknowledgeAll();
         db.scheduler.runUntilIdle();
         db.checkInvariants();
@@ -100,39 +100,39 @@ class LimboTest {
     }
 
     @Test
-    void aSynchronousCommitNeedsRecordQuorumAndDecision() {
+    void synchronousCommitWaitsForJournalQuorumAndDecision() {
         Call<?> commit = insert(true, 1, 1);
         assertEquals(List.of(Awaited.JOURNAL), awaited());
-        durable();
+        flushJournal();
         assertEquals(List.of(Awaited.QUORUM), awaited());
         acknowledge();
         assertEquals(List.of(Awaited.DECISION), awaited());
         assertTrue(commit.isBlocked());
-        durable();
+        flushJournal();
         commit.result();
         assertEquals(Map.of(1L, 1L), db.rows());
     }
 
     @Test
-    void theQuorumMayBeFasterThanTheJournal() {
+    void quorumMayAcknowledgeBeforeJournal() {
         Call<?> commit = insert(true, 1, 1);
         acknowledge();
         assertTrue(commit.isBlocked());
-        durable();
+        flushJournal();
         commit.result();
     }
 
     @Test
-    void nothingOvertakes() {
+    void confirmsCommitsInOrder() {
         Call<?> first = insert(false, 1, 1);
         Call<?> second = insert(true, 2, 2);
         Call<?> third = insert(false, 3, 3);
-        durable();
+        flushJournal();
         first.result();
         assertTrue(third.isBlocked());
         assertEquals(List.of(Awaited.QUORUM, Awaited.EARLIER_COMMIT), awaited());
         acknowledge();
-        durable();
+        flushJournal();
         second.result();
         third.result();
     }
@@ -141,16 +141,16 @@ class LimboTest {
     void oneDecisionServesManyCommits() {
         Call<?> first = insert(true, 1, 1);
         Call<?> second = insert(true, 2, 2);
-        durable();
+        flushJournal();
         acknowledge();
         assertEquals(1, db.journal.pendingCsns().size());
-        durable();
+        flushJournal();
         first.result();
         second.result();
     }
 
     @Test
-    void timeOutRollsBackTheSynchronousOneAndAllBehindIt() {
+    void timeoutRollsBackCommitAndAllLaterOnes() {
         db.load(1, 1);
         Call<?> first = insert(false, 2, 2);
         Transaction second = begin(true);
@@ -158,9 +158,9 @@ class LimboTest {
         Call<?> secondCommit = commit(second);
         Call<?> third = insert(false, 3, 3);
         Transaction reader = begin(false);
-        call(() -> assertEquals(1, db.update(reader, 1, 11L), "builds on what is prepared"))
+        call(() -> assertEquals(1, db.update(reader, 1, 11L), "updates the prepared row"))
                 .result();
-        durable();
+        flushJournal();
         timeOut();
         first.result();
         assertRolledBack(secondCommit);
@@ -169,25 +169,25 @@ class LimboTest {
                 ErrorCode.DEPENDENCY_ROLLED_BACK,
                 commit(reader).failure(TarnException.class).code());
         Call<?> next = insert(false, 4, 4);
-        durable();
+        flushJournal();
         next.result();
         assertEquals(Map.of(1L, 1L, 2L, 2L, 4L, 4L), db.rows());
     }
 
     @Test
-    void whatIsDecidedIsNotTakenBack() {
+    void acknowledgedCommitDoesNotTimeOut() {
         Call<?> commit = insert(true, 1, 1);
         acknowledge();
         timeOut();
         assertTrue(commit.isBlocked());
-        durable();
+        flushJournal();
         commit.result();
         assertEquals(Map.of(1L, 1L), db.rows());
     }
 
-    /** Each has its own time: the first one's is over, but it is decided; the second one's is not. */
+    /** The first commit's deadline passes after its acknowledgment, before the second commit's deadline. */
     @Test
-    void aDecidedCommitTakesNoLaterOneBack() {
+    void deadlineOfAcknowledgedCommitDoesNotAffectLaterOnes() {
         Call<?> first = insert(true, 1, 1);
         acknowledge();
         db.scheduler.advance(TIMEOUT.toNanos() / 2);
@@ -196,30 +196,30 @@ class LimboTest {
         db.scheduler.runUntilIdle();
         assertTrue(first.isBlocked() && second.isBlocked());
         acknowledge();
-        durable();
+        flushJournal();
         first.result();
         second.result();
     }
 
     @Test
-    void anAcknowledgementThatComesTooLateIsIgnored() {
+    void ignoresLateAcknowledgment() {
         Call<?> commit = insert(true, 1, 1);
-        durable();
+        flushJournal();
         timeOut();
         assertRolledBack(commit);
         acknowledge();
-        durable();
+        flushJournal();
         assertEquals(Map.of(), db.rows());
         Call<?> next = insert(true, 2, 2);
-        durable();
+        flushJournal();
         assertTrue(next.isBlocked());
         acknowledge();
-        durable();
+        flushJournal();
         next.result();
     }
 
     @Test
-    void anInterruptDoesNotEndTheWait() {
+    void interruptDoesNotEndCommitWait() {
         Transaction transaction = begin(true);
         call(() -> db.insert(transaction, 1, 1L)).result();
         boolean[] interrupted = {false};
@@ -230,29 +230,30 @@ class LimboTest {
         });
         assertTrue(commit.isBlocked());
         acknowledge();
-        durable();
+        flushJournal();
         commit.result();
         assertTrue(interrupted[0]);
     }
 
     @Test
-    void closingRollsBackWhatIsUndecided() {
+    void closeRollsBackUndecidedCommits() {
         Transaction transaction = begin(true);
         call(() -> db.insert(transaction, 1, 1L)).result();
         Call<?> commit = commit(transaction);
         Call<?> close = call(db.database::close);
-        durable();
+        flushJournal();
         assertRolledBack(commit);
         close.result();
         assertEquals(TransactionStatus.ROLLED_BACK, db.database.status(transaction.id()));
     }
 
     @Test
-    void anUnknownOutcomeNamesTheTransaction() {
+    void unknownOutcomeErrorNamesTransaction() {
         Transaction transaction = begin(false);
         call(() -> db.insert(transaction, 1, 1L)).result();
         Call<?> commit = commit(transaction);
-        db.journal.fail(db.journal.pendingCsns().get(0), new TarnException(ErrorCode.OUTCOME_UNKNOWN, "by the test"));
+        db.journal.fail(
+                db.journal.pendingCsns().get(0), new TarnException(ErrorCode.OUTCOME_UNKNOWN, "injected by test"));
         db.scheduler.runUntilIdle();
         TarnException unknown = commit.failure(TarnException.class);
         assertEquals(ErrorCode.OUTCOME_UNKNOWN, unknown.code());
@@ -265,7 +266,7 @@ class LimboTest {
     }
 
     @Test
-    void statusFollowsATransaction() {
+    void statusTracksTransactionLifecycle() {
         Transaction transaction = begin(true);
         transaction.show();
         assertEquals(TransactionStatus.IN_PROGRESS, db.database.status(transaction.id()));
@@ -274,7 +275,7 @@ class LimboTest {
         commit(transaction);
         assertEquals(TransactionStatus.UNKNOWN, db.database.status(transaction.id()), "prepared");
         acknowledge();
-        durable();
+        flushJournal();
         assertEquals(TransactionStatus.COMMITTED, db.database.status(transaction.id()));
 
         Transaction undone = begin(true);
@@ -288,9 +289,9 @@ class LimboTest {
         assertEquals(TransactionStatus.COMMITTED, db.database.status(changedNothing.id()));
     }
 
-    /** The transaction decides, else a table that it writes to, else the database. */
+    /** The transaction's setting overrides the table's, which overrides the database's. */
     @Test
-    void whoDecidesWhetherACommitIsSynchronous() {
+    void mostSpecificSynchronousSettingWins() {
         Boolean[] choices = {null, false, true};
         long key = 0;
         for (Boolean byDatabase : choices) {
@@ -308,7 +309,7 @@ class LimboTest {
                             synchronous,
                             "database " + byDatabase + ", table " + byTable + ", transaction " + byTransaction);
                     acknowledge();
-                    durable();
+                    flushJournal();
                     commit.result();
                 }
             }
@@ -331,11 +332,11 @@ class LimboTest {
                 }))
                 .result();
         Call<?> commit = commit(transaction);
-        durable();
+        flushJournal();
         commit.result();
     }
 
-    // --- index builds
+    // Index builds
 
     private TestBuild moves() {
         return new TestBuild(db.database.pipeline(), Schedule.INDEX, ONE_ROW_STEPS, db.scheduler);
@@ -353,23 +354,23 @@ class LimboTest {
                 db.scheduler.background("tarn-build").unhold();
             }
             db.scheduler.runUntilIdle();
-            durable();
+            flushJournal();
         }
         assertTrue(build.result().isEnded(), () -> build.result().status().toString());
     }
 
-    /** #10929, and 3.3 "prepared, in the log, unconfirmed": the quorum decides, the build waits and never aborts for it. */
+    /** Covers Tarantool issue 10929: a commit that is waiting for its quorum must not abort the build. */
     @Test
-    void aBuildBesideASynchronousCommitThatIsConfirmed() {
+    void buildIncludesConfirmedSynchronousCommit() {
         db.load(1, 1);
         Call<?> commit = insert(true, 2, 2);
-        durable();
+        flushJournal();
         Call<IndexBuild> build = register(true);
-        durable();
-        assertTrue(build.isBlocked(), "the registration does not overtake");
+        flushJournal();
+        assertTrue(build.isBlocked(), "the registration waits for the earlier commit");
         assertEquals(List.of(Awaited.QUORUM, Awaited.EARLIER_COMMIT), awaited());
         acknowledge();
-        durable();
+        flushJournal();
         commit.result();
         finish(build);
         assertEquals(BuildPhase.DONE, build.result().status().phase());
@@ -377,31 +378,30 @@ class LimboTest {
     }
 
     @Test
-    void aBuildBesideASynchronousCommitThatTimesOut() {
+    void buildExcludesTimedOutSynchronousCommit() {
         db.load(1, 1);
         Call<?> commit = insert(true, 2, 2);
-        durable();
+        flushJournal();
         Call<IndexBuild> build = register(true);
-        durable();
+        flushJournal();
         timeOut();
         assertRolledBack(commit);
-        durable();
-        assertNotNull(build.result(), "registered again, through no fault of its own undone");
+        flushJournal();
+        assertNotNull(build.result(), "the registration is retried after the cascading rollback");
         finish(build);
         assertEquals(BuildPhase.DONE, build.result().status().phase());
         assertEquals(java.util.Set.of("(1, 1)"), db.entries("I"));
     }
 
-    /** Steps behind a synchronous commit go with it, and are taken again. */
     @Test
-    void stepsBehindASynchronousCommitAreTakenAgain() {
+    void retriesStepsQueuedBehindTimedOutCommit() {
         db.load(1, 1, 2, 2);
         Call<IndexBuild> build = register(true);
-        durable();
+        flushJournal();
         TestBuild moves = moves();
         assertEquals(TestBuild.Outcome.PREPARED, moves.step());
         Call<?> commit = insert(true, 3, 3);
-        durable();
+        flushJournal();
         assertEquals(TestBuild.Outcome.PREPARED, moves.step());
         assertEquals(TestBuild.Outcome.PREPARED, moves.step());
         assertEquals(
@@ -413,57 +413,56 @@ class LimboTest {
         assertEquals(java.util.Set.of("(1, 1)", "(2, 2)"), db.entries("I"));
     }
 
-    /** not_confirmed: {3,2} -> {3,3} is prepared when the build meets {2,2} and {3,2}. */
     @Test
-    void aDuplicateThatASynchronousCommitTakesAway() {
-        assertEquals(BuildPhase.DONE, duplicateTakenAway(true));
+    void buildSucceedsWhenDuplicateRepairIsConfirmed() {
+        assertEquals(BuildPhase.DONE, buildWithPendingRepair(true));
     }
 
     @Test
-    void aDuplicateThatIsThereAgainAfterATimeOut() {
-        assertEquals(BuildPhase.FAILED, duplicateTakenAway(false));
+    void buildFailsWhenDuplicateRepairTimesOut() {
+        assertEquals(BuildPhase.FAILED, buildWithPendingRepair(false));
     }
 
-    private BuildPhase duplicateTakenAway(boolean confirmed) {
+    private BuildPhase buildWithPendingRepair(boolean confirmed) {
         db.load(1, 1, 2, 2, 3, 2);
         Call<IndexBuild> build = register(true);
-        durable();
+        flushJournal();
         TestBuild moves = moves();
         assertEquals(TestBuild.Outcome.PREPARED, moves.step());
         Transaction transaction = begin(true);
         call(() -> assertEquals(1, db.update(transaction, 3, 3L))).result();
         Call<?> commit = commit(transaction);
-        durable();
+        flushJournal();
         decide(commit, confirmed);
         finish(build);
         return build.result().status().phase();
     }
 
-    /** #12284: {3,2} is prepared when the build visits {2,2}. */
+    /** Covers Tarantool issue 12284: row (3, 2) is only prepared when the build reaches row (2, 2). */
     @Test
-    void aDuplicateThatASynchronousCommitBrings() {
-        assertEquals(BuildPhase.FAILED, duplicateBrought(true));
+    void buildFailsWhenDuplicateInsertIsConfirmed() {
+        assertEquals(BuildPhase.FAILED, buildWithPendingDuplicate(true));
     }
 
     @Test
-    void aDuplicateThatATimeOutTakesAway() {
-        assertEquals(BuildPhase.DONE, duplicateBrought(false));
+    void buildSucceedsWhenDuplicateInsertTimesOut() {
+        assertEquals(BuildPhase.DONE, buildWithPendingDuplicate(false));
     }
 
-    private BuildPhase duplicateBrought(boolean confirmed) {
+    private BuildPhase buildWithPendingDuplicate(boolean confirmed) {
         db.load(1, 1, 2, 2);
         Call<IndexBuild> build = register(true);
-        durable();
+        flushJournal();
         TestBuild moves = moves();
         assertEquals(TestBuild.Outcome.PREPARED, moves.step());
         Call<?> commit = insert(true, 3, 2);
-        durable();
+        flushJournal();
         assertTrue(commit.isBlocked());
-        TestBuild.Outcome met = moves.step();
-        if (met == TestBuild.Outcome.PREPARED) {
-            met = moves.step();
+        TestBuild.Outcome outcome = moves.step();
+        if (outcome == TestBuild.Outcome.PREPARED) {
+            outcome = moves.step();
         }
-        assertEquals(TestBuild.Outcome.WAIT, met);
+        assertEquals(TestBuild.Outcome.WAIT, outcome);
         decide(commit, confirmed);
         finish(build);
         return build.result().status().phase();
@@ -472,12 +471,12 @@ class LimboTest {
     private void decide(Call<?> commit, boolean confirmed) {
         if (confirmed) {
             acknowledge();
-            durable();
+            flushJournal();
             commit.result();
         } else {
             timeOut();
             assertRolledBack(commit);
-            durable();
+            flushJournal();
         }
         assertFalse(db.database.limbo().stream().anyMatch(LimboEntry::synchronous));
     }

@@ -11,7 +11,7 @@ import org.tarndb.storage.env.FileLease;
 import org.tarndb.storage.env.FileStatus;
 import org.tarndb.storage.env.FileSystem;
 
-/** Files whose sizes are added up after each change: how much the disk holds at most. */
+/** A file system wrapper that tracks the current and peak total size of all files. */
 final class MeasuredFiles implements FileSystem {
     private final FileSystem files;
 
@@ -22,7 +22,7 @@ final class MeasuredFiles implements FileSystem {
     private long totalBytes;
 
     @GuardedBy("this")
-    private long mostBytes;
+    private long peakBytes;
 
     MeasuredFiles(FileSystem files) {
         this.files = files;
@@ -32,17 +32,17 @@ final class MeasuredFiles implements FileSystem {
         return totalBytes;
     }
 
-    /** The most since the last call. */
+    /** Returns the peak size since the previous call and resets it. */
     synchronized long takeMostBytes() {
-        long most = mostBytes;
-        mostBytes = totalBytes;
-        return most;
+        long peak = peakBytes;
+        peakBytes = totalBytes;
+        return peak;
     }
 
     private synchronized void setSize(Path path, long size) {
         Long before = sizes.put(path, size);
         totalBytes += size - (before == null ? 0 : before);
-        mostBytes = Math.max(mostBytes, totalBytes);
+        peakBytes = Math.max(peakBytes, totalBytes);
     }
 
     @Override
@@ -93,7 +93,7 @@ final class MeasuredFiles implements FileSystem {
         setSize(to, size == null ? 0 : size);
     }
 
-    /** Another name takes no room. */
+    /** Creates a hard link, which uses no additional space. */
     @Override
     public boolean link(Path file, Path name) {
         return files.link(file, name);

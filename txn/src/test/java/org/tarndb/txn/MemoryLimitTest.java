@@ -58,7 +58,7 @@ class MemoryLimitTest {
         return database.begin(IsolationLevel.READ_COMMITTED, false);
     }
 
-    /** Rows of about a kilobyte each. */
+    /** Inserts rows of about 1 KB each. */
     private void insert(Transaction transaction, long from, long count) {
         transaction.execute("INSERT", Cancellation.never(), statement -> {
             for (long id = from; id < from + count; id++) {
@@ -91,7 +91,7 @@ class MemoryLimitTest {
     }
 
     @Test
-    void statementThatExceedsTheLimitIsUndoneAndTheTransactionGoesOn() {
+    void exceedingLimitUndoesOnlyStatement() {
         Transaction transaction = begin();
         insert(transaction, 0, 100);
         long before = database.memory().transactionBytes();
@@ -100,7 +100,7 @@ class MemoryLimitTest {
         assertTrue(transaction.isActive());
         assertEquals(100, rows(transaction));
         long after = database.memory().transactionBytes();
-        // The rows' locks stay, as they do after any statement that fails.
+        // A failed statement keeps its row locks, which use some memory.
         assertTrue(after < before + 1_000 * 300, "held " + after);
         insert(transaction, 2_000, 10);
         transaction.commit();
@@ -132,7 +132,7 @@ class MemoryLimitTest {
     }
 
     @Test
-    void rollbackToASavepointGivesMemoryBack() {
+    void rollbackToSavepointReleasesMemory() {
         Transaction transaction = begin();
         insert(transaction, 0, 10);
         Savepoint savepoint = transaction.savepoint();
@@ -145,7 +145,7 @@ class MemoryLimitTest {
     }
 
     @Test
-    void whatAStatementReplacesIsHeldUntilItEnds() {
+    void replacedRowsCountUntilStatementEnds() {
         Transaction transaction = begin();
         insert(transaction, 0, 500);
         assertOutOfMemory(() -> transaction.execute("UPDATE", Cancellation.never(), statement -> {
@@ -162,7 +162,7 @@ class MemoryLimitTest {
     }
 
     @Test
-    void indexBuiltInATransactionCounts() {
+    void transactionalIndexBuildCountsTowardLimit() {
         Transaction load = begin();
         insert(load, 0, 500);
         load.commit();
@@ -187,7 +187,7 @@ class MemoryLimitTest {
     }
 
     @Test
-    void historyIsGivenUpBeforeATransactionFails() {
+    void evictsHistoryBeforeFailingTransaction() {
         Transaction set = begin();
         set.execute("SET", Cancellation.never(), statement -> {
             statement.setProperty(DatabaseProperty.RETENTION, "1 day");
@@ -212,9 +212,8 @@ class MemoryLimitTest {
                         .code());
     }
 
-    /** Whatever becomes of transactions, they hold nothing in the end: see {@link #nothingIsHeld}. */
     @Test
-    void randomTransactionsGiveAllBack() {
+    void randomTransactionsReleaseAllMemory() {
         Random random = new Random(7);
         for (int i = 0; i < 200; i++) {
             Transaction transaction = begin();
@@ -243,14 +242,14 @@ class MemoryLimitTest {
     }
 
     @Test
-    void statementThatTheHeapIsTooSmallForIsUndone() {
+    void outOfMemoryErrorUndoesStatement() {
         Transaction transaction = begin();
         insert(transaction, 0, 2);
         assertThrows(
                 OutOfMemoryError.class,
                 () -> transaction.execute("INSERT", Cancellation.never(), statement -> {
                     statement.insert(table, table.layout().encode(new Object[] {7L, "lost"}));
-                    throw new OutOfMemoryError("by the test");
+                    throw new OutOfMemoryError("injected by test");
                 }));
         assertEquals(2, rows(transaction));
         insert(transaction, 7, 1);

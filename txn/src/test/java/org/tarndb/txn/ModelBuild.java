@@ -16,7 +16,7 @@ import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.IndexBuild;
 import org.tarndb.txn.indexbuild.TestBuild;
 
-/** The build of a random schedule, and whom it may blame (oracle O5). */
+/** The index build of a {@link ModelRun}. It performs random build events and checks that any failure is justified. */
 final class ModelBuild {
     private final TestDatabase db;
     private final ModelVersions model;
@@ -25,11 +25,11 @@ final class ModelBuild {
     private @Nullable IndexBuild build;
     private boolean canceled;
     private boolean unique;
-    /** Whether the index was public, so that a transaction may have dropped it before the build's thread noticed. */
+    /** Whether the index was ever public. A transaction may then have dropped it before the build thread ended. */
     private boolean publicSeen;
-    /** Whether a transaction that dropped the index was confirmed, which cancels its build. */
+    /** Whether a drop of the index was confirmed, which cancels the build. */
     private boolean dropConfirmed;
-    /** Whether, since the build began, the confirmed rows had a duplicate at some time. */
+    /** Whether the confirmed rows have contained a duplicate since the build started. */
     private boolean duplicateSeen;
 
     private int starts;
@@ -40,7 +40,7 @@ final class ModelBuild {
         this.moves = new TestBuild(db.database.pipeline(), Schedule.INDEX, options, db.scheduler);
     }
 
-    /** Takes up the build that the database has resumed, if there is one. */
+    /** Attaches to the build that recovery resumed, if any. */
     void resumed() {
         build = db.database.builds().find(Schedule.INDEX);
         unique = true;
@@ -58,13 +58,12 @@ final class ModelBuild {
         IndexBuild running = build;
         int choice = random.nextInt(20);
         if (choice < 9) {
-            return "step " + move(moves::step, journalFailed);
+            return "step " + attempt(moves::step, journalFailed);
         } else if (choice < 11) {
-            return "publish " + move(moves::publish, journalFailed);
+            return "activate " + attempt(moves::publish, journalFailed);
         } else if (choice < 16) {
             runThread();
-            return "its thread runs: "
-                    + (running == null ? "" : running.status().phase());
+            return "thread runs: " + (running == null ? "" : running.status().phase());
         } else if (choice < 17 && running != null) {
             running.pause();
             return "pause";
@@ -72,19 +71,19 @@ final class ModelBuild {
             running.resume();
             return "resume";
         } else if (running != null) {
-            running.cancel("by the schedule");
+            running.cancel("scheduled event");
             canceled = true;
             return "cancel";
         }
         return "";
     }
 
-    private static String move(Supplier<TestBuild.Outcome> move, boolean journalFailed) {
+    private static String attempt(Supplier<TestBuild.Outcome> attempt, boolean journalFailed) {
         try {
-            return move.get().toString();
+            return attempt.get().toString();
         } catch (TarnException e) {
             if (journalFailed && e.code() == ErrorCode.DATABASE_READ_ONLY) {
-                return "refused";
+                return "rejected";
             }
             throw e;
         }
@@ -152,7 +151,7 @@ final class ModelBuild {
         dropConfirmed = true;
     }
 
-    /** The database is about to be opened again. */
+    /** Checks the error of a failed registration before the database restarts. */
     void end() {
         Call<IndexBuild> starting = start;
         if (starting != null && starting.isDone() && starting.failure() instanceof TarnException e) {
@@ -163,7 +162,7 @@ final class ModelBuild {
     private static void checkStartError(TarnException e) {
         switch (e.code()) {
             case DUPLICATE_OBJECT, OBJECT_IN_USE, DATABASE_READ_ONLY, DATABASE_CLOSED, OUTCOME_UNKNOWN -> {}
-            // Its own record was refused.
+            // The journal rejected the registration record.
             case COMMIT_ROLLED_BACK -> {}
             default -> throw new AssertionError("the build could not be registered", e);
         }
@@ -174,22 +173,22 @@ final class ModelBuild {
         if (phase == BuildPhase.DONE) {
             return;
         }
-        TarnException why = error(ended);
+        TarnException failure = error(ended);
         if (phase == BuildPhase.CANCELED) {
-            assertTrue(canceled || publicSeen || dropConfirmed, () -> "nobody canceled the build: " + why);
-        } else if (why.code() == ErrorCode.UNIQUE_VIOLATION) {
-            assertTrue(unique && duplicateSeen, () -> "the build failed without two confirmed rows: " + why);
+            assertTrue(canceled || publicSeen || dropConfirmed, () -> "unexpected build cancellation: " + failure);
+        } else if (failure.code() == ErrorCode.UNIQUE_VIOLATION) {
+            assertTrue(unique && duplicateSeen, () -> "the build failed without a confirmed duplicate: " + failure);
         } else {
             assertTrue(
-                    why.code() == ErrorCode.DATABASE_READ_ONLY || why.code() == ErrorCode.DATABASE_CLOSED,
-                    () -> "the build failed: " + why);
+                    failure.code() == ErrorCode.DATABASE_READ_ONLY || failure.code() == ErrorCode.DATABASE_CLOSED,
+                    () -> "the build failed: " + failure);
         }
     }
 
     private static TarnException error(IndexBuild ended) {
         try {
             ended.await(Cancellation.never());
-            throw new AssertionError("a build that is not done has no error");
+            throw new AssertionError("an unsuccessful build must report an error");
         } catch (TarnException e) {
             return e;
         }

@@ -13,9 +13,9 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random schedules of transactions, builds, checkpoints, journal failures, crashes and restarts against a plain model of
- * committed rows. A failure prints its seed: {@code -Dtarn.test.seed=N} runs that schedule alone; {@code
- * -Dtarn.test.first.seed=N} begins elsewhere.
+ * Compares random schedules of transactions, builds, checkpoints, journal failures and crashes with a model of the
+ * committed rows. A failure prints its seed. Use {@code -Dtarn.test.seed=N} to replay it, or
+ * {@code -Dtarn.test.first.seed=N} to explore other seeds.
  */
 class ModelCheckTest {
     private static final int BUDGET = Integer.getInteger("tarn.test.budget", 1);
@@ -26,10 +26,10 @@ class ModelCheckTest {
     private static final int EVENTS = 120;
     private static final long REPORT_EVERY = 10_000;
 
-    /** Checkpoints that fail on purpose are many. Held here, or the logger would be collected. */
+    /** Silenced because many checkpoints fail on purpose. The strong reference keeps the log level in effect. */
     private static final Logger CHECKPOINTER = Logger.getLogger("org.tarndb.txn.recovery.Checkpointer");
 
-    private final AtomicLong begun = new AtomicLong();
+    private final AtomicLong nextSchedule = new AtomicLong();
     private final AtomicBoolean failed = new AtomicBoolean();
 
     @Test
@@ -43,12 +43,12 @@ class ModelCheckTest {
         int threads = Runtime.getRuntime().availableProcessors();
         ExecutorService pool = Executors.newFixedThreadPool(threads);
         try {
-            List<Future<?>> shares = new ArrayList<>();
+            List<Future<?>> workers = new ArrayList<>();
             for (int i = 0; i < threads; i++) {
-                shares.add(pool.submit(this::runShare));
+                workers.add(pool.submit(this::runWorker));
             }
-            for (Future<?> share : shares) {
-                share.get();
+            for (Future<?> worker : workers) {
+                worker.get();
             }
         } catch (ExecutionException e) {
             throw e.getCause();
@@ -58,9 +58,9 @@ class ModelCheckTest {
         }
     }
 
-    /** Each schedule has its own threads and its own clock, so several can be run side by side. */
-    private void runShare() {
-        for (long i; !failed.get() && (i = begun.getAndIncrement()) < SCHEDULES; ) {
+    /** Runs schedules until none remain. Each has its own threads and clock, so workers can run in parallel. */
+    private void runWorker() {
+        for (long i; !failed.get() && (i = nextSchedule.getAndIncrement()) < SCHEDULES; ) {
             if (i > 0 && i % REPORT_EVERY == 0) {
                 System.out.println("schedule " + i + " of " + SCHEDULES + ", seed " + (FIRST_SEED + i));
             }

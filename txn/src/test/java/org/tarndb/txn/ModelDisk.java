@@ -12,7 +12,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 
-/** The threads of a random schedule that change files, one change at a time: the journal's and the checkpoint's. */
+/** A driver that advances the journal and checkpoint threads of a {@link ModelRun} and injects disk faults. */
 final class ModelDisk {
     private final TestDatabase db;
     private final SimulatedFileSystem files;
@@ -54,7 +54,7 @@ final class ModelDisk {
             faulty = true;
             Operation operation = Operation.values()[random.nextInt(Operation.values().length)];
             files.fail(operation, "**/checkpoint{,/**}", random.nextInt(3), 1, Fault.DISK_FULL);
-            return "the checkpoint's next " + operation + " is to fail";
+            return "the checkpoint's next " + operation + " will fail";
         } else if (choice < 5) {
             checkpointer().proceed();
             return "checkpoint is written";
@@ -65,23 +65,23 @@ final class ModelDisk {
         return "checkpoint makes some changes";
     }
 
-    /** A checkpoint that returned survives a crash. */
+    /** Checks the result of a finished checkpoint and, on success, marks its version as durable in the model. */
     void check() {
-        Call<?> asked = checkpoint;
-        if (asked == null || !asked.isDone()) {
+        Call<?> request = checkpoint;
+        if (request == null || !request.isDone()) {
             return;
         }
         checkpoint = null;
-        if (asked.failure() instanceof TarnException e) {
+        if (request.failure() instanceof TarnException e) {
             boolean allowed = faulty || e.code() == ErrorCode.DATABASE_CLOSED;
             assertTrue(allowed, () -> "the checkpoint failed: " + e);
         } else {
-            asked.result();
+            request.result();
             model.promise(checkpointCsn);
         }
     }
 
-    /** From now on the threads run whenever they can. */
+    /** Lets both threads run freely from now on. */
     void unhold() {
         journal().unhold();
         checkpointer().unhold();

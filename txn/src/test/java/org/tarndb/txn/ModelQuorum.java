@@ -9,7 +9,7 @@ import java.util.Set;
 import org.tarndb.txn.commit.LimboEntry;
 import org.tarndb.txn.quorum.LocalQuorum;
 
-/** The quorum of a random schedule: one replica, which acknowledges when the schedule says so. */
+/** The single-replica quorum of a {@link ModelRun}, which acknowledges records at random times. */
 final class ModelQuorum {
     static final Duration TIMEOUT = Duration.ofSeconds(15);
 
@@ -23,10 +23,10 @@ final class ModelQuorum {
     String event(Random random) {
         long open = quorum.appendedCsn() - reachedCsn;
         if (open <= 0) {
-            return "the quorum has all";
+            return "quorum has nothing to acknowledge";
         }
         acknowledge(reachedCsn + 1 + random.nextInt((int) open));
-        return "the quorum has " + reachedCsn;
+        return "quorum acknowledges " + reachedCsn;
     }
 
     void acknowledgeAll() {
@@ -43,10 +43,10 @@ final class ModelQuorum {
     }
 
     /**
-     * Takes what the database has rolled back for want of a decision out of the model, newest first.
+     * Mirrors quorum-related rollbacks in the model, after checking that they were justified.
      *
-     * @param undecidable whether nothing can be decided any more: the journal failed, or the database closes
-     * @return whether there was any
+     * @param undecidable whether decisions are impossible because the journal failed or the database is closing
+     * @return whether any commit was rolled back
      */
     boolean cutWhatIsGone(TestDatabase db, ModelVersions model, boolean undecidable) {
         Set<Long> open = new HashSet<>();
@@ -58,7 +58,7 @@ final class ModelQuorum {
                 boolean due = db.scheduler.nanoTime() - prepared.preparedNanos() >= TIMEOUT.toNanos();
                 assertTrue(
                         prepared.synchronous() && (undecidable || (due && !hasDecided(prepared))),
-                        () -> "nothing asks for it, but " + prepared + " is rolled back");
+                        () -> "unexpectedly, " + prepared + " is rolled back");
                 model.cutFrom(prepared.csn());
                 return true;
             }

@@ -25,8 +25,8 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.lock.LockMode;
 
 /**
- * One random schedule: transactions and a build on a handful of keys, on a controlled journal or on files that crash. The
- * invariants and oracles are checked after every event.
+ * One random schedule of transactions and an index build over a few keys, on either a controlled journal or simulated
+ * files that can crash. The database is compared with the model after each event.
  */
 final class ModelRun {
     private static final int TRANSACTIONS = 4;
@@ -42,7 +42,7 @@ final class ModelRun {
             IsolationLevel.REPEATABLE_READ,
             IsolationLevel.REPEATABLE_READ,
             IsolationLevel.SERIALIZABLE);
-    /** What transactions ask for: mostly nothing. */
+    /** The durability levels that transactions request, weighted toward the default. */
     private static final List<Durability> DURABILITIES = List.of(
             Durability.DEFAULT,
             Durability.DEFAULT,
@@ -83,7 +83,7 @@ final class ModelRun {
         }
         model.restartWith(db.database.confirmedVersion().csn(), new TreeMap<>(db.rows()));
         if (onFiles && policy.durability() != Durability.SYNC) {
-            // What was loaded is not promised to survive.
+            // Under this policy, only a clean shutdown makes the initial rows durable.
             close();
             restart(files, List.of(model.confirmed()));
         }
@@ -91,7 +91,7 @@ final class ModelRun {
 
     private TestDatabase open() {
         quorum = new ModelQuorum();
-        // A small journal, so that checkpoints come by themselves.
+        // A small journal limit triggers automatic checkpoints.
         DatabaseOptions options = DatabaseOptions.defaults()
                 .withSync(policy)
                 .withLockTimeout(LOCK_TIMEOUT)
@@ -107,7 +107,7 @@ final class ModelRun {
         return opened;
     }
 
-    /** Runs it; a failure names the seed and the events. */
+    /** Runs the schedule. A failure reports the seed and the event trace. */
     void run(int events) {
         try {
             for (int i = 0; i < events; i++) {
@@ -126,7 +126,7 @@ final class ModelRun {
         }
     }
 
-    private void note(String event) {
+    private void log(String event) {
         trace.add(event);
     }
 
@@ -135,13 +135,13 @@ final class ModelRun {
         if (choice < 50) {
             transactionEvent();
         } else if (choice < 53) {
-            note(quorum.event(random));
+            log(quorum.event(random));
         } else if (choice < 70) {
             journalEvent();
         } else if (choice < 90) {
-            note("build: " + build.event(random, journalFailed));
+            log("build: " + build.event(random, journalFailed));
         } else if (choice < 91) {
-            note("time passes");
+            log("time passes");
             transactions.forEach(ModelTransaction::noteTime);
             db.scheduler.advance(LOCK_TIMEOUT.toNanos() + 1);
         } else if (choice < 93) {
@@ -156,7 +156,7 @@ final class ModelRun {
                 transactions.stream().filter(ModelTransaction::isWaiting).toList();
         if (!waiting.isEmpty()) {
             ModelTransaction t = waiting.get(random.nextInt(waiting.size()));
-            note("cancel " + t);
+            log("cancel " + t);
             t.cancel();
         }
     }
@@ -168,7 +168,7 @@ final class ModelRun {
             ModelTransaction t = new ModelTransaction(db, model, db.scheduler.actor("T" + ++actors), isolation);
             t.ask(durability, policy, hasQuorum && random.nextInt(3) == 0);
             transactions.add(t);
-            note("T" + actors + " begins, " + isolation + ", durability " + durability);
+            log("T" + actors + " begins, " + isolation + ", durability " + durability);
             return;
         }
         List<ModelTransaction> idle =
@@ -178,7 +178,7 @@ final class ModelRun {
         }
         ModelTransaction t = idle.get(random.nextInt(idle.size()));
         String before = t.toString();
-        note(before + " " + act(t));
+        log(before + " " + act(t));
     }
 
     private String act(ModelTransaction t) {
@@ -249,7 +249,7 @@ final class ModelRun {
 
     private void journalEvent() {
         if (onFiles) {
-            note(disk.journalEvent(random));
+            log(disk.journalEvent(random));
             return;
         }
         List<Long> pending = db.journal.pendingCsns();
@@ -260,16 +260,16 @@ final class ModelRun {
         long csn = pending.get(random.nextInt(pending.size()));
         int choice = random.nextInt(40);
         if (choice == 0) {
-            note("journal fails from " + csn);
+            log("journal fails from " + csn);
             db.journal.fail(csn);
             journalFailed = true;
             cascade(csn);
         } else if (choice < 10) {
-            note("journal rejects " + csn);
+            log("journal rejects " + csn);
             db.journal.reject(csn);
             cascade(csn);
         } else {
-            note("journal has " + csn);
+            log("journal acknowledges " + csn);
             db.journal.acknowledge(csn);
         }
     }
@@ -282,19 +282,19 @@ final class ModelRun {
     private void fileEvent() {
         int choice = random.nextInt(32);
         if (choice < 20) {
-            note(disk.checkpointEvent(random));
+            log(disk.checkpointEvent(random));
         } else if (choice < 22) {
-            note("close and open");
+            log("close and open");
             close();
             restart(files, List.of(model.confirmed()));
         } else if (choice < 23) {
-            note("crash while it is closed");
+            log("crash during shutdown");
             crashWhileClosing();
         } else if (choice < 29) {
-            note("crash");
+            log("crash");
             restart(files.crash(random.nextLong()), model.possibleAfterCrash(quorum));
         } else if (choice < 30) {
-            note("kill");
+            log("kill");
             restart(files.kill(), model.possibleAfterKill(quorum), model.possibleAfterCrash(quorum));
         } else {
             failDisk();
@@ -307,7 +307,7 @@ final class ModelRun {
         disk.unhold();
         build.unhold();
         for (int turns = random.nextInt(60); turns > 0 && db.scheduler.runOne(); turns--) {
-            // all threads run, in an order drawn from the seed
+            // Each iteration runs one randomly chosen thread.
         }
         closing.failure();
         confirm();
@@ -316,11 +316,11 @@ final class ModelRun {
         restart(files.crash(random.nextLong()), possible);
     }
 
-    /** The next write or force of the journal fails, and the process goes down or is closed a while later. */
+    /** Fails the journal's next write or force, then crashes or closes the database and reopens it. */
     private void failDisk() {
         Operation operation = random.nextBoolean() ? Operation.WRITE : Operation.FORCE;
         Fault fault = random.nextBoolean() ? Fault.DISK_FULL : Fault.IO_ERROR;
-        note(fault + " at the journal's next " + operation);
+        log(fault + " at the journal's next " + operation);
         files.fail(operation, "**/journal/*", 0, random.nextBoolean() ? 1 : SimulatedFileSystem.ALWAYS, fault);
         db.scheduler.background("tarn journal").proceed();
         journalFailed = db.database.refusal() != null;
@@ -363,7 +363,7 @@ final class ModelRun {
         confirm();
         cutWhatIsGone(true);
         transactions.forEach(ModelTransaction::poll);
-        assertEquals(List.of(), model.limbo(), "closing decides all");
+        assertEquals(List.of(), model.limbo(), "no commit may be pending after shutdown");
     }
 
     private void restart(SimulatedFileSystem found, List<Map<Long, Object>> expected) {
@@ -371,10 +371,10 @@ final class ModelRun {
     }
 
     /**
-     * Opens the database again.
+     * Reopens the database and checks the recovered rows.
      *
-     * @param expected what may be found
-     * @param afterCrash what may be found if the machine crashes before recovery is over
+     * @param expected the allowed states
+     * @param afterCrash the allowed states if the power fails during recovery
      */
     private void restart(
             SimulatedFileSystem found, List<Map<Long, Object>> expected, List<Map<Long, Object>> afterCrash) {
@@ -389,14 +389,14 @@ final class ModelRun {
         List<Map<Long, Object>> possible = random.nextInt(4) == 0 ? crashWhileOpening(expected, afterCrash) : expected;
         db = open();
         Map<Long, Object> rows = new TreeMap<>(db.rows());
-        assertTrue(possible.contains(rows), () -> "I7: found " + rows + ", possible are " + possible);
+        assertTrue(possible.contains(rows), () -> "recovered " + rows + ", expected one of " + possible);
         model.restartWith(db.database.confirmedVersion().csn(), rows);
         build = new ModelBuild(db, model, buildOptions);
         build.resumed();
         disk = new ModelDisk(db, files, model);
     }
 
-    /** What recovery has shown once is durable. */
+    /** Cuts the power during recovery and returns the allowed states. A completed recovery must be durable. */
     private List<Map<Long, Object>> crashWhileOpening(
             List<Map<Long, Object>> possible, List<Map<Long, Object>> afterCrash) {
         List<Map<Long, Object>> found = afterCrash;
@@ -405,15 +405,15 @@ final class ModelRun {
             TestDatabase opened = open();
             found = List.of(new TreeMap<>(opened.rows()));
             opened.close();
-            assertTrue(possible.containsAll(found), () -> "I7: found a state that is not among " + possible);
+            assertTrue(possible.containsAll(found), () -> "recovered state is not one of " + possible);
         } catch (TarnException e) {
-            assertEquals(ErrorCode.IO_ERROR, e.code(), () -> "the power went off, but: " + e);
+            assertEquals(ErrorCode.IO_ERROR, e.code(), () -> "unexpected error after power failure: " + e);
         }
         files = files.crash(random.nextLong());
         return found;
     }
 
-    /** Takes over what has been confirmed, and what was promised by that. */
+    /** Updates the model's confirmed and durable CSNs from the database. */
     private void confirm() {
         model.confirmUpTo(db.database.confirmedVersion().csn());
         disk.check();
@@ -424,7 +424,6 @@ final class ModelRun {
         }
     }
 
-    /** @param undecidable whether nothing more can be decided */
     private void cutWhatIsGone(boolean undecidable) {
         if (quorum.cutWhatIsGone(db, model, undecidable)) {
             transactions.forEach(ModelTransaction::noteCascade);
@@ -436,12 +435,12 @@ final class ModelRun {
         confirm();
         cutWhatIsGone(journalFailed);
         for (ModelTransaction t : List.copyOf(transactions)) {
-            Boolean fate = t.fate();
-            if (fate != null) {
+            Boolean succeeded = t.fate();
+            if (succeeded != null) {
                 boolean confirmed = model.limbo().stream().noneMatch(p -> p.csn() == t.csn())
                         && t.csn() <= db.database.confirmedVersion().csn();
-                assertTrue(!fate || confirmed, () -> t + " was told that it is confirmed");
-                if (fate && t.hasDdl()) {
+                assertTrue(!succeeded || confirmed, () -> t + " returned from commit before confirmation");
+                if (succeeded && t.hasDdl()) {
                     build.dropConfirmed();
                 }
             }
@@ -463,9 +462,9 @@ final class ModelRun {
                 && db.database.pipeline().limboSize() == 0;
     }
 
-    /** Ends all that is under way; then nothing is held and the index, if there is one, is exact. */
+    /** Finishes all transactions and the build, then checks for leaks. */
     private void quiesce() {
-        note("quiesce");
+        log("quiesce");
         if (onFiles) {
             files.heal();
             disk.unhold();

@@ -25,11 +25,11 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.view.ReadView;
 
 /**
- * A transaction and what the model knows of it: its changes, and for each changed row what it was when the transaction
- * first changed it.
+ * A real transaction in a {@link ModelRun}, paired with its expected write set and the original value of each row that
+ * it changed.
  */
 final class ModelTransaction {
-    /** What a query found in which version. */
+    /** The rows that a query returned and the CSN of the version it read. */
     private record Seen(long csn, Map<Long, Object> rows) {}
 
     /** One row written by a statement. */
@@ -39,7 +39,7 @@ final class ModelTransaction {
         }
     }
 
-    /** What a statement does; it may be run more than once. */
+    /** The body of a statement, which runs again if the statement restarts. */
     @FunctionalInterface
     interface Body {
         void run(Recorder writes);
@@ -67,11 +67,11 @@ final class ModelTransaction {
     private boolean hasRun;
     private boolean over;
     private boolean cascadeSeen;
-    /** What SERIALIZABLE has to compare at prepare: the keys that were read. */
+    /** The keys read, which {@code SERIALIZABLE} must validate at prepare time. */
     private final Set<Long> readKeys = new HashSet<>();
 
     private boolean queried;
-    private boolean promisesSync;
+    private boolean syncOnCommit;
     private boolean synchronous;
     private boolean timePassed;
     private boolean canceled;
@@ -81,20 +81,19 @@ final class ModelTransaction {
         this.model = model;
         this.actor = actor;
         this.transaction = db.database.begin(isolation, false);
-        transaction.view(); // takes the snapshot
+        transaction.view(); // Takes the read snapshot.
         this.snapshot = model.confirmed();
     }
 
-    /** What it takes for the commit to be confirmed. */
     void ask(Durability durability, SyncPolicy policy, boolean waitsForQuorum) {
         synchronous = waitsForQuorum;
         transaction.setCommitMode(new CommitMode(durability, waitsForQuorum));
-        promisesSync = (durability == Durability.DEFAULT ? policy.durability() : durability) == Durability.SYNC;
+        syncOnCommit = (durability == Durability.DEFAULT ? policy.durability() : durability) == Durability.SYNC;
     }
 
-    /** Whether its commit has returned, and was promised to survive a crash of the machine. */
+    /** Returns whether the commit succeeded with a guarantee to survive a power failure. */
     boolean isPromised() {
-        return promisesSync && Boolean.TRUE.equals(fate());
+        return syncOnCommit && Boolean.TRUE.equals(fate());
     }
 
     boolean isOver() {
@@ -105,12 +104,12 @@ final class ModelTransaction {
         return !over && statement == null && query == null && commit == null;
     }
 
-    /** Whether a statement or a query of it waits. */
+    /** Returns whether a statement or query is blocked. */
     boolean isWaiting() {
         return statement != null || query != null;
     }
 
-    /** Whether it has dropped the index. */
+    /** Returns whether the transaction has dropped the index. */
     boolean hasDdl() {
         return hasDdl;
     }
@@ -123,14 +122,14 @@ final class ModelTransaction {
         cascadeSeen = true;
     }
 
-    /** So much time that every wait for a lock or a prepared row ends. */
+    /** Records that the lock timeout has elapsed, so a blocked statement may fail. */
     void noteTime() {
         timePassed |= isWaiting();
     }
 
     void cancel() {
         canceled = true;
-        cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "by the schedule"));
+        cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "scheduled event"));
     }
 
     private Cancellation begin() {
@@ -140,10 +139,10 @@ final class ModelTransaction {
         return cancellation;
     }
 
-    /** What a statement sees: its snapshot with its own changes. */
+    /** Checks that the transaction sees its read snapshot with its own changes applied. */
     void checkView() {
         if (!isIdle()
-                || transaction.isolation() == IsolationLevel.SERIALIZABLE // it would count as having read all
+                || transaction.isolation() == IsolationLevel.SERIALIZABLE // A scan would extend its read set.
                 || !transaction.isActive()
                 || transaction.dependent().doom().isCancelled()) {
             return;
@@ -164,30 +163,33 @@ final class ModelTransaction {
         return rows;
     }
 
-    /** Asks for all rows, as a query does: waits for what own changes build on. */
+    /** Starts a full scan, which waits for any prepared commit that the transaction depends on. */
     void query() {
-        Cancellation ending = begin();
+        Cancellation token = begin();
         query = actor.call(() -> {
-            ReadView view = transaction.queryView(ending);
+            ReadView view = transaction.queryView(token);
             return new Seen(view.csn(), rows(view));
         });
     }
 
-    /** I6: what is told is confirmed. */
-    private void checkSeen(Seen seen) {
+    /** Checks that the query returned only confirmed rows and the transaction's own changes. */
+    private void checkQueryResult(Seen seen) {
         assertTrue(
                 seen.csn <= db.database.confirmedVersion().csn(),
-                () -> actor + " was told what is not confirmed, version " + seen.csn);
+                () -> actor + " returned rows of unconfirmed version " + seen.csn);
         Map<Long, Object> base =
                 transaction.isolation() == IsolationLevel.READ_COMMITTED ? model.confirmedAt(seen.csn) : snapshot;
-        assertEquals(ModelVersions.with(base, changes), seen.rows, actor + " queries what is confirmed");
+        assertEquals(
+                ModelVersions.with(base, changes),
+                seen.rows,
+                actor + " must return confirmed rows and its own changes");
         requireUntouched(base);
         queried = true;
     }
 
     /**
-     * In READ COMMITTED what is confirmed, or a prepared version if a statement found that: each changed row is in it as it
-     * was before the change.
+     * Returns the rows beneath the write set. Under {@code READ COMMITTED} they can come from a prepared version, which
+     * must still have the original value of every row that this transaction changed.
      */
     private Map<Long, Object> base(ReadView view) {
         if (transaction.isolation() != IsolationLevel.READ_COMMITTED) {
@@ -196,17 +198,19 @@ final class ModelTransaction {
         Map<Long, Object> base = model.at(view.csn());
         requireUntouched(base);
         if (!hasRun) {
-            assertEquals(model.confirmed(), base, () -> actor + " has done nothing and sees what is confirmed");
+            assertEquals(model.confirmed(), base, () -> actor + " must initially see the confirmed rows");
         }
         return base;
     }
 
     private void requireUntouched(Map<Long, Object> base) {
-        before.forEach((a, was) -> assertEquals(
-                was, base.getOrDefault(a, ABSENT), () -> actor + " sees row " + a + " as it was before its change"));
+        before.forEach((a, original) -> assertEquals(
+                original,
+                base.getOrDefault(a, ABSENT),
+                () -> actor + " sees row " + a + " as it was before its change"));
     }
 
-    /** Collects what one run of a statement writes. */
+    /** A statement wrapper that records the reads and writes of one attempt. */
     final class Recorder {
         private final List<Write> list = new ArrayList<>();
         private final Set<Long> keys = new HashSet<>();
@@ -278,16 +282,16 @@ final class ModelTransaction {
         }
 
         void fail() {
-            throw new TarnException(ErrorCode.CHECK_VIOLATION, "the statement's own error");
+            throw new TarnException(ErrorCode.CHECK_VIOLATION, "injected statement failure");
         }
     }
 
     void execute(String description, Body body) {
         boolean ddlBefore = hasDdl;
         hasRun = true;
-        Cancellation ending = begin();
+        Cancellation token = begin();
         statement = actor.call(() -> {
-            transaction.execute(description, ending, scope -> {
+            transaction.execute(description, token, scope -> {
                 hasDdl = ddlBefore;
                 Recorder recorder = new Recorder(scope);
                 writes = recorder.list;
@@ -329,14 +333,14 @@ final class ModelTransaction {
             over = true;
         } else if (changesAny) {
             csn = db.database.pipeline().tip().csn();
-            before.forEach((a, was) ->
-                    assertEquals(was, tip.getOrDefault(a, ABSENT), "nobody changed row " + a + " since " + actor));
+            before.forEach((a, original) ->
+                    assertEquals(original, tip.getOrDefault(a, ABSENT), "lost update of row " + a + " by " + actor));
             checkSerial(tip);
             model.prepare(csn, synchronous, db.scheduler.nanoTime(), changes);
         }
     }
 
-    /** What SERIALIZABLE has read is at its place in the order as it was in its snapshot. */
+    /** Checks that the rows a {@code SERIALIZABLE} transaction read are unchanged at its commit point. */
     private void checkSerial(Map<Long, Object> tip) {
         if (transaction.isolation() == IsolationLevel.SERIALIZABLE) {
             assertTrue(!queried || tip.equals(snapshot), () -> actor + " has read all of " + snapshot);
@@ -352,14 +356,16 @@ final class ModelTransaction {
                         transaction.isolation() == IsolationLevel.SERIALIZABLE && tip != snapshot,
                         () -> "nothing has changed since " + snapshot + ", but: " + e);
             case UNIQUE_VIOLATION ->
-                assertTrue(ModelVersions.hasDuplicate(ModelVersions.with(tip, changes)), () -> "refused: " + e);
+                assertTrue(
+                        ModelVersions.hasDuplicate(ModelVersions.with(tip, changes)),
+                        () -> "unique violation without a duplicate: " + e);
             case DEPENDENCY_ROLLED_BACK -> assertTrue(cascadeSeen, () -> "nothing was rolled back, but: " + e);
             case DATABASE_READ_ONLY, DATABASE_CLOSED, OUTCOME_UNKNOWN -> {}
             default -> throw new AssertionError(actor + " failed at its commit", e);
         }
     }
 
-    /** Takes over what has happened since. */
+    /** Checks the results of finished calls and applies them to the model. */
     void poll() {
         Call<?> running = statement;
         if (running != null && running.isDone()) {
@@ -379,7 +385,7 @@ final class ModelTransaction {
             query = null;
             Throwable failure = querying.failure();
             if (failure == null) {
-                checkSeen(querying.result());
+                checkQueryResult(querying.result());
             } else {
                 checkStatementError(failure);
             }
@@ -400,8 +406,9 @@ final class ModelTransaction {
             case CHECK_VIOLATION, DEADLOCK_DETECTED, DATABASE_READ_ONLY, DATABASE_CLOSED -> {}
             case UNDEFINED_OBJECT, OBJECT_NOT_IN_STATE -> {}
             case LOCK_TIMEOUT -> assertTrue(timePassed, () -> "no time has passed, but: " + e);
-            case QUERY_CANCELED -> assertTrue(canceled, () -> "nobody canceled it, but: " + e);
-            case UNIQUE_VIOLATION -> assertTrue(mayBeDuplicate(), () -> actor + " was refused: " + e);
+            case QUERY_CANCELED -> assertTrue(canceled, () -> "unexpected cancellation: " + e);
+            case UNIQUE_VIOLATION ->
+                assertTrue(mayBeDuplicate(), () -> actor + " was rejected without a duplicate: " + e);
             case SERIALIZATION_FAILURE ->
                 assertTrue(transaction.isolation() != IsolationLevel.READ_COMMITTED, () -> actor + ": " + e);
             case DEPENDENCY_ROLLED_BACK -> assertTrue(cascadeSeen, () -> "nothing was rolled back, but: " + e);
@@ -411,23 +418,23 @@ final class ModelTransaction {
 
     private boolean mayBeDuplicate() {
         Map<Long, Object> attempted = new TreeMap<>(changes);
-        boolean twice = false;
+        boolean duplicate = false;
         for (Write write : writes) {
-            twice |= write.before == ABSENT && attempted.getOrDefault(write.a, ABSENT) != ABSENT;
+            duplicate |= write.before == ABSENT && attempted.getOrDefault(write.a, ABSENT) != ABSENT;
             attempted.put(write.a, write.b);
         }
         for (Map<Long, Object> rows : List.of(model.tip(), model.confirmed())) {
-            Map<Long, Object> mine = ModelVersions.with(rows, changes);
+            Map<Long, Object> visible = ModelVersions.with(rows, changes);
             Map<Long, Object> result = ModelVersions.with(rows, attempted);
             for (Write write : writes) {
-                twice |= write.before == ABSENT && mine.containsKey(write.a);
-                twice |= write.b != ABSENT && ModelVersions.holdsKey(result, write.a, write.b);
+                duplicate |= write.before == ABSENT && visible.containsKey(write.a);
+                duplicate |= write.b != ABSENT && ModelVersions.holdsKey(result, write.a, write.b);
             }
         }
-        return twice;
+        return duplicate;
     }
 
-    /** How the commit ended: true for confirmed, false for rolled back, null while it is open. */
+    /** Returns true if the prepared commit succeeded, false if it failed, and null if there is no result yet. */
     @Nullable
     Boolean fate() {
         Call<?> committing = commit;
@@ -444,7 +451,7 @@ final class ModelTransaction {
 
     @Override
     public String toString() {
-        return actor + "(" + (over ? "over" : isWaiting() ? "waits" : commit != null ? "commits" : "idle") + " "
+        return actor + "(" + (over ? "ended" : isWaiting() ? "waits" : commit != null ? "commits" : "idle") + " "
                 + changes + ")";
     }
 }

@@ -8,9 +8,9 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The plain model of the total order: the rows of T in the confirmed version and in each of the limbo. */
+/** The model of the commit order: the rows of table T in the confirmed version and in each prepared version. */
 final class ModelVersions {
-    /** Stands for a row that is not there, in the place of its B. */
+    /** A marker, used instead of a value of column B, for a deleted or missing row. */
     static final Object ABSENT = "ABSENT";
 
     static final Object NULL = "NULL";
@@ -19,10 +19,10 @@ final class ModelVersions {
 
     private Map<Long, Object> confirmed = new TreeMap<>();
     private final List<Prepared> limbo = new ArrayList<>();
-    /** What was confirmed since the database was opened, by CSN. */
+    /** The versions confirmed since the database was opened, by CSN. */
     private final NavigableMap<Long, Map<Long, Object>> history = new TreeMap<>();
-    /** All up to this CSN survives a crash of the machine. */
-    private long safeCsn;
+    /** The CSN up to which commits must survive a power failure. */
+    private long durableCsn;
 
     Map<Long, Object> confirmed() {
         return confirmed;
@@ -36,7 +36,7 @@ final class ModelVersions {
         return limbo;
     }
 
-    /** The rows of the version with this CSN, which is open. */
+    /** Returns the rows of the current confirmed version or of the prepared version with this CSN. */
     Map<Long, Object> at(long csn) {
         Map<Long, Object> rows = confirmed;
         for (Prepared prepared : limbo) {
@@ -47,7 +47,7 @@ final class ModelVersions {
         return rows;
     }
 
-    /** Rows with changes on top. */
+    /** Returns a copy of {@code rows} with {@code changes} applied. */
     static Map<Long, Object> with(Map<Long, Object> rows, Map<Long, Object> changes) {
         Map<Long, Object> changed = new TreeMap<>(rows);
         changes.forEach((a, b) -> {
@@ -72,14 +72,14 @@ final class ModelVersions {
         }
     }
 
-    /** The rows of the confirmed version with this CSN, old or new. */
+    /** Returns the confirmed rows as of {@code csn}. */
     Map<Long, Object> confirmedAt(long csn) {
         return history.floorEntry(csn).getValue();
     }
 
-    /** Notes that what is confirmed up to this CSN was promised to survive a crash of the machine. */
+    /** Records that the commits up to {@code csn} must survive a power failure. */
     void promise(long csn) {
-        safeCsn = Math.max(safeCsn, csn);
+        durableCsn = Math.max(durableCsn, csn);
     }
 
     void cutFrom(long csn) {
@@ -87,8 +87,8 @@ final class ModelVersions {
     }
 
     /**
-     * What is found when the process was killed: the confirmed rows, or what was prepared on top, up to some transaction. A
-     * transaction that the quorum has not decided on holds nowhere, nor does what comes after it.
+     * Returns the allowed states after a process kill: the confirmed version plus any prefix of the prepared commits
+     * that ends before the first one lacking a quorum decision.
      */
     List<Map<Long, Object>> possibleAfterKill(ModelQuorum quorum) {
         List<Map<Long, Object>> possible = new ArrayList<>();
@@ -97,21 +97,21 @@ final class ModelVersions {
         return possible;
     }
 
-    /** What is found when the machine crashed: not less than was promised. */
+    /** Returns the allowed states after a power failure, which may also lose commits that were not durable. */
     List<Map<Long, Object>> possibleAfterCrash(ModelQuorum quorum) {
-        List<Map<Long, Object>> possible =
-                new ArrayList<>(history.tailMap(history.floorKey(safeCsn), true).values());
+        List<Map<Long, Object>> possible = new ArrayList<>(
+                history.tailMap(history.floorKey(durableCsn), true).values());
         possible.addAll(possibleAfterKill(quorum));
         return possible;
     }
 
-    /** Begins anew with what was found; it is durable then. */
+    /** Resets the model to the recovered rows, which are durable. */
     void restartWith(long csn, Map<Long, Object> rows) {
         confirmed = rows;
         limbo.clear();
         history.clear();
         history.put(csn, rows);
-        safeCsn = csn;
+        durableCsn = csn;
     }
 
     static boolean hasDuplicate(Map<Long, Object> rows) {
@@ -119,7 +119,7 @@ final class ModelVersions {
         return rows.values().stream().anyMatch(b -> b != NULL && !keys.add(b));
     }
 
-    /** Whether a row other than {@code a} holds the key. */
+    /** Returns whether a row other than {@code a} has the non-null key {@code b}. */
     static boolean holdsKey(Map<Long, Object> rows, long a, Object b) {
         return b != NULL
                 && rows.entrySet().stream()

@@ -18,8 +18,8 @@ import org.tarndb.txn.Schedule.Writer;
 import org.tarndb.txn.indexbuild.BuildPhase;
 
 /**
- * The schedules that have a name in docs/online-index.md: each once broke an online index build somewhere. The oracles
- * run after every event; the numbers are those of the tracker that the schedules come from.
+ * Replays the schedules that broke online index builds in Tarantool, as collected for its RFC "Index Build 4.x". The
+ * numbers in test names are Tarantool issue numbers; {@code docs/internals/online-index-build.md} lists them.
  */
 class NamedSchedulesTest {
     private static long[] tenRows() {
@@ -62,7 +62,7 @@ class NamedSchedulesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void issue10931BuildPassesRowsPreparedRightOfItsCursorThatRollBack(boolean unique) {
+    void issue10931BuildScansPreparedRowsThatRollBack(boolean unique) {
         try (Schedule s = new Schedule(tenRows())) {
             s.start(unique);
             s.stepOver(1);
@@ -91,7 +91,7 @@ class NamedSchedulesTest {
     }
 
     @Test
-    void issue11119EveryQueueCounts() {
+    void issue11119IncludesAllQueuedCommits() {
         try (Schedule s = new Schedule(1, 1)) {
             Writer t1 = s.writer().insert(2, 2L).prepare();
             Writer t2 = s.writer().insert(3, 3L).prepare();
@@ -123,14 +123,14 @@ class NamedSchedulesTest {
     }
 
     @Test
-    void issue12261bWritersThatBuildOnARolledBackOneFail() {
+    void issue12261DependentWritersFailAfterRollback() {
         try (Schedule s = new Schedule(1, 1)) {
             Writer t = s.writer().insert(0, 4L).prepare();
             s.start(true);
             s.stepOver(1);
             Writer inserting = s.writer();
             Call<?> waiting = inserting.begin(() -> s.db.insert(inserting.transaction, 0, 6L));
-            assertTrue(waiting.isBlocked(), "the fate of {0, 4} decides whether {0, 6} is a duplicate");
+            assertTrue(waiting.isBlocked(), "the outcome of {0, 4} decides whether {0, 6} is a duplicate");
             Writer unrelated = s.writer().update(1, 7L);
             t.logError();
             waiting.result();
@@ -165,7 +165,7 @@ class NamedSchedulesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void notConfirmedChangeResolvesADuplicate(boolean confirmed) {
+    void unconfirmedRepairDecidesBuildOutcome(boolean confirmed) {
         try (Schedule s = new Schedule(1, 1, 2, 2, 3, 2)) {
             s.start(true);
             s.stepOver(1);
@@ -183,17 +183,17 @@ class NamedSchedulesTest {
         }
     }
 
-    /** Wherever the cursor is: left of both rows, between them, right of both. */
+    /** Runs with the build cursor before, between and after the two rows. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
-    void dupsInFlightAreRefusedAtTheStatement(int steps) {
+    void rejectsConcurrentDuplicateAtStatement(int steps) {
         try (Schedule s = new Schedule(1, 1, 3, 3, 5, 4)) {
             s.start(true);
             s.stepOver(steps);
             Writer t1 = s.writer().insert(4, 5L).prepare();
             Writer t2 = s.writer();
             Call<?> second = t2.begin(() -> s.db.insert(t2.transaction, 2, 5L));
-            assertTrue(second.isBlocked(), "D4");
+            assertTrue(second.isBlocked(), "must wait for the prepared row with the same key");
             t1.confirm();
             assertEquals(ErrorCode.UNIQUE_VIOLATION, failure(second));
             t2.rollback();
@@ -201,10 +201,10 @@ class NamedSchedulesTest {
         }
     }
 
-    /** The statement came before the registration, so it is at its prepare that the writer meets the duplicate. */
+    /** Both statements ran before the index was registered, so only the prepare can detect the duplicate. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
-    void dupsInFlightAreRefusedAtThePrepare(int steps) {
+    void rejectsConcurrentDuplicateAtPrepare(int steps) {
         try (Schedule s = new Schedule(1, 1, 3, 3, 5, 4)) {
             Writer t1 = s.writer().insert(4, 5L);
             Writer t2 = s.writer().insert(2, 5L);
@@ -217,7 +217,7 @@ class NamedSchedulesTest {
     }
 
     @Test
-    void issue12319BuildGoesOnPastAnUndoneChange() {
+    void issue12319IndexesRowAfterItsUpdateRollsBack() {
         try (Schedule s = new Schedule(tenRows())) {
             s.start(false);
             s.stepOver(1);
@@ -244,16 +244,16 @@ class NamedSchedulesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void issue5958RollbackOfAWriterInProgress(boolean unique) {
+    void issue5958IgnoresRolledBackWriter(boolean unique) {
         for (int steps = 0; steps <= 3; steps++) {
-            for (boolean whole : new boolean[] {true, false}) {
+            for (boolean fullRollback : new boolean[] {true, false}) {
                 try (Schedule s = new Schedule(1, 1, 2, 2, 3, 3)) {
                     s.start(unique);
                     s.stepOver(steps);
                     Writer t = s.writer();
                     Savepoint savepoint = t.transaction.savepoint();
                     t.insert(0, 10L).update(1, 11L).delete(2);
-                    if (whole) {
+                    if (fullRollback) {
                         t.rollback();
                     } else {
                         t.transaction.rollbackTo(savepoint);
@@ -267,7 +267,7 @@ class NamedSchedulesTest {
     }
 
     @Test
-    void issue10620PreparedDuringTheBuildAndUndoneAfterIt() {
+    void issue10620WriterRollsBackAfterBuildEnds() {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             s.start(true);
             s.stepOver(2);
@@ -288,7 +288,7 @@ class NamedSchedulesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void issue3458WritesFromBeforeTheRegistration(int steps) {
+    void issue3458IncludesWritesFromBeforeRegistration(int steps) {
         try (Schedule s = new Schedule(1, 1, 3, 3)) {
             Writer t = s.writer().insert(2, 2L).update(1, 10L).delete(3);
             s.start(true);
@@ -317,7 +317,7 @@ class NamedSchedulesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
-    void issue6045RowDeletedAndInsertedAgain(int steps) {
+    void issue6045IndexesReinsertedRowOnce(int steps) {
         try (Schedule s = new Schedule(1, 1, 2, 2, 3, 3)) {
             s.start(true);
             s.stepOver(steps);
@@ -327,10 +327,10 @@ class NamedSchedulesTest {
         }
     }
 
-    /** On a public index, and on one being built with the cursor anywhere. */
+    /** Runs at each cursor position, and on a public index when {@code steps} is -1. */
     @ParameterizedTest
     @CsvSource({"-1, false", "-1, true", "0, false", "0, true", "1, false", "1, true", "2, false", "2, true"})
-    void issue11660KeyFreedByOneThatIsUndone(int steps, boolean prepared) {
+    void issue11660KeyReuseFailsWhenDeleteRollsBack(int steps, boolean prepared) {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             s.start(true);
             if (steps < 0) {
@@ -357,7 +357,7 @@ class NamedSchedulesTest {
     }
 
     @Test
-    void stepsThatAreRolledBackAreTakenAgain() {
+    void retriesRolledBackSteps() {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             s.start(true);
             Writer t = s.writer().insert(3, 3L).prepare();

@@ -30,9 +30,8 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.indexbuild.BuildPhase;
 
 /**
- * Random transactions on parents and children, with random fates, while a foreign key is added ONLINE. The rows of each open
- * version are read into plain sets. While the key is enforced, a key that is referred to and not there is so in the version
- * before, too; when it is public there is none; and the build fails only where there is one that is confirmed.
+ * Runs random transactions while a foreign key is added online. No commit may create an orphan once the key is
+ * enforced, a public key must have no orphans, and the build may fail only on a confirmed orphan.
  */
 class OnlineForeignKeyModelTest {
     private static final int EVENTS = 100;
@@ -53,9 +52,9 @@ class OnlineForeignKeyModelTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void anOrphanIsNeverMadeAndAlwaysFound(long seed) {
+    void rejectsNewOrphansAndFindsExistingOnes(long seed) {
         Random random = new Random(seed);
-        ReferentialAction[] chosen = {
+        ReferentialAction[] actions = {
             ReferentialAction.NO_ACTION,
             ReferentialAction.NO_ACTION,
             ReferentialAction.RESTRICT,
@@ -63,7 +62,7 @@ class OnlineForeignKeyModelTest {
             ReferentialAction.SET_NULL
         };
         Family.Key key = new Family.Key(
-                random.nextBoolean(), chosen[random.nextInt(5)], chosen[random.nextInt(5)], random.nextInt(3) == 0);
+                random.nextBoolean(), actions[random.nextInt(5)], actions[random.nextInt(5)], random.nextInt(3) == 0);
         try (KeyBuild build = new KeyBuild(key)) {
             new Run(build, key, random, "seed " + seed + ", " + key).run();
         }
@@ -74,16 +73,16 @@ class OnlineForeignKeyModelTest {
         private final Family family;
         private final Family.Key key;
         private final Random random;
-        private final String what;
+        private final String context;
         private final List<Session> sessions = new ArrayList<>();
         private boolean isStarted;
 
-        Run(KeyBuild build, Family.Key key, Random random, String what) {
+        Run(KeyBuild build, Family.Key key, Random random, String context) {
             this.build = build;
             this.family = build.family;
             this.key = key;
             this.random = random;
-            this.what = what;
+            this.context = context;
             for (int i = 0; i < WRITERS; i++) {
                 sessions.add(new Session("W" + i));
             }
@@ -136,15 +135,15 @@ class OnlineForeignKeyModelTest {
             }
             build.confirmAll();
             check();
-            assertTrue(build.build().isEnded(), what);
+            assertTrue(build.build().isEnded(), context);
             Set<Long> missing = missing(family.db.database.confirmedVersion());
             BuildPhase phase = build.build().status().phase();
             if (phase == BuildPhase.FAILED) {
-                // It was there when the build failed; nobody keeps it from being mended since.
-                assertEquals(null, build.state(family.db.database.confirmedVersion()), what);
+                // The orphan may have been repaired since the build failed, so check only that the key is gone.
+                assertEquals(null, build.state(family.db.database.confirmedVersion()), context);
             } else {
-                assertEquals(BuildPhase.DONE, phase, what);
-                assertEquals(Set.of(), missing, what);
+                assertEquals(BuildPhase.DONE, phase, context);
+                assertEquals(Set.of(), missing, context);
             }
         }
 
@@ -156,10 +155,12 @@ class OnlineForeignKeyModelTest {
                 Set<Long> missing = missing(version);
                 ForeignKeyState state = build.state(version);
                 if (state == ForeignKeyState.PUBLIC) {
-                    assertEquals(Set.of(), missing, () -> what + ": an orphan of a public key");
+                    assertEquals(Set.of(), missing, () -> context + ": orphan exists although the key is public");
                 }
                 if (before != null && enforced(version)) {
-                    assertTrue(before.containsAll(missing), () -> what + ": an orphan of an enforced key was made");
+                    assertTrue(
+                            before.containsAll(missing),
+                            () -> context + ": orphan created although the key is enforced");
                 }
                 before = enforced(version) ? missing : null;
             }
@@ -168,14 +169,14 @@ class OnlineForeignKeyModelTest {
                     && !wasFailed
                     && build.build().status().phase() == BuildPhase.FAILED) {
                 wasFailed = true;
-                assertFalse(everMissing.isEmpty(), what + ": it failed without an orphan");
+                assertFalse(everMissing.isEmpty(), context + ": the build failed without an orphan");
             }
             if (isStarted && enforced(family.db.database.confirmedVersion())) {
                 everMissing.addAll(missing(family.db.database.confirmedVersion()));
             }
         }
 
-        /** While the key was enforced in the confirmed version. */
+        /** The parent keys that were missing from any confirmed version that enforced the foreign key. */
         private final Set<Long> everMissing = new HashSet<>();
 
         private boolean enforced(DatabaseVersion version) {
@@ -183,7 +184,7 @@ class OnlineForeignKeyModelTest {
             return def != null && def.isEnforced();
         }
 
-        /** Keys, as parents' ids, that children refer to and that are not there. */
+        /** Returns the referenced keys that have no parent row. */
         private Set<Long> missing(DatabaseVersion version) {
             Set<Long> ids = values(version, Family.PARENT, 0);
             Set<Long> missing = values(version, Family.CHILD, 1);
@@ -207,7 +208,7 @@ class OnlineForeignKeyModelTest {
             return values;
         }
 
-        /** One thread and the transaction it is in. */
+        /** A client thread that runs random transactions. */
         private final class Session {
             private final Actor actor;
             private @Nullable Transaction transaction;
@@ -219,7 +220,7 @@ class OnlineForeignKeyModelTest {
 
             void act() {
                 if (call != null) {
-                    return; // it waits
+                    return; // The previous call is still blocked.
                 }
                 Transaction current = transaction;
                 if (current == null || !current.isActive()) {
@@ -255,7 +256,7 @@ class OnlineForeignKeyModelTest {
                 call = null;
                 if (done.isFailed()) {
                     ErrorCode code = done.failure(TarnException.class).code();
-                    assertTrue(EXPECTED.contains(code), what + ": " + done.failure());
+                    assertTrue(EXPECTED.contains(code), context + ": " + done.failure());
                 }
             }
 

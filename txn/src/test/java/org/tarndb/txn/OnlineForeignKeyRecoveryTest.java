@@ -22,7 +22,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
 
-/** A crash, or an orderly end, while a foreign key is added ONLINE: it is taken up where the journal has it. */
+/** Tests that adding a foreign key online resumes after a crash or a clean shutdown. */
 class OnlineForeignKeyRecoveryTest {
     private SimulatedFileSystem files = new SimulatedFileSystem();
 
@@ -45,7 +45,7 @@ class OnlineForeignKeyRecoveryTest {
         return keys.isEmpty() ? null : keys.get(0).state();
     }
 
-    /** With an index of the columns nothing is built: the key is enforced at once. */
+    /** Indexes the referencing column, so that the foreign key starts in the {@code VALIDATING} state. */
     private static void createIndex(TestDatabase db, Family family) {
         db.run("CREATE INDEX", () -> {
             Transaction transaction = db.begin();
@@ -57,11 +57,7 @@ class OnlineForeignKeyRecoveryTest {
         });
     }
 
-    /**
-     * The state that the key has reached when the database ends.
-     *
-     * @param orphan whether a row has no partner, so that the key must go in the end
-     */
+    /** Stops the database with the key in state {@code reached}. With an orphan row, the resumed build must fail. */
     @ParameterizedTest
     @CsvSource({
         "BUILDING, true, false",
@@ -72,7 +68,7 @@ class OnlineForeignKeyRecoveryTest {
         "VALIDATING, false, true",
         "PUBLIC, true, false"
     })
-    void theBuildIsTakenUp(ForeignKeyState reached, boolean crash, boolean orphan) {
+    void resumesBuildAfterRestart(ForeignKeyState reached, boolean crash, boolean orphan) {
         TestDatabase db = open(true);
         Family family = family(db);
         family.load(new long[] {1, 2}, new long[][] {{10, 1}, {11, orphan ? 7 : 2}});
@@ -105,20 +101,20 @@ class OnlineForeignKeyRecoveryTest {
             closing.result();
             db.close();
         }
-        TestDatabase again = open(false);
-        again.scheduler.runUntilIdle();
+        TestDatabase reopened = open(false);
+        reopened.scheduler.runUntilIdle();
         for (int i = 0; i < 10; i++) {
-            again.scheduler.runUntilIdle();
+            reopened.scheduler.runUntilIdle();
         }
-        again.checkInvariants();
-        Family after = family(again);
+        reopened.checkInvariants();
+        Family after = family(reopened);
         if (orphan) {
-            assertNull(state(again), "the key has gone");
+            assertNull(state(reopened), "the foreign key must be removed");
             assertFalse(after.table(Family.CHILD).indexes().stream().anyMatch(IndexDef::constraint));
         } else {
-            assertEquals(ForeignKeyState.PUBLIC, state(again));
-            again.run("orphan", () -> {
-                Transaction transaction = again.begin();
+            assertEquals(ForeignKeyState.PUBLIC, state(reopened));
+            reopened.run("orphan", () -> {
+                Transaction transaction = reopened.begin();
                 try {
                     after.insertChild(transaction, 12, 9L);
                 } catch (TarnException e) {
@@ -126,9 +122,9 @@ class OnlineForeignKeyRecoveryTest {
                     transaction.rollback();
                     return;
                 }
-                throw new AssertionError("a row without a partner was let in");
+                throw new AssertionError("an orphan row was accepted");
             });
         }
-        again.close();
+        reopened.close();
     }
 }

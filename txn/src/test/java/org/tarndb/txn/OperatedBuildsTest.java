@@ -34,7 +34,7 @@ import org.tarndb.txn.indexbuild.BuildStatus;
 import org.tarndb.txn.indexbuild.BuildWait;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
-/** Builds as an operator sees and steers them: section "Operating builds" of docs/online-index.md. */
+/** Tests monitoring and controlling builds: progress, wait reasons, rate limits, pausing and canceling. */
 class OperatedBuildsTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final BuildSettings ONE_A_SECOND = BuildSettings.DEFAULT.withMaxRowsPerSecond(1);
@@ -70,21 +70,21 @@ class OperatedBuildsTest {
         return build;
     }
 
-    /** The database closes without help, and the build that was taken up again makes an exact index. */
+    /** Closes the database without advancing time, reopens it and checks that the resumed build completes. */
     private void closeAndFinish(TestDatabase db, Map<Long, Object> rows) {
         db.scheduler.holdStarted(name -> false);
         Call<?> close = db.scheduler.actor("close").submit(db.database::close);
         db.scheduler.runUntilIdle();
         close.result();
         db.close();
-        try (TestDatabase again = open(BUILDS)) {
-            IndexBuild build = running(again);
-            alter(again, build, BuildSettings.DEFAULT);
-            finish(again, build);
-            assertEquals(rows, again.rows());
-            assertEquals(rows.size(), again.entries("I").size());
-            again.checkInvariants();
-            again.database.close();
+        try (TestDatabase reopened = open(BUILDS)) {
+            IndexBuild build = running(reopened);
+            alter(reopened, build, BuildSettings.DEFAULT);
+            finish(reopened, build);
+            assertEquals(rows, reopened.rows());
+            assertEquals(rows.size(), reopened.entries("I").size());
+            reopened.checkInvariants();
+            reopened.database.close();
         }
     }
 
@@ -96,7 +96,7 @@ class OperatedBuildsTest {
     }
 
     @Test
-    void aLimitedBuildTakesItsTimeAndSaysSo() {
+    void rateLimitedBuildReportsProgress() {
         TestDatabase db = open(name -> false);
         db.load(1, 10, 2, 20, 3, 30, 4, 40);
         IndexBuild build = start(db, true, ONE_A_SECOND);
@@ -118,7 +118,7 @@ class OperatedBuildsTest {
     }
 
     @Test
-    void theEndIsEstimatedFromTheSpeed() {
+    void estimatesEndFromScanRate() {
         TestDatabase db = open(name -> false);
         db.load(1, 10, 2, 20, 3, 30, 4, 40, 5, 50, 6, 60);
         IndexBuild build = start(db, true, ONE_A_SECOND);
@@ -127,10 +127,10 @@ class OperatedBuildsTest {
             db.scheduler.advance(SECOND);
             db.scheduler.runUntilIdle();
         }
-        BuildStatus.Pace pace = build.status().pace();
-        assertEquals(3, pace.rowsDone());
-        assertEquals(2, pace.rowsPerSecond(), "three rows in two seconds, rounded");
-        assertEquals(db.scheduler.now().plusMillis(1500), pace.estimatedEnd());
+        BuildStatus.Pace metrics = build.status().pace();
+        assertEquals(3, metrics.rowsDone());
+        assertEquals(2, metrics.rowsPerSecond(), "three rows in two seconds, rounded");
+        assertEquals(db.scheduler.now().plusMillis(1500), metrics.estimatedEnd());
         alter(db, build, BuildSettings.DEFAULT);
         db.scheduler.advance(SECOND);
         db.scheduler.runUntilIdle();
@@ -140,7 +140,7 @@ class OperatedBuildsTest {
     }
 
     @Test
-    void aPauseEndsTheReadingAndKeepsWhatWasRead() {
+    void pauseStopsScanAndKeepsEntries() {
         TestDatabase db = open(name -> false);
         db.load(1, 10, 2, 20, 3, 30);
         IndexBuild build = start(db, true, ONE_A_SECOND);
@@ -154,7 +154,7 @@ class OperatedBuildsTest {
         db.scheduler.runUntilIdle();
         assertEquals(Set.of("(10, 1)"), db.entries("I"));
         db.load(0, 5, 9, 90);
-        assertEquals(Set.of("(10, 1)", "(5, 0)"), db.entries("I"), "what is built is maintained");
+        assertEquals(Set.of("(10, 1)", "(5, 0)"), db.entries("I"), "writers maintain the index up to the cursor");
         alter(db, build, BuildSettings.DEFAULT);
         db.scheduler.runUntilIdle();
         assertEquals(BuildPhase.DONE, build.status().phase());
@@ -166,7 +166,7 @@ class OperatedBuildsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void settingsAndThePauseOutliveARestart(boolean crash) {
+    void settingsAndPauseSurviveRestart(boolean crash) {
         TestDatabase db = open(BUILDS);
         db.load(1, 10, 2, 20);
         IndexBuild build = start(db, true, ONE_A_SECOND.withMemoryBytes(1 << 20));
@@ -182,24 +182,24 @@ class OperatedBuildsTest {
         if (crash) {
             files = files.crash(7);
         }
-        TestDatabase again = open(name -> false);
-        again.scheduler.runUntilIdle();
-        IndexBuild resumed = running(again);
+        TestDatabase reopened = open(name -> false);
+        reopened.scheduler.runUntilIdle();
+        IndexBuild resumed = running(reopened);
         assertEquals(settings, resumed.status().settings());
         assertEquals(BuildPhase.PAUSED, resumed.status().phase());
-        assertEquals(Set.of(), again.entries("I"));
-        alter(again, resumed, settings.withPaused(false));
-        again.scheduler.runUntilIdle();
-        again.scheduler.advance(SECOND);
-        again.scheduler.runUntilIdle();
+        assertEquals(Set.of(), reopened.entries("I"));
+        alter(reopened, resumed, settings.withPaused(false));
+        reopened.scheduler.runUntilIdle();
+        reopened.scheduler.advance(SECOND);
+        reopened.scheduler.runUntilIdle();
         assertEquals(BuildPhase.DONE, resumed.status().phase());
-        IndexDef index = again.database.confirmed().catalog().index(Schedule.INDEX);
-        assertTrue(index != null && index.options().isEmpty(), "they end with the build");
+        IndexDef index = reopened.database.confirmed().catalog().index(Schedule.INDEX);
+        assertTrue(index != null && index.options().isEmpty(), "settings are cleared when the build ends");
         TarnException e =
                 assertThrows(TarnException.class, () -> resumed.alter(before -> settings, Cancellation.never()));
         assertEquals(ErrorCode.OBJECT_NOT_IN_STATE, e.code());
-        again.database.close();
-        again.close();
+        reopened.database.close();
+        reopened.close();
     }
 
     private enum Moment {
@@ -225,7 +225,7 @@ class OperatedBuildsTest {
     }
 
     @Test
-    void theViewNamesTheTransactionThatDecidesOnADuplicate() {
+    void statusNamesTransactionWithPendingDuplicate() {
         try (Schedule s = new Schedule(BuildOptions.DEFAULT, 1, 1, 2, 2)) {
             Writer t = s.writer().insert(3, 2L);
             s.start(true);
@@ -235,7 +235,7 @@ class OperatedBuildsTest {
             BuildStatus status = s.build().status();
             assertEquals(BuildPhase.WAITING_FOR_DUPLICATE, status.phase());
             assertEquals(BuildWait.Reason.DUPLICATE, status.waitsFor());
-            assertEquals(List.of(t.transaction.id().toString()), status.waitsOn(), "not the one after it");
+            assertEquals(List.of(t.transaction.id().toString()), status.waitsOn(), "later transactions are not listed");
             t.logError();
             later.assertRolledBack();
             s.finishDone();
@@ -245,7 +245,7 @@ class OperatedBuildsTest {
     }
 
     @Test
-    void theViewNamesWhatAPublicationWaitsFor() {
+    void statusNamesBlockersOfActivation() {
         try (Schedule s = new Schedule(BuildOptions.DEFAULT, 1, 1)) {
             s.start(true);
             Writer t = s.writer().insert(2, 2L).prepare();
@@ -257,7 +257,7 @@ class OperatedBuildsTest {
             t.confirm();
             status = s.build().status();
             if (!s.build().isEnded()) {
-                assertEquals(List.of("JOURNAL"), status.waitsOn(), "its own record");
+                assertEquals(List.of("JOURNAL"), status.waitsOn(), "the activation waits for its journal record");
             }
             s.finishDone();
         }
@@ -265,7 +265,7 @@ class OperatedBuildsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aRegistrationCanBeCanceled(boolean confirmed) {
+    void registrationCanBeCanceled(boolean confirmed) {
         try (Schedule s = new Schedule(BuildOptions.DEFAULT, 1, 1)) {
             Writer t = s.writer().insert(2, 2L).prepare();
             Cancellation cancellation = new Cancellation();
@@ -278,7 +278,7 @@ class OperatedBuildsTest {
             assertEquals(List.of(t.transaction.id().toString()), statuses.get(0).waitsOn());
             IndexBuild build = s.db.database.builds().find(Schedule.INDEX);
             assertNotNull(build, "ALTER INDEX finds it");
-            cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "the test"));
+            cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "test request"));
             s.db.scheduler.runUntilIdle();
             assertEquals(
                     ErrorCode.QUERY_CANCELED,
@@ -299,9 +299,8 @@ class OperatedBuildsTest {
         }
     }
 
-    /** The registration is rolled back, and when it is to be made again its table is gone. */
     @Test
-    void aRegistrationThatCanNotBeMadeAgainIsOver() {
+    void registrationRetryFailsWhenTableIsDropped() {
         try (Schedule s = new Schedule(BuildOptions.DEFAULT, 1, 1)) {
             Writer t = s.writer().insert(2, 2L).prepare();
             Call<IndexBuild> create = s.db.scheduler
@@ -328,9 +327,8 @@ class OperatedBuildsTest {
         }
     }
 
-    /** Who has found a build cancels what is registered again, too. */
     @Test
-    void aCancelIsKeptWhenTheRegistrationIsMadeAgain() {
+    void originalHandleCancelsRetriedRegistration() {
         try (Schedule s = new Schedule(BuildOptions.DEFAULT, 1, 1)) {
             Writer t = s.writer().insert(2, 2L).prepare();
             Call<IndexBuild> create = s.db.scheduler
@@ -339,8 +337,8 @@ class OperatedBuildsTest {
             IndexBuild build = s.db.database.builds().find(Schedule.INDEX);
             assertNotNull(build);
             t.logError();
-            assertTrue(create.isBlocked(), "it is registered again");
-            build.cancel("the test");
+            assertTrue(create.isBlocked(), "the registration is retried");
+            build.cancel("test request");
             s.db.scheduler.runUntilIdle();
             assertEquals(
                     ErrorCode.INDEX_BUILD_CANCELED,
@@ -357,17 +355,17 @@ class OperatedBuildsTest {
     }
 
     @Test
-    void theWaiterIsToldInItsOwnThread() {
+    void callsListenerOnWaitingThread() {
         TestDatabase db = open(BUILDS);
         db.load(1, 10, 2, 20, 3, 30, 4, 40);
         IndexBuild build = start(db, true, ONE_A_SECOND);
-        List<String> told = new ArrayList<>();
-        Thread[] teller = new Thread[1];
+        List<String> reports = new ArrayList<>();
+        Thread[] waitingThread = new Thread[1];
         Call<?> waiting = db.scheduler.actor("session").call(() -> {
-            teller[0] = Thread.currentThread();
+            waitingThread[0] = Thread.currentThread();
             build.await(Cancellation.never(), status -> {
-                assertEquals(teller[0], Thread.currentThread());
-                told.add(status.phase() + " " + status.rowsDone());
+                assertEquals(waitingThread[0], Thread.currentThread());
+                reports.add(status.phase() + " " + status.rowsDone());
             });
         });
         db.scheduler.background("tarn-build").unhold();
@@ -377,31 +375,31 @@ class OperatedBuildsTest {
             db.scheduler.runUntilIdle();
         }
         waiting.result();
-        assertEquals("SCANNING 0", told.get(0));
-        assertTrue(told.containsAll(List.of("SCANNING 1", "SCANNING 2", "SCANNING 3")), told::toString);
-        assertEquals("DONE 4", told.get(told.size() - 1));
+        assertEquals("SCANNING 0", reports.get(0));
+        assertTrue(reports.containsAll(List.of("SCANNING 1", "SCANNING 2", "SCANNING 3")), reports::toString);
+        assertEquals("DONE 4", reports.get(reports.size() - 1));
         db.database.close();
         db.close();
     }
 
     @Test
-    void aListenerThatThrowsEndsTheWaitNotTheBuild() {
+    void listenerExceptionEndsWaitButNotBuild() {
         try (Schedule s = new Schedule(BuildOptions.DEFAULT, 1, 1)) {
             s.start(true);
             IndexBuild build = s.build();
             Call<?> waiting = s.db.scheduler
                     .actor("session")
                     .call(() -> build.await(Cancellation.never(), status -> {
-                        throw new IllegalStateException("the test");
+                        throw new IllegalStateException("test request");
                     }));
             assertEquals(
-                    "the test", waiting.failure(IllegalStateException.class).getMessage());
+                    "test request", waiting.failure(IllegalStateException.class).getMessage());
             s.finishDone();
         }
     }
 
     @Test
-    void theLastHundredAreRemembered() {
+    void keepsLastHundredFinishedBuilds() {
         TestDatabase db = open(name -> false);
         db.load(1, 10);
         for (int i = 0; i < 103; i++) {
@@ -418,7 +416,7 @@ class OperatedBuildsTest {
         start(db, false, BuildSettings.DEFAULT);
         db.scheduler.runUntilIdle();
         List<BuildStatus> statuses = db.database.builds().statuses();
-        assertEquals(101, statuses.size(), "a hundred that are over, and what began then");
+        assertEquals(101, statuses.size(), "100 finished builds plus the latest one");
         db.database.close();
         db.close();
     }

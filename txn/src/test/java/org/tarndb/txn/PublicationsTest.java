@@ -27,7 +27,7 @@ import org.tarndb.txn.ddl.PublicationSpec;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
 
-/** Publications as objects of the schema. */
+/** Tests transactional DDL for publications. */
 class PublicationsTest {
     private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT);
 
@@ -59,7 +59,7 @@ class PublicationsTest {
     private static Consumer<StatementScope> create(String publication, String... tables) {
         return scope -> scope.createPublication(new PublicationSpec(
                 publication,
-                Stream.of(tables).map(each -> table(scope, each)).toList(),
+                Stream.of(tables).map(name -> table(scope, name)).toList(),
                 "file:///t",
                 new TreeMap<>(Map.of("option", "1")),
                 60_000,
@@ -90,7 +90,7 @@ class PublicationsTest {
         }
     }
 
-    /** Runs it as a transaction whose record the journal holds until all is acknowledged. */
+    /** Runs {@code body} in a new transaction and leaves its commit waiting for the journal. */
     private Call<Integer> start(String thread, Consumer<StatementScope> body) {
         Call<Integer> call = db.scheduler.actor(thread).call(() -> run(body));
         db.scheduler.runUntilIdle();
@@ -104,8 +104,8 @@ class PublicationsTest {
         call.result();
     }
 
-    private @Nullable ErrorCode refusal(Consumer<StatementScope> body) {
-        Call<Integer> call = start("refused", body);
+    private @Nullable ErrorCode errorOf(Consumer<StatementScope> body) {
+        Call<Integer> call = start("rejected", body);
         return code(call);
     }
 
@@ -118,7 +118,7 @@ class PublicationsTest {
     }
 
     @Test
-    void isThereWhenItsTransactionIsConfirmed() {
+    void becomesVisibleWhenConfirmed() {
         Call<Integer> call = start("one", create("P", "T", "U"));
         assertNull(publication("P"));
         db.journal.acknowledgeAll();
@@ -127,39 +127,38 @@ class PublicationsTest {
         PublicationDef publication = publication("P");
         assertNotNull(publication);
         assertEquals(2, publication.tableIds().size());
-        assertEquals(ErrorCode.DUPLICATE_OBJECT, refusal(create("P", "T")));
+        assertEquals(ErrorCode.DUPLICATE_OBJECT, errorOf(create("P", "T")));
     }
 
     @Test
-    void isChangedAndDropped() {
+    void altersAndDropsPublication() {
         commit(create("P", "T"));
         commit(scope ->
-                scope.alterPublication("P", each -> each.withPaused(true).withSchedule(5, 1, 2)));
+                scope.alterPublication("P", current -> current.withPaused(true).withSchedule(5, 1, 2)));
         PublicationDef publication = publication("P");
         assertNotNull(publication);
         assertTrue(publication.paused());
         assertEquals(5, publication.everyMillis());
         commit(scope -> scope.dropPublication("P"));
         assertNull(publication("P"));
-        assertEquals(ErrorCode.UNDEFINED_OBJECT, refusal(scope -> scope.dropPublication("P")));
-        assertEquals(ErrorCode.UNDEFINED_OBJECT, refusal(scope -> scope.alterPublication("P", each -> each)));
+        assertEquals(ErrorCode.UNDEFINED_OBJECT, errorOf(scope -> scope.dropPublication("P")));
+        assertEquals(ErrorCode.UNDEFINED_OBJECT, errorOf(scope -> scope.alterPublication("P", current -> current)));
     }
 
     @Test
-    void aPublishedTableIsNotDroppedWithoutCascade() {
+    void droppingPublishedTableRequiresCascade() {
         commit(create("P", "T", "U"));
         commit(create("Q", "U"));
-        assertEquals(ErrorCode.DEPENDENT_OBJECTS, refusal(dropTable("U", false)));
+        assertEquals(ErrorCode.DEPENDENT_OBJECTS, errorOf(dropTable("U", false)));
         commit(dropTable("U", true));
-        PublicationDef rest = publication("P");
-        assertNotNull(rest);
-        assertEquals(1, rest.tableIds().size());
+        PublicationDef remaining = publication("P");
+        assertNotNull(remaining);
+        assertEquals(1, remaining.tableIds().size());
         assertNull(publication("Q"));
     }
 
-    /** Each order of a DROP TABLE and a CREATE PUBLICATION of it, where the first one is prepared when the second begins. */
     @Test
-    void aTableThatIsBeingDroppedIsNotPublished() {
+    void createFailsAfterPreparedDropOfTable() {
         Call<Integer> drop = start("drop", dropTable("U", false));
         Call<Integer> create = start("create", create("P", "T", "U"));
         db.journal.acknowledgeAll();
@@ -170,7 +169,7 @@ class PublicationsTest {
     }
 
     @Test
-    void aTableThatIsBeingPublishedIsNotDropped() {
+    void dropTableFailsAfterPreparedCreate() {
         Call<Integer> create = start("create", create("P", "T", "U"));
         Call<Integer> drop = start("drop", dropTable("U", false));
         db.journal.acknowledgeAll();

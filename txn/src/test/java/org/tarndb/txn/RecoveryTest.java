@@ -30,7 +30,10 @@ import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.IndexBuild;
 import org.tarndb.txn.indexbuild.TestBuild;
 
-/** What a database is after a crash, a restart, a failed disk, a damaged file. */
+/**
+ * Tests recovery after crashes, shutdowns, disk failures and file corruption. Numbers in test names are the Tarantool
+ * issues listed in {@code docs/internals/online-index-build.md}.
+ */
 class RecoveryTest {
     private static final BuildOptions ONE_ROW_STEPS = BuildOptions.DEFAULT.withStepRows(1);
     private static final Predicate<String> BUILDS = name -> name.startsWith("tarn-build");
@@ -74,7 +77,7 @@ class RecoveryTest {
 
     private static IndexBuild running(TestDatabase db) {
         IndexBuild build = db.database.builds().find(Schedule.INDEX);
-        assertNotNull(build, "the build goes on");
+        assertNotNull(build, "the build must be running");
         return build;
     }
 
@@ -82,7 +85,7 @@ class RecoveryTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
-    void issue4066BuildGoesOnAfterACrash(int steps) {
+    void issue4066ResumesBuildAfterCrash(int steps) {
         TestDatabase db = open(DatabaseOptions.defaults(), BUILDS);
         db.load(1, 10, 2, 20, 3, 30);
         db.startBuild("I", true);
@@ -95,7 +98,7 @@ class RecoveryTest {
         commit(db, t);
         db = crashAndOpen(db, BUILDS);
         IndexBuild build = running(db);
-        assertEquals(Set.of(), db.entries("I"), "a step is in no file");
+        assertEquals(Set.of(), db.entries("I"), "steps are not persisted");
         db.scheduler.background("tarn-build").unhold();
         db.scheduler.runUntilIdle();
         assertEquals(BuildPhase.DONE, build.status().phase());
@@ -106,7 +109,7 @@ class RecoveryTest {
     }
 
     @Test
-    void issue8530CheckpointDuringABuild() {
+    void issue8530ResumesBuildFromCheckpoint() {
         TestDatabase db = open(DatabaseOptions.defaults(), BUILDS);
         db.load(1, 10, 2, 20);
         db.startBuild("I", true);
@@ -121,7 +124,7 @@ class RecoveryTest {
     }
 
     @Test
-    void issue10233EndOfABuildMeetsACheckpoint() {
+    void issue10233BuildFinishesDuringCheckpoint() {
         TestDatabase db = open(DatabaseOptions.defaults(), BUILDS);
         db.load(1, 10);
         db.startBuild("I", true);
@@ -137,7 +140,7 @@ class RecoveryTest {
     }
 
     @Test
-    void issue6872RowsThatCancelOut() {
+    void issue6872RecoversEmptyIndex() {
         TestDatabase db = open();
         db.startBuild("I", true);
         db.scheduler.runUntilIdle();
@@ -154,10 +157,9 @@ class RecoveryTest {
         close(db);
     }
 
-    /** With the publication in the journal, in the order in which the record decides. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void loggedPublicationDecides(boolean checkpointBefore) {
+    void recoversIndexFromJournaledActivation(boolean checkpointBefore) {
         TestDatabase db = open();
         db.load(2, 20, 1, 10);
         if (checkpointBefore) {
@@ -174,11 +176,11 @@ class RecoveryTest {
     }
 
     @Test
-    void canceledAndFailedBuildsStayAwayAfterACrash() {
+    void doesNotResumeCanceledOrFailedBuilds() {
         TestDatabase db = open(DatabaseOptions.defaults(), BUILDS);
         db.load(1, 7, 2, 7);
         IndexBuild canceled = db.startBuild("I", false);
-        canceled.cancel("the test");
+        canceled.cancel("test request");
         db.scheduler.background("tarn-build").unhold();
         db.scheduler.runUntilIdle();
         assertEquals(BuildPhase.CANCELED, canceled.status().phase());
@@ -192,10 +194,9 @@ class RecoveryTest {
         close(db);
     }
 
-    /** I1: a version keeps its place in the order; a checkpoint and the journal go by it. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void versionHasItsCsnAfterACrash(boolean checkpointBefore) {
+    void preservesCsnAcrossCrash(boolean checkpointBefore) {
         TestDatabase db = open();
         db.load(1, 10);
         if (checkpointBefore) {
@@ -210,9 +211,9 @@ class RecoveryTest {
         close(db);
     }
 
-    /** The step has a CSN of its own that the journal never saw; the next record comes after it. */
+    /** A step's CSN never appears in the journal, but records written after recovery must still have higher CSNs. */
     @Test
-    void checkpointOfAStepsVersion() {
+    void recoversCheckpointTakenAtStepCsn() {
         TestDatabase db = open(DatabaseOptions.defaults(), BUILDS);
         db.load(1, 10, 2, 20);
         db.startBuild("I", true);
@@ -234,7 +235,7 @@ class RecoveryTest {
     // Closing
 
     @Test
-    void closingWithWorkInFlight() {
+    void closeConfirmsPreparedCommitsAndAbortsOthers() {
         TestDatabase db =
                 open(DatabaseOptions.defaults(), name -> BUILDS.test(name) || name.startsWith("tarn journal"));
         db.load(1, 10, 2, 20);
@@ -262,15 +263,15 @@ class RecoveryTest {
         assertThrows(TarnException.class, inProgress::commit);
         assertThrows(TarnException.class, () -> db.insert(db.begin(), 9, 9L));
         db.close();
-        TestDatabase again = open();
-        again.scheduler.runUntilIdle();
-        assertEquals(Map.of(1L, 10L, 2L, 20L, 3L, 30L), again.rows());
-        assertEquals(Set.of("(10, 1)", "(20, 2)", "(30, 3)"), again.entries("I"));
-        close(again);
+        TestDatabase reopened = open();
+        reopened.scheduler.runUntilIdle();
+        assertEquals(Map.of(1L, 10L, 2L, 20L, 3L, 30L), reopened.rows());
+        assertEquals(Set.of("(10, 1)", "(20, 2)", "(30, 3)"), reopened.entries("I"));
+        close(reopened);
     }
 
     @Test
-    void closingWhileAnIndexIsRegistered() {
+    void closeDuringRegistrationPreservesBuild() {
         TestDatabase db = open(DatabaseOptions.defaults(), name -> name.startsWith("tarn journal"));
         Call<IndexBuild> start = db.scheduler
                 .actor("CREATE INDEX")
@@ -280,16 +281,16 @@ class RecoveryTest {
         db.scheduler.background("tarn journal").unhold();
         db.scheduler.runUntilIdle();
         closing.result();
-        assertTrue(start.result().isEnded(), "nobody waits for it for ever");
+        assertTrue(start.result().isEnded(), "shutdown must release threads that wait for the build");
         db.close();
-        TestDatabase again = open();
-        again.scheduler.runUntilIdle();
-        assertEquals(Set.of(), again.entries("I"));
-        close(again);
+        TestDatabase reopened = open();
+        reopened.scheduler.runUntilIdle();
+        assertEquals(Set.of(), reopened.entries("I"));
+        close(reopened);
     }
 
     @Test
-    void closingTwiceIsClosingOnce() {
+    void closeIsIdempotent() {
         TestDatabase db = open();
         Call<?> twice = db.scheduler.actor("close").submit(() -> {
             db.database.close();
@@ -302,7 +303,7 @@ class RecoveryTest {
     }
 
     @Test
-    void interruptedThreadClosesAllTheSame() {
+    void interruptedThreadClosesDatabaseDuringBuild() {
         TestDatabase db = open(DatabaseOptions.defaults().withCheckpointJournalBytes(4), BUILDS);
         db.load(1, 10);
         db.startBuild("I", true);
@@ -313,24 +314,24 @@ class RecoveryTest {
         });
         db.scheduler.background("tarn-build").unhold();
         db.scheduler.runUntilIdle();
-        assertTrue(closing.result(), "the flag is kept");
+        assertTrue(closing.result(), "the interrupt status is preserved");
         db.close();
         assertEquals(0, files.openHandles());
-        TestDatabase again = open();
-        assertEquals(Map.of(1L, 10L), again.rows());
-        close(again);
+        TestDatabase reopened = open();
+        assertEquals(Map.of(1L, 10L), reopened.rows());
+        close(reopened);
     }
 
     @Test
-    void secondOpenIsRefused() {
+    void rejectsSecondOpen() {
         TestDatabase db = open();
         TarnException e = assertThrows(TarnException.class, this::open);
         assertEquals(ErrorCode.DATABASE_IN_USE, e.code());
         db.load(1, 10);
         close(db);
-        TestDatabase again = open();
-        assertEquals(Map.of(1L, 10L), again.rows());
-        close(again);
+        TestDatabase reopened = open();
+        assertEquals(Map.of(1L, 10L), reopened.rows());
+        close(reopened);
     }
 
     // Failing disks
@@ -339,7 +340,7 @@ class RecoveryTest {
     @EnumSource(
             value = Operation.class,
             names = {"WRITE", "FORCE"})
-    void failureOfTheJournal(Operation operation) {
+    void journalFailureRollsBackCommitAndDisablesWrites(Operation operation) {
         TestDatabase db = open();
         db.load(1, 10);
         files.fail(operation, "**/journal/*", 0, 1, Fault.DISK_FULL);
@@ -357,20 +358,20 @@ class RecoveryTest {
         assertNotNull(message);
         assertTrue(message.contains("journal") && message.contains("open it again"), message);
         assertEquals(Map.of(1L, 10L), db.rows());
-        assertEquals(1, db.database.confirmed().table(db.table()).count(), "reads go on");
+        assertEquals(1, db.database.confirmed().table(db.table()).count(), "reads still work");
         files.heal();
         close(db);
-        TestDatabase again = open();
-        assertEquals(Map.of(1L, 10L), again.rows(), "I7: rolled back is nowhere");
-        again.load(2, 21);
-        close(again);
+        TestDatabase reopened = open();
+        assertEquals(Map.of(1L, 10L), reopened.rows(), "the rolled-back commit must not be recovered");
+        reopened.load(2, 21);
+        close(reopened);
     }
 
     @ParameterizedTest
     @EnumSource(
             value = Operation.class,
             names = {"CREATE", "WRITE", "FORCE", "RENAME", "SYNC_DIRECTORY"})
-    void failedCheckpointLeavesTheOneBefore(Operation operation) {
+    void failedCheckpointKeepsPreviousCheckpoint(Operation operation) {
         TestDatabase db = open();
         db.load(1, 10);
         checkpoint(db);
@@ -386,9 +387,8 @@ class RecoveryTest {
         close(db);
     }
 
-    /** I6: what is prepared may still roll back. */
     @Test
-    void checkpointHasNothingThatIsPrepared() {
+    void checkpointExcludesPreparedCommits() {
         TestDatabase db = open(DatabaseOptions.defaults(), name -> name.startsWith("tarn journal"));
         db.load(1, 10);
         Transaction t = db.begin();
@@ -407,7 +407,6 @@ class RecoveryTest {
         close(db);
     }
 
-    /** I7: the journal keeps what the checkpoint does not have, since it was committed while that was written. */
     @Test
     void commitsDuringACheckpointStayInTheJournal() {
         TestDatabase db = TestDatabase.onYieldingFiles(
@@ -431,31 +430,31 @@ class RecoveryTest {
         db.load(committed + 1, 1_000);
         db.scheduler.runUntilIdle();
         db.close();
-        files = files.kill(); // what was deleted is gone
+        files = files.kill(); // Unlike a power failure, a kill never restores deleted files.
         db = open();
         assertEquals(committed + 1, db.rows().size());
         close(db);
     }
 
     @Test
-    void failedCheckpointAtTheEndLosesNothingAndReleasesAll() {
+    void failedFinalCheckpointLosesNoDataAndClosesFiles() {
         TestDatabase db = open(DatabaseOptions.defaults().withCheckpointJournalBytes(4), name -> false);
         files.fail(Operation.CREATE, "**/checkpoint/**", 0, SimulatedFileSystem.ALWAYS, Fault.DISK_FULL);
         db.load(1, 10);
         db.scheduler.runUntilIdle();
         Call<?> call = db.scheduler.actor("close").submit(db.database::close);
         db.scheduler.runUntilIdle();
-        call.result(); // the journal has all of it
+        call.result(); // Closing succeeds because the journal contains every commit.
         db.close();
         files.heal();
         assertEquals(0, files.openHandles());
-        TestDatabase again = open();
-        assertEquals(Map.of(1L, 10L), again.rows());
-        close(again);
+        TestDatabase reopened = open();
+        assertEquals(Map.of(1L, 10L), reopened.rows());
+        close(reopened);
     }
 
     @Test
-    void closingWhileACheckpointIsAskedForEndsBoth() {
+    void closeWaitsForRequestedCheckpoint() {
         TestDatabase db = open(DatabaseOptions.defaults(), name -> name.contains("checkpoint"));
         db.load(1, 10);
         Call<?> checkpoint = db.scheduler.actor("checkpoint").submit(db.database::checkpoint);
@@ -472,7 +471,7 @@ class RecoveryTest {
     }
 
     @Test
-    void closingWithAnInterruptClosesAllTheSame() {
+    void interruptedThreadClosesDatabase() {
         TestDatabase db = open(DatabaseOptions.defaults().withCheckpointJournalBytes(4), name -> false);
         db.load(1, 10);
         db.scheduler.runUntilIdle();
@@ -482,13 +481,13 @@ class RecoveryTest {
             return Thread.interrupted();
         });
         db.scheduler.runUntilIdle();
-        assertTrue(close.result(), "the flag is kept");
+        assertTrue(close.result(), "the interrupt status is preserved");
         db.close();
         assertEquals(0, files.openHandles());
     }
 
     @Test
-    void checkpointsComeByThemselvesAndReleaseTheJournal() {
+    void automaticCheckpointsBoundJournalSize() {
         TestDatabase db = open(DatabaseOptions.defaults().withCheckpointJournalBytes(3_000), name -> false);
         long largest = 0;
         for (long a = 0; a < 150; a++) {
@@ -512,7 +511,7 @@ class RecoveryTest {
     // Damaged files
 
     @Test
-    void tornTailIsCutAndNoted() {
+    void truncatesTornTailWithWarning() {
         TestDatabase db = open();
         db.load(1, 10);
         db.load(2, 20);
@@ -525,11 +524,12 @@ class RecoveryTest {
             end--;
         }
         files.setContents(journal, java.util.Arrays.copyOf(bytes, end - 3));
-        TestDatabase again = open();
-        assertEquals(Map.of(1L, 10L), again.rows());
-        assertEquals(1, again.database.notes().size());
-        assertTrue(again.database.notes().get(0).contains(journal.getFileName().toString()));
-        close(again);
+        TestDatabase reopened = open();
+        assertEquals(Map.of(1L, 10L), reopened.rows());
+        assertEquals(1, reopened.database.notes().size());
+        assertTrue(
+                reopened.database.notes().get(0).contains(journal.getFileName().toString()));
+        close(reopened);
         TestDatabase third = open();
         assertEquals(List.of(), third.database.notes());
         close(third);
@@ -542,7 +542,7 @@ class RecoveryTest {
                 .orElseThrow();
     }
 
-    /** Every file of the database but the lock, damaged in every region: named, and nothing is overwritten. */
+    /** Flips a bit at 40 evenly spaced offsets in each file except the lock file. */
     @Test
     void damagedFilesAreNamedAndNotOverwritten() {
         TestDatabase db = open();
@@ -555,14 +555,14 @@ class RecoveryTest {
         }
         Map<Long, Object> rows = db.rows();
         close(db);
-        SimulatedFileSystem whole = files;
+        SimulatedFileSystem intact = files;
         int refused = 0;
-        for (Path file : whole.allFiles()) {
-            byte[] bytes = whole.contents(file);
+        for (Path file : intact.allFiles()) {
+            byte[] bytes = intact.contents(file);
             for (int i = 0; i < 40 && bytes.length > 0 && !file.toString().contains("lock"); i++) {
                 byte[] damaged = bytes.clone();
                 damaged[(int) ((long) bytes.length * i / 40)] ^= 0x10;
-                files = whole.kill();
+                files = intact.kill();
                 files.setContents(file, damaged);
                 refused += openDamaged(file, rows) ? 1 : 0;
             }
@@ -570,10 +570,10 @@ class RecoveryTest {
         assertTrue(refused > 100, "damage was found " + refused + " times");
     }
 
-    /** True when it was refused; else all rows are there, for the damage was in bytes that carry nothing. */
+    /** Returns true if opening rejects the corrupt file. Otherwise asserts that no data was affected. */
     private boolean openDamaged(Path file, Map<Long, Object> rows) {
         Map<Path, byte[]> before = new HashMap<>();
-        files.allFiles().forEach(each -> before.put(each, files.contents(each)));
+        files.allFiles().forEach(path -> before.put(path, files.contents(path)));
         try {
             TestDatabase db = open();
             assertEquals(rows, db.rows(), () -> "damaged " + file);

@@ -38,14 +38,14 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
-/** An index whose entries a test has damaged is whole after REINDEX, whatever happens beside it. */
+/** Tests that {@code REINDEX} repairs a corrupt index despite concurrent writes, DDL and failures. */
 class ReindexTest {
     private static final TableName INDEX = new TableName("PUBLIC", "I");
     private static final BuildOptions ONE_ROW_STEPS = BuildOptions.DEFAULT.withStepRows(1);
 
     private TestDatabase db = new TestDatabase(1, ONE_ROW_STEPS);
 
-    private void prepare(boolean unique, long... pairs) {
+    private void createIndexedTable(boolean unique, long... pairs) {
         db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
         db.load(pairs);
         commit(t -> t.execute(
@@ -68,8 +68,8 @@ class ReindexTest {
         return index;
     }
 
-    /** Changes the entries behind everybody's back. */
-    private void damage(UnaryOperator<Tree<byte[]>> change) {
+    /** Commits a change to the index entries without changing the rows. */
+    private void corrupt(UnaryOperator<Tree<byte[]>> change) {
         db.run(
                 "damage",
                 () -> db.database
@@ -119,8 +119,8 @@ class ReindexTest {
         return build[0];
     }
 
-    /** Lets the build's thread go on until it waits. */
-    private void turn() {
+    /** Runs the build thread until it blocks. */
+    private void runBuild() {
         Actor thread = db.scheduler.background("tarn-build");
         thread.proceed();
         db.scheduler.runUntilIdle();
@@ -128,7 +128,7 @@ class ReindexTest {
 
     private void finish(IndexBuild build, BuildPhase expected) {
         for (int i = 0; i < 50 && !build.isEnded(); i++) {
-            turn();
+            runBuild();
             db.journal.acknowledgeAll();
             db.scheduler.runUntilIdle();
         }
@@ -139,7 +139,7 @@ class ReindexTest {
         assertEquals(1, db.table().indexes().size(), "the replacement is gone");
     }
 
-    private void assertWhole() {
+    private void assertIndexMatchesRows() {
         Set<String> expected = new TreeSet<>();
         db.rows().forEach((a, b) -> expected.add("(" + (b.equals("NULL") ? null : b) + ", " + a + ")"));
         assertEquals(expected, db.entries("I"));
@@ -148,61 +148,61 @@ class ReindexTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aDamagedIndexIsWholeAfterIt(boolean unique) {
-        prepare(unique, 1, 10, 2, 20, 3, 30);
+    void repairsCorruptIndex(boolean unique) {
+        createIndexedTable(unique, 1, 10, 2, 20, 3, 30);
         long id = index(db.database.pipeline().tip()).id();
-        damage(entries -> entries.remove(entry(20, 2)).put(entry(99, 3), new byte[0]));
+        corrupt(entries -> entries.remove(entry(20, 2)).put(entry(99, 3), new byte[0]));
         assertNotEquals(Set.of("(10, 1)", "(20, 2)", "(30, 3)"), db.entries("I"));
         IndexBuild build = start();
         assertEquals(Set.of("(10, 1)", "(30, 3)", "(99, 3)"), db.entries("I"), "the old entries stay in use");
         commit(t -> db.insert(t, 4, 40L));
-        turn();
+        runBuild();
         db.journal.acknowledgeAll();
         commit(t -> db.update(t, 1, 11L));
         finish(build, BuildPhase.DONE);
-        assertEquals(id, index(db.database.confirmedVersion()).id(), "who names it by its id need not know");
-        assertWhole();
+        assertEquals(id, index(db.database.confirmedVersion()).id(), "the index keeps its ID");
+        assertIndexMatchesRows();
         db.close();
     }
 
     @Test
-    void thePublicationIsUndoneWithOneBeforeItAndMadeAgain() {
-        prepare(false, 1, 10, 2, 20);
-        damage(entries -> entries.remove(entry(20, 2)));
+    void retriesActivationAfterCascadingRollback() {
+        createIndexedTable(false, 1, 10, 2, 20);
+        corrupt(entries -> entries.remove(entry(20, 2)));
         IndexBuild build = start();
         Transaction t = db.begin();
         Call<?> commit = db.scheduler.actor("T").call(() -> {
             db.insert(t, 3, 30L);
             t.commit();
         });
-        turn();
-        turn();
-        assertEquals(1, db.table().indexes().size(), "published in the tip");
+        runBuild();
+        runBuild();
+        assertEquals(1, db.table().indexes().size(), "activated in the tip");
         db.journal.reject(db.journal.pendingCsns().get(0));
         db.scheduler.runUntilIdle();
         commit.failure(TarnException.class);
         assertEquals(2, db.table().indexes().size());
         finish(build, BuildPhase.DONE);
-        assertWhole();
+        assertIndexMatchesRows();
         db.close();
     }
 
     @Test
-    void twoRowsWithOneKeyAreNamed() {
-        prepare(true, 1, 10, 2, 20);
-        damage(entries -> entries.remove(entry(10, 1)));
+    void reportsDuplicateRowsAsCorruption() {
+        createIndexedTable(true, 1, 10, 2, 20);
+        corrupt(entries -> entries.remove(entry(10, 1)));
         commit(t -> db.insert(t, 3, 10L));
-        damage(entries -> entries.put(entry(10, 1), new byte[0]));
+        corrupt(entries -> entries.put(entry(10, 1), new byte[0]));
         IndexBuild build = start();
         for (int i = 0; i < 20 && !build.isEnded(); i++) {
-            turn();
+            runBuild();
             db.journal.acknowledgeAll();
             db.scheduler.runUntilIdle();
         }
         assertEquals(BuildPhase.FAILED, build.status().phase());
-        TarnException why = build.status().failure();
-        assertTrue(why != null && why.code() == ErrorCode.INDEX_CORRUPTED, String.valueOf(why));
-        String message = String.valueOf(why.getMessage());
+        TarnException failure = build.status().failure();
+        assertTrue(failure != null && failure.code() == ErrorCode.INDEX_CORRUPTED, String.valueOf(failure));
+        String message = String.valueOf(failure.getMessage());
         assertTrue(message.contains("(A) = (1)") && message.contains("(A) = (3)"), message);
         assertTrue(message.contains("(B) = (10)"), message);
         db.close();
@@ -210,33 +210,32 @@ class ReindexTest {
 
     @Test
     void cancelLeavesTheOldEntries() {
-        prepare(false, 1, 10, 2, 20);
-        damage(entries -> entries.remove(entry(20, 2)));
+        createIndexedTable(false, 1, 10, 2, 20);
+        corrupt(entries -> entries.remove(entry(20, 2)));
         IndexBuild build = start();
-        build.cancel("by the test");
+        build.cancel("injected by test");
         finish(build, BuildPhase.CANCELED);
         assertEquals(Set.of("(10, 1)"), db.entries("I"));
         db.close();
     }
 
-    /** It came too late: the entries are in their place. */
     @Test
-    void cancelOfAPreparedPublicationIsTooLateWhenThatIsConfirmed() {
-        prepare(false, 1, 10, 2, 20);
-        damage(entries -> entries.remove(entry(20, 2)));
+    void cancelHasNoEffectOnceActivationIsPrepared() {
+        createIndexedTable(false, 1, 10, 2, 20);
+        corrupt(entries -> entries.remove(entry(20, 2)));
         IndexBuild build = start();
-        turn();
-        turn();
-        build.cancel("by the test");
+        runBuild();
+        runBuild();
+        build.cancel("injected by test");
         finish(build, BuildPhase.DONE);
-        assertWhole();
+        assertIndexMatchesRows();
         db.close();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void droppingTheIndexEndsIt(boolean confirmed) {
-        prepare(false, 1, 10, 2, 20);
+    void dropIndexCancelsRebuildOnlyWhenConfirmed(boolean confirmed) {
+        createIndexedTable(false, 1, 10, 2, 20);
         IndexBuild build = start();
         Transaction ddl = db.begin();
         Call<?> drop = db.scheduler.actor("DDL").call(() -> {
@@ -246,13 +245,13 @@ class ReindexTest {
             });
             ddl.commit();
         });
-        turn();
+        runBuild();
         assertFalse(build.isEnded(), "the drop may still be rolled back");
         if (confirmed) {
             db.journal.acknowledgeAll();
             db.scheduler.runUntilIdle();
             drop.result();
-            turn();
+            runBuild();
             assertEquals(BuildPhase.CANCELED, build.status().phase());
             assertEquals(List.of(), db.table().indexes());
         } else {
@@ -260,14 +259,14 @@ class ReindexTest {
             db.scheduler.runUntilIdle();
             drop.failure(TarnException.class);
             finish(build, BuildPhase.DONE);
-            assertWhole();
+            assertIndexMatchesRows();
         }
         db.close();
     }
 
     @Test
-    void itIsFoundByTheNameThatTheIndexHas() {
-        prepare(false, 1, 10, 2, 20);
+    void findsBuildByCurrentIndexName() {
+        createIndexedTable(false, 1, 10, 2, 20);
         IndexBuild build = start();
         assertEquals(build, db.database.builds().find(INDEX));
         commit(t -> t.execute("RENAME", Cancellation.never(), s -> {
@@ -282,8 +281,8 @@ class ReindexTest {
     }
 
     @Test
-    void oneIndexIsRebuiltOnceAtATime() {
-        prepare(false, 1, 10);
+    void rejectsSecondRebuildOfSameIndex() {
+        createIndexedTable(false, 1, 10);
         IndexBuild build = start();
         TarnException e = assertThrows(
                 TarnException.class,
@@ -299,11 +298,10 @@ class ReindexTest {
         db.close();
     }
 
-    /** A build and a REINDEX of two indexes of one table, and writers between all their steps. */
     @Test
-    void buildsOfOneTableRunSideBySide() {
-        prepare(true, 1, 10, 2, 20, 3, 30);
-        damage(entries -> entries.remove(entry(20, 2)));
+    void runsConcurrentlyWithAnotherBuildAndWriters() {
+        createIndexedTable(true, 1, 10, 2, 20, 3, 30);
+        corrupt(entries -> entries.remove(entry(20, 2)));
         IndexBuild reindex = start();
         Actor first = db.scheduler.background("tarn-build");
         IndexBuild other = db.startBuild("K", false);
@@ -318,16 +316,16 @@ class ReindexTest {
         }
         assertEquals(BuildPhase.DONE, reindex.status().phase());
         assertEquals(BuildPhase.DONE, other.status().phase());
-        assertWhole();
+        assertIndexMatchesRows();
         assertEquals(db.entries("I"), db.entries("K"));
         db.close();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void insideATransactionItBelongsToIt(boolean confirmed) {
-        prepare(true, 1, 10, 2, 20);
-        damage(entries -> entries.remove(entry(20, 2)).put(entry(77, 1), new byte[0]));
+    void blockingReindexIsTransactional(boolean confirmed) {
+        createIndexedTable(true, 1, 10, 2, 20);
+        corrupt(entries -> entries.remove(entry(20, 2)).put(entry(77, 1), new byte[0]));
         Transaction transaction = db.begin();
         Call<?> commit = db.scheduler.actor("REINDEX").call(() -> {
             db.insert(transaction, 3, 30L);
@@ -342,7 +340,7 @@ class ReindexTest {
             db.journal.acknowledgeAll();
             db.scheduler.runUntilIdle();
             commit.result();
-            assertWhole();
+            assertIndexMatchesRows();
         } else {
             db.journal.reject(db.journal.pendingCsns().get(0));
             db.scheduler.runUntilIdle();
@@ -352,18 +350,17 @@ class ReindexTest {
         db.close();
     }
 
-    /** At each point: the new entries are there, or the old ones and the build goes on. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4})
-    void itIsTakenUpAfterACrash(int turns) {
+    void resumesAfterCrash(int turns) {
         SimulatedFileSystem files = new SimulatedFileSystem();
         db.close();
         db = TestDatabase.onFiles(
                 1, files, DatabaseOptions.defaults(), ONE_ROW_STEPS, name -> name.startsWith("tarn-build"));
-        prepare(true, 1, 10, 2, 20);
+        createIndexedTable(true, 1, 10, 2, 20);
         start();
         for (int i = 0; i < turns; i++) {
-            turn();
+            runBuild();
         }
         db.close();
         db = TestDatabase.onFiles(1, files.crash(7), DatabaseOptions.defaults(), ONE_ROW_STEPS, name -> false);
@@ -372,7 +369,7 @@ class ReindexTest {
             db.scheduler.runUntilIdle();
         }
         assertEquals(1, db.table().indexes().size());
-        assertWhole();
+        assertIndexMatchesRows();
         db.close();
     }
 }

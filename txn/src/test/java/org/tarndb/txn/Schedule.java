@@ -32,15 +32,16 @@ import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 
 /**
- * Writes down a schedule of writers and one online build of index I on T(B), event by event, and checks the oracles after
- * each. The build's thread is held; its moves are made by {@link #step} and {@link #publish} until {@link #finish}.
+ * A fixture for scripting writers and an online build of index I on {@code T (B)}. It checks the invariants after every
+ * event. The build thread is suspended: the test drives the build with {@link #step} and {@link #publish} until
+ * {@link #runBuild} or {@link #finish} releases the thread.
  */
 final class Schedule implements AutoCloseable {
     static final TableName INDEX = new TableName("PUBLIC", "I");
     private static final int SNAPSHOTS = 16;
     private static final BuildOptions ONE_ROW_STEPS = BuildOptions.DEFAULT.withStepRows(1);
 
-    /** A view, and what it showed first: it must show the same for ever (O2). */
+    /** A read snapshot and the rows that it must always return. */
     private record Snapshot(ReadView view, List<List<Object>> rows) {}
 
     final TestDatabase db;
@@ -49,6 +50,7 @@ final class Schedule implements AutoCloseable {
     private int actors;
     private @Nullable Call<IndexBuild> build;
 
+    /** Creates the table with rows given as alternating values of the primary key A and the indexed column B. */
     Schedule(long... pairs) {
         this(ONE_ROW_STEPS, pairs);
     }
@@ -62,7 +64,7 @@ final class Schedule implements AutoCloseable {
         }
     }
 
-    /** A transaction in a thread of its own. */
+    /** A transaction that runs on its own thread. */
     final class Writer {
         final Actor actor = db.scheduler.actor("T" + ++actors);
         final Transaction transaction;
@@ -79,33 +81,33 @@ final class Schedule implements AutoCloseable {
             return call;
         }
 
-        private Writer done(Runnable statement) {
+        private Writer execute(Runnable statement) {
             begin(statement).result();
             return this;
         }
 
         Writer insert(long a, @Nullable Long b) {
-            return done(() -> db.insert(transaction, a, b));
+            return execute(() -> db.insert(transaction, a, b));
         }
 
         Writer update(long a, @Nullable Long b) {
-            return done(() -> assertEquals(1, db.update(transaction, a, b)));
+            return execute(() -> assertEquals(1, db.update(transaction, a, b)));
         }
 
         Writer delete(long a) {
-            return done(() -> assertEquals(1, db.delete(transaction, a)));
+            return execute(() -> assertEquals(1, db.delete(transaction, a)));
         }
 
-        /** A statement that is refused with this code. */
+        /** Asserts that the statement fails with {@code code}. */
         void refused(ErrorCode code, Runnable statement) {
             assertEquals(code, begin(statement).failure(TarnException.class).code());
         }
 
         void rollback() {
-            done(transaction::rollback);
+            execute(transaction::rollback);
         }
 
-        /** Prepares: the commit waits for the journal. */
+        /** Starts the commit and leaves it waiting for the journal. */
         Writer prepare() {
             Call<?> call = actor.call(transaction::commit);
             commit = call;
@@ -122,7 +124,7 @@ final class Schedule implements AutoCloseable {
             check();
         }
 
-        /** Its record, and all before it, is durable. */
+        /** Makes the journal durable up to this commit and asserts that the commit succeeds. */
         void confirm() {
             db.journal.acknowledge(csn);
             db.scheduler.runUntilIdle();
@@ -130,7 +132,7 @@ final class Schedule implements AutoCloseable {
             check();
         }
 
-        /** The journal refuses its record. */
+        /** Makes the journal reject the commit record and asserts that the commit rolls back. */
         void logError() {
             db.journal.reject(csn);
             db.scheduler.runUntilIdle();
@@ -159,12 +161,12 @@ final class Schedule implements AutoCloseable {
         return new Writer(IsolationLevel.READ_COMMITTED);
     }
 
-    /** Registers the index; where something is prepared before it, the registration waits for that. */
+    /** Starts the registration, and confirms it unless it is queued behind another prepared commit. */
     void start(boolean unique) {
         start(TestDatabase.indexOnB(INDEX.name(), unique));
     }
 
-    /** @param spec of the index {@link #INDEX} */
+    /** Starts a build with a custom definition, which must be named {@link #INDEX}. */
     void start(IndexSpec spec) {
         Call<IndexBuild> call = db.scheduler
                 .actor("CREATE INDEX")
@@ -188,13 +190,13 @@ final class Schedule implements AutoCloseable {
         return outcome;
     }
 
-    /** A step during which something else is done, once. */
-    TestBuild.Outcome stepWhile(Runnable meanwhile) {
+    /** Runs a step and calls {@code action} once during its scan. */
+    TestBuild.Outcome stepWhile(Runnable action) {
         boolean[] isDone = {false};
         TestBuild.Outcome outcome = moves.step(() -> {
             if (!isDone[0]) {
                 isDone[0] = true;
-                meanwhile.run();
+                action.run();
             }
         });
         assertTrue(isDone[0], "the step has read rows");
@@ -206,9 +208,9 @@ final class Schedule implements AutoCloseable {
         assertEquals(expected, step());
     }
 
-    /** Makes steps until the cursor stands after the row with this number, counted from 1. */
-    void stepOver(int rows) {
-        for (int i = 0; i < rows; i++) {
+    /** Runs the given number of steps, each of which must succeed. By default a step covers one row. */
+    void stepOver(int count) {
+        for (int i = 0; i < count; i++) {
             step(TestBuild.Outcome.PREPARED);
         }
     }
@@ -231,26 +233,26 @@ final class Schedule implements AutoCloseable {
         return call.result();
     }
 
-    /** Lets the build's thread go on, and the journal say yes to all, until the build is over. */
+    /** Runs the build to its end, confirming all commits. */
     void finish() {
         runBuild();
-        for (int i = 0; i < 100 && !(startDone() && build().isEnded()); i++) {
+        for (int i = 0; i < 100 && !(isRegistered() && build().isEnded()); i++) {
             confirmAll();
             runBuild();
         }
-        assertTrue(build().isEnded(), "the build is over: " + build().status());
+        assertTrue(build().isEnded(), "the build must end: " + build().status());
         check();
     }
 
-    private boolean startDone() {
+    private boolean isRegistered() {
         Call<IndexBuild> call = build;
         return call != null && call.isDone();
     }
 
-    /** Lets the build's thread go on until it waits. */
+    /** Releases the build thread and runs it until it blocks. */
     void runBuild() {
         db.scheduler.runUntilIdle();
-        if (startDone()) {
+        if (isRegistered()) {
             Actor thread = db.scheduler.background("tarn-build");
             thread.unhold();
             db.scheduler.runUntilIdle();
@@ -263,15 +265,15 @@ final class Schedule implements AutoCloseable {
         assertEquals(phase, build().status().phase(), () -> build().status().toString());
     }
 
-    /** The build succeeds and the index is what the rows say. */
+    /** Finishes the build and asserts that it succeeds with an index that matches the table. */
     void finishDone() {
         finishWith(BuildPhase.DONE);
         Set<String> expected = new TreeSet<>();
         db.rows().forEach((a, b) -> expected.add("(" + (b.equals("NULL") ? null : b) + ", " + a + ")"));
-        assertEquals(expected, db.entries(INDEX.name()), "O1: the index has what the rows say");
+        assertEquals(expected, db.entries(INDEX.name()), "the index must match the rows");
     }
 
-    /** The build fails for a duplicate, naming the key, and leaves no index behind. */
+    /** Finishes the build and asserts that it reports the duplicate {@code key} and removes the index. */
     void finishFailed(long key) {
         finishWith(BuildPhase.FAILED);
         String error = build().status().error();
@@ -288,7 +290,7 @@ final class Schedule implements AutoCloseable {
         assertEquals(expected, db.rows());
     }
 
-    /** Oracles O1 to O3; a snapshot of this moment is compared from now on. */
+    /** Checks the invariants and the recent read snapshots, and adds a snapshot of the current version. */
     void check() {
         db.checkInvariants();
         ReadView now = db.database.confirmed();
@@ -304,7 +306,7 @@ final class Schedule implements AutoCloseable {
         }
     }
 
-    /** Oracle O2: an index scan gives what a full scan, sorted, gives. */
+    /** Checks that a scan of each public index equals a sorted table scan. */
     static void checkIndexScans(ReadView view) {
         for (TableDef table : view.catalog().tables()) {
             for (IndexDef index : table.indexes()) {
@@ -312,20 +314,20 @@ final class Schedule implements AutoCloseable {
                     assertEquals(
                             computedOrder(view.table(table), index),
                             scan(view.table(table), index),
-                            "O2: scan of " + index.name());
+                            "scan of " + index.name());
                 } else if (index.isPublic()) {
                     List<List<Object>> expected = scan(view.table(table), null);
                     expected.sort(Comparator.comparing(
                                     (List<Object> row) -> row.get(1).equals("NULL"))
                             .thenComparing(row -> row.get(1).equals("NULL") ? 0L : (Long) row.get(1))
                             .thenComparing(row -> (Long) row.get(0)));
-                    assertEquals(expected, scan(view.table(table), index), "O2: scan of " + index.name());
+                    assertEquals(expected, scan(view.table(table), index), "scan of " + index.name());
                 }
             }
         }
     }
 
-    /** The rows that have an entry in the index, in the order of the entries. */
+    /** Returns the rows that an expression or partial index should contain, in index order. */
     private static List<List<Object>> computedOrder(TableView table, IndexDef index) {
         Map<byte[], List<Object>> rows = new TreeMap<>(Arrays::compareUnsigned);
         for (RowCursor cursor = table.scan(KeyRange.all(), false); cursor.next(); ) {
@@ -342,7 +344,7 @@ final class Schedule implements AutoCloseable {
         return table == null ? List.of() : scan(view.table(table), null);
     }
 
-    /** Rows of a table (A, B), by key or in the order of an index. */
+    /** Returns the (A, B) rows in index order, or in primary key order if {@code index} is null. */
     static List<List<Object>> scan(TableView table, @Nullable IndexDef index) {
         RowCursor cursor = index == null ? table.scan(KeyRange.all(), false) : table.scan(index, KeyRange.all(), false);
         List<List<Object>> rows = new ArrayList<>();

@@ -26,7 +26,7 @@ import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
 
-/** Changes of the schema that meet one that is prepared and not confirmed, and those that do not meet. */
+/** Tests that DDL waits for the outcome of conflicting prepared DDL, and that unrelated DDL does not wait. */
 class SchemaFatesTest {
     private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT);
 
@@ -52,7 +52,7 @@ class SchemaFatesTest {
                 List.of());
     }
 
-    /** One change of the schema, by name. */
+    /** A DDL statement. */
     private interface Ddl {
         void run(TestDatabase db, StatementScope scope);
     }
@@ -115,7 +115,7 @@ class SchemaFatesTest {
         });
     }
 
-    /** Runs it and commits, in a thread of its own. */
+    /** Runs and commits the statement on a new thread. */
     private Call<Integer> start(String thread, Ddl change) {
         Transaction transaction = db.begin();
         return db.scheduler.actor(thread).call(() -> {
@@ -129,7 +129,9 @@ class SchemaFatesTest {
         });
     }
 
-    /** {what is there, what is prepared, what it decides about, the error if the prepared one is confirmed}. */
+    /**
+     * Returns cases of: label, setup, prepared DDL, conflicting DDL, and its error if the prepared DDL is confirmed.
+     */
     static Stream<Arguments> meetings() {
         return Stream.of(
                 Arguments.of(
@@ -139,7 +141,7 @@ class SchemaFatesTest {
                         createTable("PUBLIC", "U"),
                         ErrorCode.DUPLICATE_TABLE),
                 Arguments.of(
-                        "table of a renamed one's new name",
+                        "rename to the name of a new table",
                         createTable("PUBLIC", "V"),
                         createTable("PUBLIC", "U"),
                         renameTable("V", "U"),
@@ -176,7 +178,8 @@ class SchemaFatesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("meetings")
-    void whatIsOnlyPreparedDecidesNothing(String what, @Nullable Ddl before, Ddl prepared, Ddl later, ErrorCode error) {
+    void conflictingDdlFailsOnlyAfterFirstIsConfirmed(
+            String label, @Nullable Ddl before, Ddl prepared, Ddl later, ErrorCode error) {
         if (before != null) {
             commit(before);
         }
@@ -191,7 +194,8 @@ class SchemaFatesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("meetings")
-    void whatIsRolledBackDecidesNothing(String what, @Nullable Ddl before, Ddl prepared, Ddl later, ErrorCode error) {
+    void conflictingDdlCanBeRetriedAfterFirstRollsBack(
+            String label, @Nullable Ddl before, Ddl prepared, Ddl later, ErrorCode error) {
         if (before != null) {
             commit(before);
         }
@@ -201,7 +205,7 @@ class SchemaFatesTest {
         db.scheduler.runUntilIdle();
         assertEquals(
                 ErrorCode.COMMIT_ROLLED_BACK, first.failure(TarnException.class).code());
-        // It read what was rolled back, and is run again.
+        // The second transaction read the rolled-back version, so it must be retried.
         assertEquals(
                 ErrorCode.DEPENDENCY_ROLLED_BACK,
                 second.failure(TarnException.class).code());
@@ -211,7 +215,6 @@ class SchemaFatesTest {
         again.result();
     }
 
-    /** All in progress at the same time, each with its locks; then all commit. */
     @Test
     void changesOfDifferentObjectsNeverWait() {
         commit(createSchema("OLD"), createTable("PUBLIC", "A"), createTable("PUBLIC", "B"), createIndex("I"));
@@ -249,9 +252,8 @@ class SchemaFatesTest {
         assertEquals(1, db.rows().size());
     }
 
-    /** The writer of a table keeps others from dropping it, and no one else. */
     @Test
-    void dropOfATableWaitsForItsWritersAlone() {
+    void dropTableWaitsOnlyForWritersOfThatTable() {
         commit(createTable("PUBLIC", "A"));
         Transaction writer = db.begin();
         db.insert(writer, 1, 1L);

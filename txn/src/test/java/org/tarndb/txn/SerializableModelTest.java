@@ -34,16 +34,16 @@ import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 
 /**
- * Random interleaved SERIALIZABLE transactions in one thread, against plain maps. Two things are checked: those that
- * commit would have read the same had they run one after the other in the order of their commits, by running them again
- * on a map; and those that fail had read something that others have changed, by comparing what was read with the maps.
+ * Interleaves random {@code SERIALIZABLE} transactions on one thread. Committed transactions must read the same values
+ * when replayed serially in commit order. A transaction may fail only if another one changed data that it read or
+ * wrote.
  */
 class SerializableModelTest {
     private static final int KEYS = 24;
     private static final int VALUES = 6;
     private static final int EVENTS = 80;
 
-    /** A row of the model; like the database's, compared by reference. */
+    /** A model row. Rows are compared by identity, as in the engine. */
     private static final class Row {
         final long a;
         final long b;
@@ -54,15 +54,15 @@ class SerializableModelTest {
         }
     }
 
-    /** What was read: of the rows by A, or of the index by B (with A where the read has ended early). */
+    /** A range read by primary key or through the index. A scan that hit its limit covers only the part it read. */
     private record Read(boolean byIndex, Place from, Place to, boolean descending, int limit, List<String> result) {
         boolean covers(Row row) {
-            Place place = Place.of(byIndex, row);
-            return place.compareTo(from) >= 0 && place.compareTo(to) <= 0;
+            Place position = Place.of(byIndex, row);
+            return position.compareTo(from) >= 0 && position.compareTo(to) <= 0;
         }
     }
 
-    /** A place in the order of a scan. */
+    /** A position in scan order. For primary key scans, {@code b} is 0. */
     private record Place(long b, long a) implements Comparable<Place> {
         static Place of(boolean byIndex, Row row) {
             return new Place(byIndex ? row.b : 0, row.a);
@@ -76,7 +76,7 @@ class SerializableModelTest {
 
     private record Write(long a, @Nullable Row row) {}
 
-    /** A transaction with the model's idea of it. */
+    /** A real transaction with its expected snapshot, reads and writes. */
     private final class Running {
         final Transaction transaction = database.begin(IsolationLevel.SERIALIZABLE, false);
 
@@ -100,7 +100,7 @@ class SerializableModelTest {
             return seen;
         }
 
-        /** Whether something read has changed between the snapshot and what is committed now. */
+        /** Returns whether any range that was read has changed since the snapshot. */
         boolean conflicts() {
             for (long a = 0; a < KEYS; a++) {
                 Row before = snapshot().get(a);
@@ -119,7 +119,7 @@ class SerializableModelTest {
 
     private final Database database = Database.openInMemory("model", Env.system(), DatabaseOptions.defaults());
     private final NavigableMap<Long, Row> committed = new TreeMap<>();
-    /** What was committed, replayed in order. */
+    /** The result of replaying the committed transactions serially. */
     private final NavigableMap<Long, Row> serial = new TreeMap<>();
 
     private final List<Running> running = new ArrayList<>();
@@ -141,14 +141,14 @@ class SerializableModelTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void committedTransactionsAreSerialAndOthersFailForAReason(long seed) {
+    void commitsAreSerializableAndFailuresAreJustified(long seed) {
         random = new Random(seed);
         createTable();
         try {
             for (int i = 0; i < EVENTS; i++) {
                 event();
             }
-            running.forEach(each -> each.transaction.rollback());
+            running.forEach(t -> t.transaction.rollback());
             assertTrue(commits > 0);
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
@@ -222,7 +222,7 @@ class SerializableModelTest {
         byte[] found = t.transaction.view().table(table()).get(key(a));
         assertEquals(text(expected), found == null ? "none" : text(found), "get " + a);
         if (!t.own.containsKey(a)) {
-            note(
+            recordRead(
                     t,
                     new Read(
                             false,
@@ -234,7 +234,7 @@ class SerializableModelTest {
         }
     }
 
-    private static void note(Running t, Read read) {
+    private static void recordRead(Running t, Read read) {
         t.reads.add(read);
         t.history.add(read);
     }
@@ -247,18 +247,18 @@ class SerializableModelTest {
         int limit = random.nextBoolean() ? Integer.MAX_VALUE : 1 + random.nextInt(3);
         Place from = byIndex ? new Place(low, 0) : new Place(0, low);
         Place to = byIndex ? new Place(high, KEYS) : new Place(0, high);
-        Read wanted = new Read(byIndex, from, to, descending, limit, List.of());
-        List<Row> expected = run(wanted, t.seen());
+        Read request = new Read(byIndex, from, to, descending, limit, List.of());
+        List<Row> expected = run(request, t.seen());
         assertEquals(
                 expected.stream().map(SerializableModelTest::text).toList(),
-                scan(t, wanted, low, high),
-                wanted::toString);
+                scan(t, request, low, high),
+                request::toString);
         if (expected.size() == limit) {
             Place last = Place.of(byIndex, expected.get(limit - 1));
             from = descending ? last : from;
             to = descending ? to : last;
         }
-        note(
+        recordRead(
                 t,
                 new Read(
                         byIndex,
@@ -269,7 +269,7 @@ class SerializableModelTest {
                         expected.stream().map(SerializableModelTest::text).toList()));
     }
 
-    /** What a read gives on plain rows. */
+    /** Evaluates a read against model rows. */
     private static List<Row> run(Read read, Map<Long, Row> rows) {
         TreeMap<Place, Row> ordered = new TreeMap<>();
         rows.values().forEach(row -> {
@@ -281,24 +281,24 @@ class SerializableModelTest {
                 .values().stream().limit(read.limit).toList();
     }
 
-    private List<String> scan(Running t, Read wanted, long low, long high) {
+    private List<String> scan(Running t, Read request, long low, long high) {
         TableView view = t.transaction.view().table(table());
         RowCursor cursor;
-        if (wanted.byIndex) {
+        if (request.byIndex) {
             byte[] from = table().indexCodec(index()).encode(low);
             byte[] to = KeyRange.successorOfPrefix(table().indexCodec(index()).encode(high));
-            cursor = view.scan(index(), new KeyRange(from, true, to, false), wanted.descending);
+            cursor = view.scan(index(), new KeyRange(from, true, to, false), request.descending);
         } else {
-            cursor = view.scan(new KeyRange(key(low), true, key(high), true), wanted.descending);
+            cursor = view.scan(new KeyRange(key(low), true, key(high), true), request.descending);
         }
         List<String> rows = new ArrayList<>();
-        while (rows.size() < wanted.limit && cursor.next()) {
+        while (rows.size() < request.limit && cursor.next()) {
             rows.add(text(cursor.row()));
         }
         return rows;
     }
 
-    /** An insertion, an update or a deletion of a key that no other transaction has locked. */
+    /** Inserts, updates or deletes a random row unless another transaction has locked it. */
     private void write(Running t) {
         long a = random.nextInt(KEYS);
         if (running.stream().anyMatch(other -> other != t && other.own.containsKey(a))) {
@@ -307,7 +307,7 @@ class SerializableModelTest {
         Row old = t.seen().get(a);
         boolean changedSince = !t.own.containsKey(a) && t.snapshot().get(a) != committed.get(a);
         if (old != null && !t.own.containsKey(a)) {
-            note(t, new Read(false, new Place(0, a), new Place(0, a), false, 1, List.of(text(old))));
+            recordRead(t, new Read(false, new Place(0, a), new Place(0, a), false, 1, List.of(text(old))));
         }
         Row row = old != null && random.nextInt(3) == 0 ? null : new Row(a, random.nextInt(VALUES));
         Runnable statement = () -> t.transaction.execute("write " + a, Cancellation.never(), scope -> {
@@ -353,12 +353,12 @@ class SerializableModelTest {
         }
     }
 
-    /** Runs it once more, after those committed before it: it must read what it has read. */
+    /** Replays the transaction after all earlier commits and checks that its reads return the same results. */
     private void replay(Running t) {
-        for (Object each : t.history) {
-            if (each instanceof Write write) {
+        for (Object operation : t.history) {
+            if (operation instanceof Write write) {
                 apply(serial, write.a, write.row);
-            } else if (each instanceof Read read) {
+            } else if (operation instanceof Read read) {
                 assertEquals(
                         read.result,
                         run(read, serial).stream()
@@ -366,7 +366,7 @@ class SerializableModelTest {
                                 .toList(),
                         read::toString);
             } else {
-                fail("what is " + each);
+                fail("unknown operation: " + operation);
             }
         }
         t.own.forEach((a, row) -> apply(committed, a, row));

@@ -29,9 +29,9 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 
-/** SERIALIZABLE, case by case: what is read, what makes a transaction fail, and what does not. */
+/** Tests which reads cause a {@code SERIALIZABLE} transaction to fail and which do not. */
 class SerializableTest {
-    /** More than are looked at one by one when reads are validated, and applied under the commit latch. */
+    /** A row count above the thresholds for row-by-row validation and for applying changes under the commit latch. */
     private static final int MANY = 1000;
 
     private static final TableName INDEX = new TableName("PUBLIC", "I");
@@ -45,7 +45,7 @@ class SerializableTest {
         db.close();
     }
 
-    /** Has an index on B. Rows: (0, 0), (10, 1), (20, 2)... up to (90, 9). */
+    /** Creates an index on B and inserts the rows (0, 0), (10, 1), ..., (90, 9). */
     private void load(boolean unique) {
         execute(scope -> scope.createIndex(db.table(), TestDatabase.indexOnB(INDEX.name(), unique)));
         for (long i = 0; i < 10; i++) {
@@ -69,11 +69,11 @@ class SerializableTest {
         db.run("commit", transaction::commit);
     }
 
-    private String fails(Transaction transaction) {
-        return fails(ErrorCode.SERIALIZATION_FAILURE, transaction::commit);
+    private String assertFails(Transaction transaction) {
+        return assertFails(ErrorCode.SERIALIZATION_FAILURE, transaction::commit);
     }
 
-    private static String fails(ErrorCode code, Runnable action) {
+    private static String assertFails(ErrorCode code, Runnable action) {
         TarnException e = assertThrows(TarnException.class, action::run);
         assertEquals(code, e.code(), e::toString);
         String message = e.getMessage();
@@ -123,52 +123,52 @@ class SerializableTest {
         });
     }
 
-    // What conflicts.
+    // Conflicts
 
     @Test
-    void theMessageNamesTheRowAndTheTable() {
+    void errorNamesRowAndTable() {
         load(false);
         Transaction t = serializable();
         view(t).get(db.key(10));
         db.insert(t, 11, 5L);
         update(10, 7);
-        String message = fails(t);
+        String message = assertFails(t);
         assertTrue(message.contains("(A) = (10)") && message.contains("table T"), message);
         assertFalse(t.isActive());
     }
 
     @Test
-    void anAbsentRowIsRead() {
+    void lookupOfMissingRowConflictsWithInsert() {
         load(false);
         Transaction t = serializable();
         view(t).get(db.key(15));
         db.insert(t, 11, 5L);
         insert(15, 1);
-        fails(t);
+        assertFails(t);
     }
 
     @Test
-    void aRowFoundByAnIndexIsReadWithItsOtherColumns() {
+    void indexScanConflictsWithUpdateThatKeepsKey() {
         load(false);
         Transaction t = serializable();
         assertEquals(1, count(view(t).scan(index(), entries(3, 3), false)));
         db.insert(t, 11, 5L);
-        update(30, 3); // a new row with the same entry
-        fails(t);
+        update(30, 3); // Rewrites the row without changing its index entry.
+        assertFails(t);
     }
 
     @Test
-    void aCountReadsAllRows() {
+    void countConflictsWithAnyInsert() {
         load(false);
         Transaction t = serializable();
         assertEquals(10, view(t).count());
         db.insert(t, 11, 5L);
         insert(1000, 1);
-        fails(t);
+        assertFails(t);
     }
 
     @Test
-    void estimatesAreNoReads() {
+    void estimatesDoNotCountAsReads() {
         load(false);
         Transaction t = serializable();
         view(t).estimate();
@@ -181,26 +181,26 @@ class SerializableTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aScanHasReadUpToWhereItCame(boolean descending) {
+    void partialScanCoversOnlyVisitedRange(boolean descending) {
         load(false);
         long inside = descending ? 85 : 5;
         long outside = descending ? 5 : 85;
-        Transaction passes = serializable();
-        Transaction fails = serializable();
-        for (Transaction t : new Transaction[] {passes, fails}) {
+        Transaction winner = serializable();
+        Transaction loser = serializable();
+        for (Transaction t : new Transaction[] {winner, loser}) {
             RowCursor cursor = view(t).scan(KeyRange.all(), descending);
             assertTrue(cursor.next());
             assertTrue(cursor.next());
-            db.insert(t, t == passes ? 41 : 42, 5L);
+            db.insert(t, t == winner ? 41 : 42, 5L);
         }
         insert(outside, 1);
-        commit(passes);
+        commit(winner);
         insert(inside, 1);
-        fails(fails);
+        assertFails(loser);
     }
 
     @Test
-    void manyOpenScansAreNotForgotten() {
+    void tracksManyOpenScans() {
         load(false);
         Transaction t = serializable();
         RowCursor first = view(t).scan(KeyRange.all(), false);
@@ -209,14 +209,14 @@ class SerializableTest {
             RowCursor cursor = view(t).scan(keys(20, 30), false);
             assertTrue(cursor.next());
         }
-        assertTrue(first.next()); // goes on after what it read was put away
+        assertTrue(first.next()); // Continues after the scan's range was merged into the read set.
         db.insert(t, 41, 5L);
         insert(5, 1);
-        fails(t);
+        assertFails(t);
     }
 
     @Test
-    void ownRowsAreNotRead() {
+    void readingOwnWritesDoesNotConflict() {
         load(false);
         Transaction t = serializable();
         db.insert(t, 11, 5L);
@@ -225,7 +225,7 @@ class SerializableTest {
         assertEquals(5L, db.rows().get(11L));
     }
 
-    // What does not.
+    // Non-conflicts
 
     @Test
     void disjointRangesDoNotConflict() {
@@ -241,7 +241,7 @@ class SerializableTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aTransactionThatChangesNothingNeverFails(boolean readOnly) {
+    void transactionWithoutWritesNeverFails(boolean readOnly) {
         load(false);
         Transaction t = db.database.begin(IsolationLevel.SERIALIZABLE, readOnly);
         view(t).get(db.key(10));
@@ -254,7 +254,7 @@ class SerializableTest {
 
     @ParameterizedTest
     @EnumSource
-    void aCascadeDoesNotTouchWhoOnlyReads(IsolationLevel level) {
+    void cascadingRollbackDoesNotAbortReaders(IsolationLevel level) {
         load(false);
         Transaction reader = db.database.begin(level, true);
         byte[] row = view(reader).get(db.key(10));
@@ -272,7 +272,7 @@ class SerializableTest {
         reader.commit();
     }
 
-    // Many changes, and many reads.
+    // Large read and write sets
 
     private void changeMany(long from) {
         execute(scope -> {
@@ -311,16 +311,16 @@ class SerializableTest {
         changeMany(1000);
         update(5000, 77);
         if (read < 3) {
-            String message = fails(t);
+            String message = assertFails(t);
             assertTrue(message.contains("table T"), message);
         } else {
-            assertTrue(fails(t).contains("(B) = (77)"), "the row changed, its entry did not");
+            assertTrue(assertFails(t).contains("(B) = (77)"), "the row changed, its entry did not");
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aLargeTransactionIsValidatedToo(boolean conflict) {
+    void validatesLargeTransaction(boolean conflict) {
         load(false);
         Transaction t = serializable();
         count(view(t).scan(keys(0, 50), false));
@@ -333,7 +333,7 @@ class SerializableTest {
         changeMany(1000);
         if (conflict) {
             insert(7, 7);
-            fails(t);
+            assertFails(t);
         } else {
             commit(t);
             assertEquals(10 + 2 * MANY, db.rows().size());
@@ -341,7 +341,7 @@ class SerializableTest {
     }
 
     @Test
-    void moreReadsThanAreRememberedOneByOneAreStillValidated() {
+    void validatesLargeReadSet() {
         load(false);
         changeMany(1000);
         Transaction t = serializable();
@@ -350,14 +350,14 @@ class SerializableTest {
         }
         db.insert(t, 11, 50L);
         update(1500, 3);
-        fails(t);
+        assertFails(t);
     }
 
-    // The schema.
+    // Schema changes
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anIndexThatWasReadMayBeDropped(boolean rowChanged) {
+    void droppedIndexConflictsOnlyIfTableChanged(boolean rowChanged) {
         load(false);
         Transaction t = serializable();
         count(view(t).scan(index(), entries(3, 3), false));
@@ -367,14 +367,14 @@ class SerializableTest {
         });
         db.insert(t, 11, 50L);
         if (rowChanged) {
-            update(90, 50); // nothing says any more whether it was read
-            fails(t);
+            update(90, 50); // Without the index, any changed row counts as a conflict.
+            assertFails(t);
         } else {
             commit(t);
         }
     }
 
-    /** A table U with the columns of T. */
+    /** Creates table U with the same columns as T. */
     private TableDef createOther() {
         TableName name = new TableName("PUBLIC", "U");
         execute(scope -> scope.createTable(new TableSpec(name, db.table().columns(), List.of(0), "U_PKEY", List.of())));
@@ -383,23 +383,23 @@ class SerializableTest {
         return other;
     }
 
-    /** The rows have other keys, so those of the two versions are of two encodings. */
+    /** The type change re-encodes the primary keys, so keys from the two versions are not comparable. */
     @Test
-    void aTableThatWasReadMayNotGetOtherKeys() {
+    void readConflictsWithKeyTypeChange() {
         TableDef other = createOther();
         execute(scope -> {
-            scope.insert(other, db.row(-1, 1L)); // the old key sorts before the new one
+            scope.insert(other, db.row(-1, 1L)); // The old encoding of -1 sorts before the new one.
             return 0;
         });
         Transaction t = serializable();
         t.view().table(other).get(db.key(-1));
         db.insert(t, 11, 50L);
         execute(scope -> scope.alterTable(other, new TableAlteration.ChangeType(0, SqlType.BIGINT, ZoneOffset.UTC)));
-        assertTrue(fails(t).contains("table U"));
+        assertTrue(assertFails(t).contains("table U"));
     }
 
     @Test
-    void aTableThatWasReadMayNotBeDropped() {
+    void readConflictsWithDropTable() {
         load(false);
         TableDef other = createOther();
         Transaction t = serializable();
@@ -409,22 +409,22 @@ class SerializableTest {
             scope.dropTable(other);
             return 0;
         });
-        assertTrue(fails(t).contains("table U"));
+        assertTrue(assertFails(t).contains("table U"));
     }
 
-    // Keys that are taken.
+    // Duplicate keys
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aTakenKeyThatTheSnapshotDoesNotShowIsASerializationFailure(boolean primary) {
+    void duplicateNewerThanSnapshotIsSerializationFailure(boolean primary) {
         load(true);
-        long taken = 200;
+        long lastKey = 200;
         for (IsolationLevel level : IsolationLevel.values()) {
-            long key = ++taken;
+            long key = ++lastKey;
             Transaction t = db.database.begin(level, false);
             view(t).get(db.key(0));
             insert(key, key);
-            fails(
+            assertFails(
                     level == IsolationLevel.SERIALIZABLE ? ErrorCode.SERIALIZATION_FAILURE : ErrorCode.UNIQUE_VIOLATION,
                     () -> db.insert(t, primary ? key : 300, primary ? 300 : key));
             t.rollback();

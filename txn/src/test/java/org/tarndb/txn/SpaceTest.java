@@ -18,7 +18,7 @@ import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.TableSpec;
 
-/** How much of the disk a database takes. */
+/** Tests that disk usage stays bounded under repeated updates. */
 class SpaceTest {
     private static final int ROWS = 1_000;
     private static final int ROW_BYTES = 1_500;
@@ -50,7 +50,7 @@ class SpaceTest {
         return table;
     }
 
-    /** Writes each row once, some in each transaction. */
+    /** Inserts or updates every row, in small transactions. */
     private void writeAll(Database database, TableDef table) {
         for (int from = 0; from < ROWS; from += ROWS_PER_COMMIT) {
             long first = from;
@@ -71,9 +71,9 @@ class SpaceTest {
         }
     }
 
-    /** Random data, which nothing could make smaller; with the options that everybody gets. */
+    /** Uses incompressible data and the default options. */
     @Test
-    void updatedAHundredTimesOverItStaysWithinThreeTimesItsLiveSize() {
+    void diskUsageStaysWithinThreeTimesLiveData() {
         MeasuredFiles files = new MeasuredFiles(new SimulatedFileSystem());
         try (DeterministicScheduler scheduler = new DeterministicScheduler(3)) {
             Env env = new Env(files, scheduler, scheduler, scheduler, random::nextLong);
@@ -85,14 +85,14 @@ class SpaceTest {
                     writeAll(database, table);
                     return 0;
                 }));
-                long most = files.takeMostBytes();
-                assertTrue(most <= 3 * LIVE_BYTES, "round " + round + ": " + most + " bytes for " + LIVE_BYTES);
+                long peak = files.takeMostBytes();
+                assertTrue(peak <= 3 * LIVE_BYTES, "round " + round + ": " + peak + " bytes for " + LIVE_BYTES);
             }
             run(scheduler, writer.call(() -> {
                 database.close();
                 return 0;
             }));
-            assertTrue(files.totalBytes() >= LIVE_BYTES, "all is measured");
+            assertTrue(files.totalBytes() >= LIVE_BYTES, "the measurement must include all live data");
             assertTrue(files.totalBytes() <= 2 * LIVE_BYTES, () -> files.totalBytes() + " bytes at rest");
         }
     }

@@ -31,10 +31,10 @@ import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.BuildStatus;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
-/** Builds whose sort does not fit its memory, and disks that fail under them. */
+/** Tests builds whose sort spills to temporary files, including disk failures. */
 class SpillingBuildTest {
     private static final int ROWS = 2_000;
-    private static final int FEW_BYTES = 4 << 10;
+    private static final int SORT_MEMORY_BYTES = 4 << 10;
     private static final Path TEMPORARY = TestDatabase.DIRECTORY.resolve("tmp");
 
     private final SimulatedFileSystem files = new SimulatedFileSystem();
@@ -45,7 +45,7 @@ class SpillingBuildTest {
                 1,
                 files,
                 DatabaseOptions.defaults(),
-                BuildOptions.DEFAULT.withSortMemoryBytes(FEW_BYTES),
+                BuildOptions.DEFAULT.withSortMemoryBytes(SORT_MEMORY_BYTES),
                 name -> false);
     }
 
@@ -55,7 +55,7 @@ class SpillingBuildTest {
         db.close();
     }
 
-    /** Rows in the order of A are in none in the order of B. */
+    /** Inserts rows whose B values are a permutation of their primary keys. */
     private void load() {
         List<Object[]> rows = LongStream.range(0, ROWS)
                 .mapToObj(a -> new Object[] {a, a * 7_919 % ROWS})
@@ -77,7 +77,7 @@ class SpillingBuildTest {
         return build;
     }
 
-    private void assertExact() {
+    private void assertIndexMatchesRows() {
         assertEquals(ROWS, db.entries("I").size());
         DatabaseVersion version = db.database.confirmedVersion();
         TableCheck.check(version, db.table(), Cancellation.never())
@@ -86,16 +86,16 @@ class SpillingBuildTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anIndexIsExactWhenItsSortHasSpilled(boolean unique) {
+    void buildsCorrectIndexAfterSpilling(boolean unique) {
         load();
         BuildStatus ended = build(unique).status();
         assertEquals(BuildPhase.DONE, ended.phase());
         assertTrue(ended.pace().spilledBytes() >= ROWS * Long.BYTES, ended::toString);
-        assertExact();
+        assertIndexMatchesRows();
     }
 
     @Test
-    void aDuplicateIsFoundAmongEntriesThatWereSpilled() {
+    void detectsDuplicateAmongSpilledEntries() {
         load();
         db.load(ROWS, 1_234L);
         IndexBuild build = build(true);
@@ -105,10 +105,9 @@ class SpillingBuildTest {
         assertFalse(db.indexExists("I"));
     }
 
-    /** The build fails, and the database goes on; with room again the index can be made. */
     @ParameterizedTest
     @ValueSource(ints = {0, 3, 20})
-    void aFullDiskEndsTheBuildAlone(int passing) {
+    void fullDiskFailsOnlyTheBuild(int passing) {
         load();
         files.fail(Operation.WRITE, TEMPORARY + "/*", passing, SimulatedFileSystem.ALWAYS, Fault.DISK_FULL);
         IndexBuild build = build(true);
@@ -124,14 +123,14 @@ class SpillingBuildTest {
         });
         files.heal();
         assertEquals(BuildPhase.DONE, build(true).status().phase());
-        assertExact();
+        assertIndexMatchesRows();
     }
 
-    /** Why it failed, or null. */
+    /** Runs a blocking {@code CREATE INDEX} and returns its error, or null if it succeeded. */
     private @Nullable TarnException createIndex(String name) {
         TarnException[] failure = new TarnException[1];
         IndexSpec spec = TestDatabase.indexOnB(name, true)
-                .withOptions(new TreeMap<>(Map.of(IndexOption.MEMORY.name(), String.valueOf(FEW_BYTES))));
+                .withOptions(new TreeMap<>(Map.of(IndexOption.MEMORY.name(), String.valueOf(SORT_MEMORY_BYTES))));
         db.run("create index", () -> {
             Transaction transaction = db.begin();
             try {
@@ -147,7 +146,7 @@ class SpillingBuildTest {
     }
 
     @Test
-    void aStatementSpillsToo() {
+    void blockingCreateIndexSpills() {
         load();
         files.fail(Operation.WRITE, TEMPORARY + "/*", 5, SimulatedFileSystem.ALWAYS, Fault.DISK_FULL);
         TarnException error = createIndex("I");
@@ -155,35 +154,34 @@ class SpillingBuildTest {
         assertEquals(List.of(), temporaryFiles());
         files.heal();
         assertNull(createIndex("I"));
-        assertExact();
+        assertIndexMatchesRows();
         assertEquals(List.of(), temporaryFiles());
     }
 
-    /** It fails neither a build nor an opening, which tells of it, nor a build after that. */
     @Test
-    void aFileThatCannotBeDeletedFailsNothing() {
+    void undeletableTemporaryFileOnlyCausesWarning() {
         load();
         files.fail(Operation.DELETE, TEMPORARY + "/*", 0, SimulatedFileSystem.ALWAYS, Fault.IO_ERROR);
-        assertEquals(BuildPhase.DONE, leavingBuild("I").status().phase());
-        assertExact();
+        assertEquals(BuildPhase.DONE, buildAllowingLeftovers("I").status().phase());
+        assertIndexMatchesRows();
         assertNull(createIndex("J"));
-        List<Path> left = temporaryFiles();
-        assertFalse(left.isEmpty());
+        List<Path> leftovers = temporaryFiles();
+        assertFalse(leftovers.isEmpty());
         close();
         db = open();
-        assertEquals(left, temporaryFiles());
-        assertEquals(left.size(), db.database.notes().size());
-        assertTrue(db.database.notes().get(0).contains(left.get(0).toString()), db.database.notes()::toString);
-        assertEquals(BuildPhase.DONE, leavingBuild("K").status().phase());
+        assertEquals(leftovers, temporaryFiles());
+        assertEquals(leftovers.size(), db.database.notes().size());
+        assertTrue(db.database.notes().get(0).contains(leftovers.get(0).toString()), db.database.notes()::toString);
+        assertEquals(BuildPhase.DONE, buildAllowingLeftovers("K").status().phase());
         files.heal();
         close();
         db = open();
         assertEquals(List.of(), temporaryFiles());
         assertEquals(List.of(), db.database.notes());
-        assertExact();
+        assertIndexMatchesRows();
     }
 
-    private IndexBuild leavingBuild(String name) {
+    private IndexBuild buildAllowingLeftovers(String name) {
         IndexBuild build = db.startBuild(name, true);
         db.scheduler.runUntilIdle();
         assertTrue(build.isEnded());
@@ -191,7 +189,7 @@ class SpillingBuildTest {
     }
 
     @Test
-    void anOpeningDeletesWhatACrashLeft() {
+    void openDeletesLeftoverTemporaryFiles() {
         close();
         files.createDirectories(TEMPORARY);
         files.setContents(TEMPORARY.resolve("7.sort"), new byte[10]);

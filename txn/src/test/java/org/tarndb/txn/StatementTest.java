@@ -25,7 +25,7 @@ import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.view.RowCursor;
 
-/** Statements: atomic, checked for uniqueness at their end, undone by savepoints; and changes of the schema. */
+/** Tests statement atomicity, end-of-statement uniqueness checks, savepoints and transactional DDL. */
 class StatementTest {
     private static final TableName U = new TableName("PUBLIC", "U");
 
@@ -67,7 +67,7 @@ class StatementTest {
         return e;
     }
 
-    /** One statement that changes B, or A, of all rows, in the order of A. */
+    /** Updates all rows in primary key order in a single statement and returns the row count. */
     private int updateAll(Transaction t, LongUnaryOperator newA, LongUnaryOperator newB) {
         return run(t, statement -> {
             RowCursor rows = statement.view().table(db.table()).scan(KeyRange.all(), false);
@@ -85,7 +85,7 @@ class StatementTest {
     // Statements
 
     @Test
-    void statementThatFailsAtItsLastRowLeavesNothing() {
+    void failureAtLastRowUndoesWholeStatement() {
         db.load(5, 50);
         Transaction t = db.begin();
         db.insert(t, 1, 10L);
@@ -102,7 +102,7 @@ class StatementTest {
     }
 
     @Test
-    void statementOfTheSameKeyTwiceFails() {
+    void rejectsDuplicateKeyWithinStatement() {
         Transaction t = db.begin();
         assertFails(
                 ErrorCode.UNIQUE_VIOLATION,
@@ -171,7 +171,7 @@ class StatementTest {
     }
 
     @Test
-    void savepointFreesUniqueKeysForItsOwnTransactionAlone() {
+    void rollbackToSavepointFreesUniqueKeysButKeepsLocks() {
         db.load(1, 1);
         uniqueIndex();
         Transaction t = db.begin();
@@ -194,13 +194,13 @@ class StatementTest {
     }
 
     @Test
-    void savepointOfAnotherTransactionIsRefused() {
+    void rejectsSavepointOfAnotherTransaction() {
         Savepoint foreign = db.begin().savepoint();
         assertFails(ErrorCode.INVALID_SAVEPOINT, () -> db.begin().rollbackTo(foreign));
     }
 
     @Test
-    void insertWaitsForTheFateOfAKeyInProgress() {
+    void insertWaitsForConcurrentInsertOfSameKey() {
         Transaction first = db.begin();
         db.insert(first, 1, 1L);
         Transaction second = db.begin();
@@ -214,14 +214,14 @@ class StatementTest {
     }
 
     @Test
-    void readOnlyTransactionWritesNothing() {
+    void readOnlyTransactionRejectsWrites() {
         Transaction t = db.database.begin(IsolationLevel.READ_COMMITTED, true);
         assertFails(ErrorCode.READ_ONLY_TRANSACTION, () -> db.insert(t, 1, 1L));
         t.commit();
         assertFails(ErrorCode.NO_ACTIVE_TRANSACTION, t::commit);
     }
 
-    // The schema
+    // DDL
 
     private static TableDef createTable(Transaction t, TableName name, List<Integer> primaryKey) {
         return run(
@@ -235,7 +235,7 @@ class StatementTest {
     }
 
     @Test
-    void rowsWithoutPrimaryKeyMayBeEqualAndKeepApart() {
+    void tableWithoutPrimaryKeyKeepsIdenticalRows() {
         Transaction t = db.begin();
         TableDef table = createTable(t, U, List.of());
         byte[] row = table.layout().encode(new Object[] {7L});
@@ -279,7 +279,7 @@ class StatementTest {
     }
 
     @Test
-    void schemaChangesOfDifferentObjectsDoNotMeet() {
+    void createTableBlocksOnlyOnSameName() {
         Transaction t1 = db.begin();
         Transaction t2 = db.begin();
         createTable(t1, U, List.of(0));
@@ -302,7 +302,7 @@ class StatementTest {
     }
 
     @Test
-    void droppedTableWaitsForItsWritersAndRefusesLaterOnes() {
+    void dropTableWaitsForWritersAndRejectsLaterOnes() {
         db.load(1, 10);
         TableDef table = db.table();
         Transaction writer = db.begin();
@@ -334,7 +334,7 @@ class StatementTest {
     }
 
     @Test
-    void indexMadeInATransactionHasItsOwnChanges() {
+    void createIndexIncludesOwnChanges() {
         db.load(1, 1, 2, 2);
         Transaction t = db.begin();
         db.update(t, 1, 10L);
@@ -348,7 +348,7 @@ class StatementTest {
     }
 
     @Test
-    void uniqueIndexMadeInATransactionMeetsDuplicatesOfItsOwn() {
+    void createUniqueIndexDetectsOwnDuplicates() {
         db.load(1, 1, 2, 2);
         Transaction t = db.begin();
         db.insert(t, 3, 1L);
@@ -362,7 +362,7 @@ class StatementTest {
     }
 
     @Test
-    void indexMadeInATransactionResolvesDuplicatesOfItsOwn() {
+    void createUniqueIndexIgnoresDuplicateDeletedInSameTransaction() {
         db.load(1, 7, 2, 7);
         Transaction t = db.begin();
         db.delete(t, 2);
@@ -372,7 +372,7 @@ class StatementTest {
     }
 
     @Test
-    void indexMadeInATransactionWaitsForWritersAndForPreparedRows() {
+    void createIndexWaitsForWritersAndPreparedCommits() {
         db.load(1, 1);
         Transaction writer = db.begin();
         db.insert(writer, 2, 1L);
@@ -387,7 +387,7 @@ class StatementTest {
         db.journal.reject(db.journal.pendingCsns().get(0));
         db.scheduler.runUntilIdle();
         commit.failure(TarnException.class);
-        // It waited on the tip that rolled back, so it has to run again.
+        // The transaction depends on the rolled-back version, so the statement or the commit must fail.
         Throwable failure = create.failure();
         if (failure == null) {
             assertFails(ErrorCode.DEPENDENCY_ROLLED_BACK, ddl::commit);

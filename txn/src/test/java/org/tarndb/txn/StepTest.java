@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.txn.Schedule.Writer;
 import org.tarndb.txn.indexbuild.BuildOptions;
 
-/** Writers that change rows while a step is being made of them: the step is brought up to the tip before it counts. */
+/** Tests that a build step catches up with changes made during its scan. */
 class StepTest {
     private static final long[] ROWS = {2, 20, 4, 40, 6, 60, 8, 80};
 
@@ -22,7 +22,7 @@ class StepTest {
         return BuildOptions.DEFAULT.withStepRows(rows);
     }
 
-    /** Every kind of change in the step, left of it and right of it. */
+    /** Inserts, updates and deletes rows across the whole key range. */
     private static Writer changes(Schedule s) {
         return s.writer()
                 .insert(1, 10L)
@@ -37,7 +37,7 @@ class StepTest {
 
     @ParameterizedTest
     @CsvSource({"1, false", "1, true", "2, false", "2, true", "3, true", "100, false", "100, true"})
-    void changesDuringAnyStep(long stepRows, boolean unique) {
+    void appliesChangesMadeDuringAnyStep(long stepRows, boolean unique) {
         for (int stepsBefore = 0; stepsBefore * stepRows < 4; stepsBefore++) {
             for (String fate : new String[] {"confirmed", "prepared, confirmed", "log error", "in progress"}) {
                 run(stepRows, unique, stepsBefore, fate);
@@ -77,10 +77,9 @@ class StepTest {
         }
     }
 
-    /** What rolls back was in the version that the step was made from. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void cascadeDuringAStep(boolean unique) {
+    void catchesUpWhenScannedVersionRollsBack(boolean unique) {
         try (Schedule s = new Schedule(steps(100), ROWS)) {
             s.start(unique);
             Writer t = changes(s).prepare();
@@ -91,12 +90,12 @@ class StepTest {
     }
 
     @Test
-    void cascadeOfTheStepBeforeDuringAStep() {
+    void retriesWhenPreviousStepRollsBack() {
         try (Schedule s = new Schedule(steps(2), ROWS)) {
             s.start(true);
             Writer t = changes(s).prepare();
             s.step(PREPARED);
-            assertEquals(AGAIN, s.stepWhile(t::logError), "the cursor it began from is gone");
+            assertEquals(AGAIN, s.stepWhile(t::logError), "the step's starting cursor was rolled back");
             s.finishDone();
             s.assertRows(2, 20, 4, 40, 6, 60, 8, 80);
         }
@@ -104,7 +103,7 @@ class StepTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void duplicateComesUpDuringTheStep(boolean confirmed) {
+    void waitsForDuplicatePreparedDuringStep(boolean confirmed) {
         try (Schedule s = new Schedule(steps(100), ROWS)) {
             s.start(true);
             Writer[] t = new Writer[1];
@@ -122,7 +121,7 @@ class StepTest {
     }
 
     @Test
-    void confirmedDuplicateComesUpDuringTheStep() {
+    void failsOnDuplicateConfirmedDuringStep() {
         try (Schedule s = new Schedule(steps(100), ROWS)) {
             s.start(true);
             assertEquals(
@@ -134,7 +133,7 @@ class StepTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"confirmed", "prepared, confirmed", "log error"})
-    void duplicateGoesAwayDuringTheStep(String fate) {
+    void ignoresDuplicateRepairedDuringStep(String fate) {
         try (Schedule s = new Schedule(steps(100), 1, 7, 2, 7, 3, 30)) {
             s.start(true);
             Writer[] t = new Writer[1];
@@ -154,9 +153,8 @@ class StepTest {
         }
     }
 
-    /** D9 while the step is made: one transaction frees a key and sets it on another row. */
     @Test
-    void keysChangePlacesDuringTheStep() {
+    void allowsKeySwapDuringStep() {
         try (Schedule s = new Schedule(steps(100), ROWS)) {
             s.start(true);
             assertEquals(
@@ -172,10 +170,10 @@ class StepTest {
         }
     }
 
-    /** More changes than are applied under the latch: rounds outside it come first. */
+    /** Uses backlog sizes around the threshold at which a catch-up round precedes the installation. */
     @ParameterizedTest
     @ValueSource(ints = {63, 64, 65, 300})
-    void manyChangesDuringTheStep(int changes) {
+    void catchesUpWithLargeBacklog(int changes) {
         try (Schedule s = new Schedule(steps(1_000), ROWS)) {
             s.start(true);
             s.stepWhile(() -> {

@@ -43,8 +43,8 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
 /**
- * A database on a controlled journal, or on simulated files, and a deterministic scheduler, with one table {@code T (A INTEGER PRIMARY KEY, B
- * INTEGER)}: a row {a, b} has primary key a and indexed value b, as in the scenarios of docs/online-index.md.
+ * A test database that runs on a deterministic scheduler, with either a test-controlled journal or simulated files. By
+ * default it has one table, {@code T (A INTEGER PRIMARY KEY, B INTEGER)}.
  */
 public final class TestDatabase implements AutoCloseable {
     public static final Path DIRECTORY = Path.of("/db").toAbsolutePath();
@@ -54,7 +54,7 @@ public final class TestDatabase implements AutoCloseable {
     public final DeterministicScheduler scheduler;
     public final ControlledJournal journal = new ControlledJournal();
     public final Database database;
-    /** Called by a thread of the database before it looks at the time: where a test can stop it. */
+    /** A hook that runs whenever a database thread reads the monotonic clock. Tests use it to suspend the thread. */
     public volatile Runnable onClock = () -> {};
 
     public TestDatabase(long seed, BuildOptions buildOptions) {
@@ -65,7 +65,7 @@ public final class TestDatabase implements AutoCloseable {
         this(seed, options, buildOptions, table(INTEGER_B));
     }
 
-    /** @param table takes the place of the usual T */
+    /** Creates a database with a controlled journal and a custom definition of table T. */
     public TestDatabase(long seed, DatabaseOptions options, BuildOptions buildOptions, TableSpec table) {
         scheduler = new DeterministicScheduler(seed);
         database = Database.withJournal("test", env(FileSystem.local()), options, buildOptions, journal);
@@ -78,13 +78,13 @@ public final class TestDatabase implements AutoCloseable {
         createTable(table(INTEGER_B));
     }
 
-    /** On a controlled journal, with files for its backups. */
+    /** Creates a database with a controlled journal that writes backups to {@code files}. */
     static TestDatabase withBackups(
             long seed, SimulatedFileSystem files, DatabaseOptions options, BuildOptions buildOptions) {
         return new TestDatabase(seed, files, options, buildOptions);
     }
 
-    /** T with the columns A INTEGER PRIMARY KEY and these. */
+    /** Returns a definition of table T with primary key A followed by the given columns. */
     public static TableSpec table(ColumnDef... others) {
         List<ColumnDef> columns = new ArrayList<>();
         columns.add(new ColumnDef("A", SqlType.INTEGER, false, null));
@@ -101,14 +101,14 @@ public final class TestDatabase implements AutoCloseable {
             Predicate<String> heldThreads) {
         scheduler = new DeterministicScheduler(seed);
         scheduler.holdStarted(heldThreads);
-        FileSystem seen = yielding ? new YieldingFileSystem(files, scheduler) : files;
-        database = Database.open(DIRECTORY, env(seen), options, buildOptions);
+        FileSystem fileSystem = yielding ? new YieldingFileSystem(files, scheduler) : files;
+        database = Database.open(DIRECTORY, env(fileSystem), options, buildOptions);
     }
 
     /**
-     * Opens the database in {@link #DIRECTORY}, with T in it.
+     * Opens the database in {@link #DIRECTORY}, creating table T if necessary.
      *
-     * @param heldThreads background threads that run only when the test says so
+     * @param heldThreads selects, by name, the background threads that run only when the test releases them
      */
     static TestDatabase onFiles(
             long seed,
@@ -119,7 +119,7 @@ public final class TestDatabase implements AutoCloseable {
         return onFiles(seed, files, options, buildOptions, heldThreads, table(INTEGER_B));
     }
 
-    /** @param table takes the place of the usual T */
+    /** Opens the database in {@link #DIRECTORY} with a custom definition of table T. */
     public static TestDatabase onFiles(
             long seed,
             SimulatedFileSystem files,
@@ -130,7 +130,7 @@ public final class TestDatabase implements AutoCloseable {
         return withTable(new TestDatabase(seed, files, false, options, buildOptions, heldThreads), table);
     }
 
-    /** As {@link #onFiles}; and a thread gives the turn back before each change of a file. */
+    /** Opens the database like {@link #onFiles}, but threads yield to the scheduler before each file modification. */
     static TestDatabase onYieldingFiles(
             long seed,
             SimulatedFileSystem files,
@@ -140,7 +140,7 @@ public final class TestDatabase implements AutoCloseable {
         return onYieldingFiles(seed, files, options, buildOptions, heldThreads, table(INTEGER_B));
     }
 
-    /** @param table takes the place of the usual T */
+    /** Opens the database on yielding files with a custom definition of table T. */
     public static TestDatabase onYieldingFiles(
             long seed,
             SimulatedFileSystem files,
@@ -186,7 +186,7 @@ public final class TestDatabase implements AutoCloseable {
         return database.pipeline();
     }
 
-    /** Runs something that may commit, acknowledging whatever it waits for. */
+    /** Runs an action to completion on its own thread, acknowledging journal records while it is blocked. */
     public void run(String name, Runnable action) {
         var call = scheduler.actor(name).call(() -> {
             action.run();
@@ -228,7 +228,7 @@ public final class TestDatabase implements AutoCloseable {
         });
     }
 
-    /** Sets b of the row with key a; 1 if there was one. */
+    /** Sets column B of the row with key {@code a} and returns the update count. */
     public int update(Transaction transaction, long a, @Nullable Long b) {
         return transaction.execute("UPDATE {" + a + ", " + b + "}", Cancellation.never(), statement -> {
             byte[] old = statement.view().table(table()).get(key(a));
@@ -243,7 +243,7 @@ public final class TestDatabase implements AutoCloseable {
         });
     }
 
-    /** Commits rows given as the values of their columns. */
+    /** Inserts and commits rows given as arrays of column values. */
     public void insert(List<Object[]> rows) {
         run("load", () -> {
             Transaction transaction = begin();
@@ -255,7 +255,7 @@ public final class TestDatabase implements AutoCloseable {
         });
     }
 
-    /** Commits rows {a, b} given as a, b, a, b... */
+    /** Inserts and commits rows given as alternating values of A and B. */
     public void load(long... pairs) {
         run("load", () -> {
             Transaction transaction = begin();
@@ -270,14 +270,14 @@ public final class TestDatabase implements AutoCloseable {
         return new IndexSpec(name, List.of(new IndexColumn(1, false, false)), unique, false);
     }
 
-    /** Registers a build; its thread is the scheduler's to run. */
+    /** Registers an online build of an index on B. The build advances when the scheduler runs its thread. */
     public IndexBuild startBuild(String name, boolean unique) {
         IndexBuild[] build = new IndexBuild[1];
         run("register " + name, () -> build[0] = database.builds().start(table(), indexOnB(name, unique)));
         return build[0];
     }
 
-    /** The confirmed rows. */
+    /** Returns the confirmed rows as a map from A to B, with the string "NULL" for null. */
     public Map<Long, Object> rows() {
         return rows(database.confirmedVersion());
     }
@@ -295,7 +295,7 @@ public final class TestDatabase implements AutoCloseable {
         return rows;
     }
 
-    /** The entries of an index in the confirmed version, as "(b, a)". */
+    /** Returns the confirmed entries of an index, each formatted as "(b, a)". */
     public Set<String> entries(String indexName) {
         DatabaseVersion version = database.confirmedVersion();
         IndexDef index = version.catalog().index(new TableName("PUBLIC", indexName));
@@ -319,11 +319,11 @@ public final class TestDatabase implements AutoCloseable {
         return database.confirmedVersion().catalog().index(new TableName("PUBLIC", indexName)) != null;
     }
 
-    /** Oracles O1 and O3, and the invariants I1 to I5, over the confirmed version and every version in the limbo. */
+    /** Checks CSN order, index contents and constraints in the confirmed version and in every prepared version. */
     public void checkInvariants() {
         long last = Long.MIN_VALUE;
         for (DatabaseVersion version : database.pipeline().openVersions()) {
-            assertTrue(version.csn() > last, "I2: CSNs ascend");
+            assertTrue(version.csn() > last, "CSNs must increase");
             last = version.csn();
             for (TableDef table : version.catalog().tables()) {
                 for (CheckResult result : TableCheck.check(version, table, Cancellation.never())) {
@@ -333,7 +333,7 @@ public final class TestDatabase implements AutoCloseable {
         }
     }
 
-    /** Oracle O4: nothing is held when no transaction is active. */
+    /** Checks that no locks, transactions, prepared commits or transaction memory remain. */
     public void checkNothingHeld() {
         assertEquals(
                 0,

@@ -15,9 +15,9 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Compiles the SQL that the tests of this module have in their indexes: over columns that are integers, with
- * {@code + - * / %}, comparisons, {@code IS [NOT] NULL}, {@code AND}, {@code OR}, {@code NOT}, parentheses and numbers.
- * Arithmetic is INTEGER. On the class path of this module's tests alone; others have the planner's compiler.
+ * A minimal compiler for index expressions, which replaces the planner's compiler in this module's tests. It supports
+ * integer columns and literals, {@code + - * / %}, comparisons, {@code IS [NOT] NULL}, {@code AND}, {@code OR},
+ * {@code NOT} and parentheses.
  */
 public final class TestExpressions implements RowExpressionCompiler {
     @Override
@@ -25,7 +25,7 @@ public final class TestExpressions implements RowExpressionCompiler {
         return new Parser(table, sql).parse();
     }
 
-    /** An operator over values that are Long, Boolean or null. */
+    /** An expression that evaluates to a Long, a Boolean or null. */
     private interface Node {
         @Nullable
         Object of(RowLayout layout, byte[] row);
@@ -55,7 +55,7 @@ public final class TestExpressions implements RowExpressionCompiler {
         private final List<String> tokens = new ArrayList<>();
         private final TreeSet<Integer> columns = new TreeSet<>();
         private int next;
-        /** Of what was parsed last. */
+        /** The type of the most recently parsed expression. */
         private SqlType type = SqlType.INTEGER;
 
         Parser(TableDef table, String sql) {
@@ -68,23 +68,23 @@ public final class TestExpressions implements RowExpressionCompiler {
                 end = matcher.end();
             }
             if (end != sql.length()) {
-                throw wrong();
+                throw syntaxError();
             }
         }
 
         RowExpression parse() {
             Node node = or();
             if (next < tokens.size()) {
-                throw wrong();
+                throw syntaxError();
             }
             return new Compiled(type, List.copyOf(columns), node);
         }
 
-        private TarnException wrong() {
-            return new TarnException(ErrorCode.SYNTAX_ERROR, "the tests do not understand " + sql);
+        private TarnException syntaxError() {
+            return new TarnException(ErrorCode.SYNTAX_ERROR, "unsupported test expression: " + sql);
         }
 
-        private boolean takes(String token) {
+        private boolean accept(String token) {
             boolean found = next < tokens.size() && tokens.get(next).equalsIgnoreCase(token);
             next += found ? 1 : 0;
             return found;
@@ -97,7 +97,7 @@ public final class TestExpressions implements RowExpressionCompiler {
 
         private Node or() {
             Node node = and();
-            while (takes("OR")) {
+            while (accept("OR")) {
                 node = binary(SqlType.BOOLEAN, node, and(), (l, r) -> logical(l, r, true));
             }
             return node;
@@ -105,22 +105,22 @@ public final class TestExpressions implements RowExpressionCompiler {
 
         private Node and() {
             Node node = not();
-            while (takes("AND")) {
+            while (accept("AND")) {
                 node = binary(SqlType.BOOLEAN, node, not(), (l, r) -> logical(l, r, false));
             }
             return node;
         }
 
-        /** @param strong the value that decides alone */
-        private static @Nullable Object logical(@Nullable Object left, @Nullable Object right, boolean strong) {
-            if (left != null && (Boolean) left == strong || right != null && (Boolean) right == strong) {
-                return strong;
+        /** Evaluates three-valued OR if {@code dominant} is true, and AND if it is false. */
+        private static @Nullable Object logical(@Nullable Object left, @Nullable Object right, boolean dominant) {
+            if (left != null && (Boolean) left == dominant || right != null && (Boolean) right == dominant) {
+                return dominant;
             }
-            return left == null || right == null ? null : !strong;
+            return left == null || right == null ? null : !dominant;
         }
 
         private Node not() {
-            if (takes("NOT")) {
+            if (accept("NOT")) {
                 Node negated = not();
                 return (layout, row) -> {
                     Object value = negated.of(layout, row);
@@ -132,23 +132,24 @@ public final class TestExpressions implements RowExpressionCompiler {
 
         private Node comparison() {
             Node left = sum();
-            if (takes("IS")) {
-                boolean not = takes("NOT");
-                if (!takes("NULL")) {
-                    throw wrong();
+            if (accept("IS")) {
+                boolean not = accept("NOT");
+                if (!accept("NULL")) {
+                    throw syntaxError();
                 }
                 type = SqlType.BOOLEAN;
                 return (layout, row) -> (left.of(layout, row) == null) != not;
             }
             for (String operator : List.of("=", "<>", "<=", ">=", "<", ">")) {
-                if (takes(operator)) {
-                    return longs(SqlType.BOOLEAN, left, sum(), (l, r) -> holds(operator, Long.compare(l, r)));
+                if (accept(operator)) {
+                    return integerOperator(
+                            SqlType.BOOLEAN, left, sum(), (l, r) -> compare(operator, Long.compare(l, r)));
                 }
             }
             return left;
         }
 
-        private static boolean holds(String operator, int order) {
+        private static boolean compare(String operator, int order) {
             return switch (operator) {
                 case "=" -> order == 0;
                 case "<>" -> order != 0;
@@ -159,7 +160,7 @@ public final class TestExpressions implements RowExpressionCompiler {
             };
         }
 
-        private Node longs(SqlType result, Node left, Node right, LongOperator operator) {
+        private Node integerOperator(SqlType result, Node left, Node right, LongOperator operator) {
             return binary(
                     result, left, right, (l, r) -> l == null || r == null ? null : operator.of((Long) l, (Long) r));
         }
@@ -167,10 +168,10 @@ public final class TestExpressions implements RowExpressionCompiler {
         private Node sum() {
             Node node = product();
             while (true) {
-                if (takes("+")) {
-                    node = longs(SqlType.INTEGER, node, product(), (l, r) -> inRange(l + r));
-                } else if (takes("-")) {
-                    node = longs(SqlType.INTEGER, node, product(), (l, r) -> inRange(l - r));
+                if (accept("+")) {
+                    node = integerOperator(SqlType.INTEGER, node, product(), (l, r) -> inRange(l + r));
+                } else if (accept("-")) {
+                    node = integerOperator(SqlType.INTEGER, node, product(), (l, r) -> inRange(l - r));
                 } else {
                     return node;
                 }
@@ -180,12 +181,12 @@ public final class TestExpressions implements RowExpressionCompiler {
         private Node product() {
             Node node = factor();
             while (true) {
-                if (takes("*")) {
-                    node = longs(SqlType.INTEGER, node, factor(), (l, r) -> inRange(l * r));
-                } else if (takes("/")) {
-                    node = longs(SqlType.INTEGER, node, factor(), (l, r) -> inRange(l / divisor(r)));
-                } else if (takes("%")) {
-                    node = longs(SqlType.INTEGER, node, factor(), (l, r) -> l % divisor(r));
+                if (accept("*")) {
+                    node = integerOperator(SqlType.INTEGER, node, factor(), (l, r) -> inRange(l * r));
+                } else if (accept("/")) {
+                    node = integerOperator(SqlType.INTEGER, node, factor(), (l, r) -> inRange(l / divisor(r)));
+                } else if (accept("%")) {
+                    node = integerOperator(SqlType.INTEGER, node, factor(), (l, r) -> l % divisor(r));
                 } else {
                     return node;
                 }
@@ -207,15 +208,15 @@ public final class TestExpressions implements RowExpressionCompiler {
         }
 
         private Node factor() {
-            if (takes("(")) {
+            if (accept("(")) {
                 Node node = or();
-                if (!takes(")")) {
-                    throw wrong();
+                if (!accept(")")) {
+                    throw syntaxError();
                 }
                 return node;
             }
             if (next == tokens.size()) {
-                throw wrong();
+                throw syntaxError();
             }
             String token = tokens.get(next++);
             if (Character.isDigit(token.charAt(0))) {
@@ -225,7 +226,7 @@ public final class TestExpressions implements RowExpressionCompiler {
             }
             int ordinal = table.ordinalOf(token.startsWith("\"") ? token.substring(1, token.length() - 1) : token);
             if (ordinal < 0) {
-                throw wrong();
+                throw syntaxError();
             }
             columns.add(ordinal);
             type = table.columns().get(ordinal).type();

@@ -25,7 +25,7 @@ class TransactionTest {
     }
 
     @Test
-    void committedRowsAreConfirmedWhenTheJournalHasThem() {
+    void confirmsCommitOnceJournalIsDurable() {
         var writer = db.scheduler.actor("T1");
         Transaction t1 = db.begin();
         Call<Integer> commit = writer.call(() -> {
@@ -43,7 +43,7 @@ class TransactionTest {
     }
 
     @Test
-    void rejectedCommitIsNowhere() {
+    void journalRejectionRollsBackCommit() {
         db.load(1, 10);
         var writer = db.scheduler.actor("T1");
         Transaction t1 = db.begin();
@@ -63,7 +63,7 @@ class TransactionTest {
     }
 
     @Test
-    void duplicatePrimaryKeyIsRefused() {
+    void rejectsDuplicatePrimaryKey() {
         db.load(1, 10);
         Transaction t1 = db.begin();
         TarnException e = assertThrows(TarnException.class, () -> db.insert(t1, 1, 11L));
@@ -73,7 +73,7 @@ class TransactionTest {
     }
 
     @Test
-    void onlineBuildOfAQuietTable() {
+    void buildsIndexOnIdleTable() {
         db.load(1, 10, 2, 20, 3, 30);
         IndexBuild build = db.startBuild("I", true);
         db.scheduler.runUntilIdle();

@@ -28,8 +28,8 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
 
 /**
- * The classes V1 and V2 of docs/online-index.md: rows for which an expression of an index has no value, and the builds and
- * writers that meet them. The expression has none where B is 0.
+ * Tests builds and writers that encounter a row for which an index expression fails. The expression divides by column
+ * B, so it fails when B is 0.
  */
 class UncomputableKeysTest {
     private enum Kind {
@@ -45,7 +45,7 @@ class UncomputableKeysTest {
         }
     }
 
-    private static void fails(Schedule s, int a) {
+    private static void assertBuildFails(Schedule s, int a) {
         s.finishWith(BuildPhase.FAILED);
         String error = s.build().status().error();
         assertNotNull(error);
@@ -55,7 +55,7 @@ class UncomputableKeysTest {
         assertFalse(s.db.indexExists(Schedule.INDEX.name()));
     }
 
-    private static void isRefused(Schedule s, Writer w, Runnable statement) {
+    private static void assertRejected(Schedule s, Writer w, Runnable statement) {
         TarnException refusal = w.begin(statement).failure(TarnException.class);
         assertEquals(ErrorCode.DIVISION_BY_ZERO, refusal.code());
         String message = String.valueOf(refusal.getMessage());
@@ -66,19 +66,19 @@ class UncomputableKeysTest {
 
     @ParameterizedTest
     @EnumSource(Kind.class)
-    void v1AConfirmedRow(Kind kind) {
+    void confirmedInvalidRowFailsBuild(Kind kind) {
         try (Schedule s = new Schedule(1, 1, 2, 2, 3, 0)) {
             s.start(kind.spec());
             s.stepOver(2);
             s.step(NO_KEY);
-            fails(s, 3);
+            assertBuildFails(s, 3);
             s.assertRows(1, 1, 2, 2, 3, 0);
         }
     }
 
     @ParameterizedTest
     @EnumSource(Kind.class)
-    void v1ChangedInTime(Kind kind) {
+    void ignoresRowRepairedBeforeScan(Kind kind) {
         try (Schedule s = new Schedule(1, 1, 2, 0, 3, 0)) {
             s.start(kind.spec());
             s.stepOver(1);
@@ -90,9 +90,9 @@ class UncomputableKeysTest {
         }
     }
 
-    /** The step reads the row as it was in the version that it began with. */
+    /** The step still scans the old row, because it reads the version in which it started. */
     @Test
-    void v1ChangedWhileTheStepIsMade() {
+    void retriesWhenRowIsRepairedDuringStep() {
         try (Schedule s = new Schedule(BuildOptions.DEFAULT.withStepRows(2), 1, 1, 2, 0)) {
             s.start(Kind.KEY.spec());
             assertEquals(
@@ -103,7 +103,7 @@ class UncomputableKeysTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void v1APreparedRowIsWaitedFor(boolean confirmed) {
+    void waitsForPreparedInvalidRow(boolean confirmed) {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             Writer w = s.writer().update(2, 0L).prepare();
             s.start(Kind.KEY.spec(), w);
@@ -111,7 +111,7 @@ class UncomputableKeysTest {
             s.step(WAIT);
             if (confirmed) {
                 w.confirm();
-                fails(s, 2);
+                assertBuildFails(s, 2);
             } else {
                 w.logError();
                 s.finishWith(BuildPhase.DONE);
@@ -120,10 +120,9 @@ class UncomputableKeysTest {
         }
     }
 
-    /** A prepared change of the row decides. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void v1APreparedChangeMakesItComputable(boolean confirmed) {
+    void preparedRepairDecidesBuildOutcome(boolean confirmed) {
         try (Schedule s = new Schedule(1, 1, 2, 0)) {
             s.start(Kind.UNIQUE_KEY.spec());
             s.stepOver(1);
@@ -135,47 +134,46 @@ class UncomputableKeysTest {
             } else {
                 w.logError();
                 s.step(NO_KEY);
-                fails(s, 2);
+                assertBuildFails(s, 2);
             }
         }
     }
 
-    /** The step meets the row as a prepared change left it; that is undone before the step is installed. */
     @Test
-    void v1TheChangeIsUndoneWhileTheStepIsMade() {
+    void failsWhenRepairRollsBackDuringStep() {
         try (Schedule s = new Schedule(1, 1, 2, 0)) {
             s.start(Kind.KEY.spec());
             s.stepOver(1);
             s.confirmAll();
             Writer w = s.writer().update(2, 2L).prepare();
             assertEquals(NO_KEY, s.stepWhile(w::logError));
-            fails(s, 2);
+            assertBuildFails(s, 2);
         }
     }
 
     @ParameterizedTest
     @EnumSource(Kind.class)
-    void v2AWriterIsRefusedAtItsStatement(Kind kind) {
+    void rejectsInvalidRowAtStatement(Kind kind) {
         try (Schedule s = new Schedule(1, 1, 5, 5)) {
             s.start(kind.spec());
             s.stepOver(1);
             Writer w = s.writer();
-            isRefused(s, w, () -> s.db.insert(w.transaction, 0, 0L));
-            isRefused(s, w, () -> s.db.insert(w.transaction, 9, 0L));
-            isRefused(s, w, () -> s.db.update(w.transaction, 1, 0L));
-            isRefused(s, w, () -> s.db.update(w.transaction, 5, 0L));
+            assertRejected(s, w, () -> s.db.insert(w.transaction, 0, 0L));
+            assertRejected(s, w, () -> s.db.insert(w.transaction, 9, 0L));
+            assertRejected(s, w, () -> s.db.update(w.transaction, 1, 0L));
+            assertRejected(s, w, () -> s.db.update(w.transaction, 5, 0L));
             w.insert(3, 3L).prepare().confirm();
             s.finishWith(BuildPhase.DONE);
             s.assertRows(1, 1, 3, 3, 5, 5);
             Writer later = s.writer();
-            isRefused(s, later, () -> s.db.insert(later.transaction, 9, 0L));
+            assertRejected(s, later, () -> s.db.insert(later.transaction, 9, 0L));
             later.insert(9, null).prepare().confirm();
         }
     }
 
     @ParameterizedTest
     @EnumSource(Kind.class)
-    void v2AStatementFromBeforeTheRegistrationIsRefusedAtItsPrepare(Kind kind) {
+    void rejectsWriteFromBeforeRegistrationAtPrepare(Kind kind) {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             Writer left = s.writer().insert(0, 0L);
             Writer right = s.writer().insert(9, 0L);
@@ -191,10 +189,9 @@ class UncomputableKeysTest {
         }
     }
 
-    /** A row right of the cursor that has no key may be changed and deleted, whatever its transactions' fates. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void oldRowsCanBeChangedAndDeleted(boolean confirmed) {
+    void allowsUpdatingAndDeletingUnscannedInvalidRows(boolean confirmed) {
         try (Schedule s = new Schedule(1, 1, 5, 0, 6, 0)) {
             s.start(Kind.UNIQUE_KEY.spec());
             s.stepOver(1);
@@ -206,14 +203,13 @@ class UncomputableKeysTest {
             } else {
                 w.logError();
                 s.assertRows(1, 1, 5, 0, 6, 0);
-                fails(s, 5);
+                assertBuildFails(s, 5);
             }
         }
     }
 
-    /** Rows without a key hold none that another row could repeat. */
     @Test
-    void aWriterIsNotRefusedForPreparedRowsWithoutAKey() {
+    void uniqueCheckIgnoresPreparedInvalidRows() {
         try (Schedule s = new Schedule(1, 1, 2, 2)) {
             Writer old = s.writer().insert(9, 0L).prepare();
             s.start(Kind.UNIQUE_KEY.spec(), old);
@@ -225,7 +221,7 @@ class UncomputableKeysTest {
 
     @ParameterizedTest
     @EnumSource(Kind.class)
-    void anIndexMadeInATransactionNamesTheRow(Kind kind) {
+    void blockingCreateIndexReportsInvalidRow(Kind kind) {
         try (Schedule s = new Schedule(1, 1, 2, 0)) {
             Writer w = s.writer();
             Call<?> call = w.begin(() -> w.transaction.execute(

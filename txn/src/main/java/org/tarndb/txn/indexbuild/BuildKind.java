@@ -2,21 +2,22 @@ package org.tarndb.txn.indexbuild;
 
 import org.tarndb.storage.catalog.IndexDef;
 
-/** What an online build is for. */
+/** The kind of object that an online build creates. */
 public enum BuildKind {
     INDEX,
-    /** New entries for an index that there is. */
+    /** Replacement entries for an existing index. */
     REINDEX,
     UNIQUE_CONSTRAINT,
     FOREIGN_KEY;
 
-    /** As in "the build of foreign key F". */
+    /** Returns the object's type and name for messages, for example {@code foreign key "f"}. */
     String describe(IndexDef index) {
-        return switch (this) {
-            case INDEX, REINDEX -> "index " + index.name();
-            case UNIQUE_CONSTRAINT -> "constraint " + index.name();
-            case FOREIGN_KEY -> "foreign key " + index.name();
+        String type = switch (this) {
+            case INDEX, REINDEX -> "index";
+            case UNIQUE_CONSTRAINT -> "constraint";
+            case FOREIGN_KEY -> "foreign key";
         };
+        return type + " \"" + index.name() + "\"";
     }
 
     static BuildKind of(IndexDef index) {

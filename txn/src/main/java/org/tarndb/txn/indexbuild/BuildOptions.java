@@ -4,24 +4,24 @@ import org.tarndb.txn.commit.RowGate;
 import org.tarndb.txn.commit.SortSpace;
 
 /**
- * How a build divides its work.
+ * Tuning parameters for all online builds of a database. {@link BuildSettings} holds the options of a single build.
  *
- * @param stepRows rows taken by one step at most
- * @param latchedChanges changed rows that are applied under the latch at most when a step is installed; no more than {@link
- *     RowGate#CHECK_ROWS}
- * @param sliceNanos how long the latch is held at most, to install a step or for one slice of a round of catching up
- * @param sortMemoryBytes what sorting the entries of a step may take of the heap, about; where the database has less to
- *     give, or the entries are more, they are sorted by way of temporary files
+ * @param stepRows the maximum number of rows in a step
+ * @param latchedChanges the limit on changed rows applied under the commit latch when a step is installed; at most
+ *     {@link RowGate#CHECK_ROWS}, because cancellation is not checked there
+ * @param sliceNanos the time budget for each hold of the commit latch
+ * @param sortMemoryBytes the approximate heap budget for sorting a step's entries; larger sorts spill to temporary
+ *     files
  */
 public record BuildOptions(long stepRows, int latchedChanges, long sliceNanos, long sortMemoryBytes) {
-    /** Large steps: sorting and loading many rows at once is far cheaper than inserting them one by one. */
+    /** The defaults. The step size is unlimited because bulk loading is much cheaper than inserting entries singly. */
     public static final BuildOptions DEFAULT =
             new BuildOptions(Long.MAX_VALUE, 1_000, 400_000, SortSpace.defaultBytes());
 
     public BuildOptions {
         if (latchedChanges > RowGate.CHECK_ROWS) {
             throw new IllegalArgumentException(
-                    "so many changed rows without a look at a cancellation: " + latchedChanges);
+                    "latchedChanges exceeds the cancellation check interval: " + latchedChanges);
         }
     }
 

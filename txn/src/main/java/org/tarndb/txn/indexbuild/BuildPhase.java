@@ -1,19 +1,20 @@
 package org.tarndb.txn.indexbuild;
 
-/** Where an online index build is. */
+/** The phase of an online build, as shown in {@code information_schema.tarn_index_builds}. */
 public enum BuildPhase {
-    /** The index is added to the catalog. */
+    /** Adding the index to the catalog. */
     REGISTERING,
-    /** Rows are read; where their entries take more memory than they may, some are sorted and written to a file meanwhile. */
+    /** Reading rows. Entries that exceed the sort memory are spilled to temporary files. */
     SCANNING,
-    /** The entries read are sorted, merged with those of earlier steps, and loaded. */
+    /** Sorting the new entries and merging them with those of earlier steps into a tree. */
     SORTING,
-    /** What has changed since they were read is applied. */
+    /** Applying the changes that writers have made since the scan started. */
     CATCHING_UP,
-    /** Two prepared rows have one key; the fate of their transactions decides. */
+    /** Waiting for a prepared transaction whose outcome determines whether a duplicate key exists. */
     WAITING_FOR_DUPLICATE,
-    /** Commits keep a foreign key, and the rows that were there before are looked through. */
+    /** Checking existing rows against a foreign key, which is already enforced for new commits. */
     VALIDATING,
+    /** Committing the catalog change that makes the index or foreign key public. */
     PUBLISHING,
     PAUSED,
     DONE,

@@ -13,9 +13,9 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 
-/** Where a build stands in one version of the database. */
+/** The table, index entries and build cursor of a build in one database version. */
 record BuildPlace(DatabaseVersion version, TableDef table, TableVersion tableVersion, IndexVersion index) {
-    /** Null when the version does not have the index. */
+    /** Returns the build's state in {@code version}, or null if that version does not contain the index. */
     static @Nullable BuildPlace find(DatabaseVersion version, IndexDef index) {
         TableDef table = version.catalog().table(index.tableId());
         TableVersion tableVersion = version.table(index.tableId());
@@ -46,13 +46,13 @@ record BuildPlace(DatabaseVersion version, TableDef table, TableVersion tableVer
         return def != null && def.isPublic();
     }
 
-    /** The number of rows up to the cursor. */
+    /** Returns the number of rows up to and including the build cursor. */
     long rowsCovered() {
         byte[] cursor = index.cursor().key();
         return cursor == null ? (index.isComplete() ? rows().size() : 0) : rows().count(upTo(index.cursor()));
     }
 
-    /** The cursor after a step of this many rows. */
+    /** Returns the build cursor that results from indexing the next {@code stepRows} rows. */
     BuildCursor cursorAfter(long stepRows) {
         long last = rowsCovered() + Math.min(stepRows, rows().size()) - 1;
         if (last >= rows().size() - 1) {
@@ -63,12 +63,12 @@ record BuildPlace(DatabaseVersion version, TableDef table, TableVersion tableVer
         return BuildCursor.at(row.key());
     }
 
-    /** The rows right of this version's cursor, up to another one. */
+    /** Returns the key range from the current cursor (exclusive) to {@code end} (inclusive). */
     KeyRange rangeTo(BuildCursor end) {
         return new KeyRange(index.cursor().key(), false, end.key(), true);
     }
 
-    /** All rows up to a cursor, or all there are. */
+    /** Returns the key range from the start of the table to {@code end} (inclusive). */
     static KeyRange upTo(BuildCursor end) {
         return new KeyRange(null, true, end.key(), true);
     }

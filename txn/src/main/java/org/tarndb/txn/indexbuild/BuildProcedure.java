@@ -28,36 +28,39 @@ import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.indexbuild.StepTree.Conflict;
 
 /**
- * The moves of one build, each an attempt that waits for nothing but its rate limit. Where the build stands is in the tip alone, so an attempt
- * starts from there, whatever became of the one before. Used by one thread.
+ * The operations of an index build: step, activate and abort.
+ *
+ * <p>Each operation is a single attempt that blocks only for pacing; {@link BuildWorker} waits for commits and retries.
+ * Every attempt reads the build cursor from the tip (the newest prepared version), so a rolled-back step needs no
+ * cleanup. Not thread-safe.
  */
 final class BuildProcedure {
     private final CommitPipeline pipeline;
     private final IndexDef index;
     private final BuildProgress progress;
     private final BuildOptions options;
-    private final SortSpace sorts;
+    private final SortSpace sortSpace;
     private final BuildThrottle throttle;
     private final Clock clock;
     private final StepControl control;
     private final ConflictJudge judge;
     private long stepRows;
-    /** Where the last step that was prepared ended; null before the first. */
-    private @Nullable BuildCursor reached;
+    /** The cursor at which the next step starts unless a step is rolled back. Null before the first step. */
+    private @Nullable BuildCursor expectedCursor;
 
     BuildProcedure(
             CommitPipeline pipeline,
             IndexDef index,
             BuildProgress progress,
             BuildOptions options,
-            SortSpace sorts,
+            SortSpace sortSpace,
             Clock clock,
             StepControl control) {
         this.pipeline = pipeline;
         this.index = index;
         this.progress = progress;
         this.options = options;
-        this.sorts = sorts;
+        this.sortSpace = sortSpace;
         this.throttle = new BuildThrottle(pipeline, clock, progress, options.sliceNanos());
         this.clock = clock;
         this.control = control;
@@ -65,60 +68,66 @@ final class BuildProcedure {
         this.stepRows = options.stepRows();
     }
 
-    /** Moves the cursor over the next rows. */
+    /** Indexes the next range of rows and prepares a commit that advances the build cursor past them. */
     StepOutcome step() {
-        BuildPlace place = BuildPlace.find(pipeline.tip(), index);
-        if (place == null) {
+        BuildPlace state = BuildPlace.find(pipeline.tip(), index);
+        if (state == null) {
             return new StepOutcome.Gone();
         }
-        if (place.index().isComplete()) {
+        if (state.index().isComplete()) {
             return new StepOutcome.Complete();
         }
-        noteRestart(place.index().cursor());
-        BuildCursor end = place.cursorAfter(stepRows);
-        long readNanos = clock.nanoTime();
-        IndexEntries entries = place.entries();
-        KeyRange range = place.rangeTo(end);
-        long most = place.rows().count(range);
-        Cursor<byte[]> cursor = place.rows().cursor(range);
+        detectRestart(state.index().cursor());
+        BuildCursor end = state.cursorAfter(stepRows);
+        long scanStartNanos = clock.nanoTime();
+        IndexEntries entries = state.entries();
+        KeyRange range = state.rangeTo(end);
+        long rowCount = state.rows().count(range);
+        Cursor<byte[]> cursor = state.rows().cursor(range);
         Tree<byte[]> tree;
         IndexLoad.Duplicate duplicate;
         try (IndexLoad load = IndexLoad.read(
-                entries, cursor, most, sorts, sortBytes(), control.reading(place.rowsCovered()), control::check)) {
-            if (load.rowsRead() < most) {
+                entries,
+                cursor,
+                rowCount,
+                sortSpace,
+                sortBytes(),
+                control.reading(state.rowsCovered()),
+                control::check)) {
+            if (load.rowsRead() < rowCount) {
                 if (load.rowsRead() == 0) {
                     return new StepOutcome.Again();
                 }
                 end = BuildCursor.at(cursor.key());
             }
-            progress.setRowsDone(place.rowsCovered() + load.rowsRead(), clock.nanoTime());
+            progress.setRowsDone(state.rowsCovered() + load.rowsRead(), clock.nanoTime());
             progress.setPhase(BuildPhase.SORTING);
-            tree = load.into(place.index().entries());
+            tree = load.into(state.index().entries());
             duplicate = load.duplicate();
         } catch (UncomputableKeyException e) {
-            return judge.judge(place, new Conflict.NoKey(e.rowKey(), e.reason()));
+            return judge.judge(state, new Conflict.NoKey(e.rowKey(), e.reason()));
         }
-        control.check(); // few rows, or none, may have been read without a look
+        control.check(); // A very small step may not have reached a cancellation check.
         if (duplicate != null) {
-            return judge.judge(place, conflict(entries, duplicate));
+            return judge.judge(state, conflict(entries, duplicate));
         }
         if (tree == null) {
-            throw TarnException.internal("a step has made no tree");
+            throw TarnException.internal("index load returned neither a tree nor a duplicate");
         }
-        return install(place, new StepTree(entries, BuildPlace.upTo(end), place.rows(), tree), end, readNanos);
+        return install(state, new StepTree(entries, BuildPlace.upTo(end), state.rows(), tree), end, scanStartNanos);
     }
 
-    /** A step that was rolled back, or taken again, leaves the cursor where it was before. */
-    private void noteRestart(BuildCursor cursor) {
-        if (reached != null && !reached.equals(cursor)) {
+    /** Counts a restart if a rollback has moved the cursor back. */
+    private void detectRestart(BuildCursor cursor) {
+        if (expectedCursor != null && !expectedCursor.equals(cursor)) {
             progress.restarted();
         }
-        reached = cursor;
+        expectedCursor = cursor;
     }
 
     private long sortBytes() {
-        long asked = control.sortMemoryBytes();
-        return asked == 0 ? options.sortMemoryBytes() : asked;
+        long configured = control.sortMemoryBytes();
+        return configured == 0 ? options.sortMemoryBytes() : configured;
     }
 
     private static Conflict conflict(IndexEntries entries, IndexLoad.Duplicate found) {
@@ -128,28 +137,31 @@ final class BuildProcedure {
                 entries.rowKey(found.next()));
     }
 
-    /** Brings the tree up to the tip, for the last bit under the latch. */
-    private StepOutcome install(BuildPlace from, StepTree tree, BuildCursor end, long readNanos) {
+    /**
+     * Catches the tree up with the tip and installs it, applying the last few changes under the commit latch. If
+     * catching up does not converge, halves the step size for the next attempt.
+     */
+    private StepOutcome install(BuildPlace from, StepTree tree, BuildCursor end, long scanStartNanos) {
         StepInstall install = new StepInstall(index, tree, from.index().cursor(), end, options, clock, progress);
         progress.setPhase(BuildPhase.CATCHING_UP);
-        throttle.begin(readNanos);
+        throttle.begin(scanStartNanos);
         while (throttle.nextRound()) {
-            control.checkInRound(1); // a rest would leave more to catch up with
-            BuildPlace place = BuildPlace.find(pipeline.tip(), index);
-            if (place == null || place.index().cursor() != from.index().cursor()) {
+            control.checkInRound(1); // Sleeping here would only increase the backlog.
+            BuildPlace state = BuildPlace.find(pipeline.tip(), index);
+            if (state == null || state.index().cursor() != from.index().cursor()) {
                 return new StepOutcome.Again();
             }
-            long fewChanges = fewChanges();
-            if (tree.distanceTo(place.rows(), fewChanges) >= fewChanges) {
-                Conflict conflict = catchUp(tree, place);
+            long installThreshold = installThreshold();
+            if (tree.distanceTo(state.rows(), installThreshold) >= installThreshold) {
+                Conflict conflict = catchUp(tree, state);
                 if (conflict != null) {
-                    return judge.judge(place, conflict);
+                    return judge.judge(state, conflict);
                 }
                 continue;
             }
             try {
                 PendingCommit prepared = pipeline.prepare(install, null);
-                reached = end;
+                expectedCursor = end;
                 return new StepOutcome.Prepared(prepared);
             } catch (StepInstall.AbandonedException e) {
                 if (e.reason() instanceof StepInstall.Cause.Conflicting found) {
@@ -166,18 +178,19 @@ final class BuildProcedure {
         return new StepOutcome.Again();
     }
 
-    /** Fewer than these can be left for the latch. */
-    private long fewChanges() {
-        long few = Math.max(StepInstall.FEW_CHANGES, throttle.changesOfSlice() / 2); // more come while it is waited for
-        return Math.min(few, options.latchedChanges());
+    /** Returns the number of pending changes below which the step is installed without another round. */
+    private long installThreshold() {
+        long budget = Math.max(
+                StepInstall.FEW_CHANGES, throttle.changesOfSlice() / 2); // More arrive while acquiring the latch.
+        return Math.min(budget, options.latchedChanges());
     }
 
-    /** A round outside the latch, or under it for a share of the time. */
-    private @Nullable Conflict catchUp(StepTree tree, BuildPlace place) {
+    /** Runs one catch-up round. Returns the first conflict found, or null. */
+    private @Nullable Conflict catchUp(StepTree tree, BuildPlace state) {
         progress.roundMade(throttle.sharePercent());
         StepTree.Pace pace = checking(throttle.startRound());
         try {
-            return tree.catchUp(place.entries(), place.rows(), pace);
+            return tree.catchUp(state.entries(), state.rows(), pace);
         } finally {
             throttle.endRound();
         }
@@ -206,12 +219,12 @@ final class BuildProcedure {
         };
     }
 
-    /** Makes the index public: durable when the commit is confirmed. */
+    /** Prepares the commit that makes the index public, provided that the index is complete in the tip. */
     StepOutcome publish() {
         return prepare(new CatalogChange.PublishIndex(index), true);
     }
 
-    /** Takes the index away again. */
+    /** Prepares the commit that removes the index. */
     StepOutcome abort() {
         try {
             return prepare(new CatalogChange.DropIndex(index), false);
@@ -231,9 +244,9 @@ final class BuildProcedure {
                     new Preparation() {
                         @Override
                         public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
-                            BuildPlace place = BuildPlace.find(tip, index);
-                            if (place == null
-                                    || (mustBeComplete && !place.index().isComplete())) {
+                            BuildPlace state = BuildPlace.find(tip, index);
+                            if (state == null
+                                    || (mustBeComplete && !state.index().isComplete())) {
                                 throw new StepInstall.AbandonedException(new StepInstall.Cause.OtherCursor());
                             }
                             return ChangeApplier.apply(tip, changes, guard);

@@ -3,7 +3,7 @@ package org.tarndb.txn.indexbuild;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.txn.progress.RateMeter;
 
-/** What a build reports while it runs. Written by its thread, read by all. */
+/** The monitoring counters of a build. Only the build thread writes them; any thread may read them. */
 final class BuildProgress {
     private final RateMeter meter = new RateMeter();
     private volatile BuildPhase phase = BuildPhase.REGISTERING;
@@ -17,15 +17,17 @@ final class BuildProgress {
     private volatile long spilledBytes;
     private volatile @Nullable Runnable listener;
 
-    /** Called by the build's thread after each change; must be quick and must not fail. */
-    void listen(Runnable told) {
-        listener = told;
+    /**
+     * Sets a callback for phase, wait and row count updates. It runs on the build thread and must not block or throw.
+     */
+    void listen(Runnable callback) {
+        listener = callback;
     }
 
-    private void tell() {
-        Runnable told = listener;
-        if (told != null) {
-            told.run();
+    private void notifyListener() {
+        Runnable callback = listener;
+        if (callback != null) {
+            callback.run();
         }
     }
 
@@ -33,12 +35,12 @@ final class BuildProgress {
         return phase;
     }
 
-    void setPhase(BuildPhase now) {
-        phase = now;
-        tell();
+    void setPhase(BuildPhase newPhase) {
+        phase = newPhase;
+        notifyListener();
     }
 
-    /** What the build waits for; null when it works. */
+    /** Returns the current wait, or null if the build is not waiting. */
     @Nullable
     BuildWait currentWait() {
         return wait;
@@ -46,7 +48,7 @@ final class BuildProgress {
 
     void startWait(BuildWait.Reason reason, long csn) {
         wait = new BuildWait(reason, csn);
-        tell();
+        notifyListener();
     }
 
     void endWait() {
@@ -57,55 +59,54 @@ final class BuildProgress {
         return rowsDone;
     }
 
-    /** @param nowNanos on the scale of the clock that times the build */
     void setRowsDone(long rows, long nowNanos) {
         rowsPerSecond = meter.noted(rows, nowNanos);
         rowsDone = rows;
-        tell();
+        notifyListener();
     }
 
-    /** The time until now has nothing to do with how fast rows are read. */
+    /** Discards the rate samples, so that a pause does not lower the reported scan rate. */
     void resetRate() {
         meter.reset();
     }
 
-    /** Rows per second over the last seconds; 0 while it is not known. */
+    /** Returns the recent scan rate, or 0 if it is not known yet. */
     long rowsPerSecond() {
         return rowsPerSecond;
     }
 
-    /** Steps and publications that are made again, because they were rolled back or could not catch up. */
+    /** Returns how often a step or the activation had to be retried. */
     int restarts() {
         return restarts;
     }
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread writes
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Single writer.
     void restarted() {
         restarts++;
     }
 
-    /** Times that a step caught up with the writers outside the latch. */
+    /** Returns the number of catch-up rounds. */
     int rounds() {
         return rounds;
     }
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread writes
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Single writer.
     void roundMade(int sharePercent) {
         rounds++;
         latchSharePercent = Math.max(latchSharePercent, sharePercent);
     }
 
-    /** The largest share of its time that a round held the commit latch for. */
+    /** Returns the highest percentage of a catch-up round for which the build held the commit latch. */
     int latchSharePercent() {
         return latchSharePercent;
     }
 
-    /** Bytes that its sorts have written to temporary files. */
+    /** Returns the number of bytes that sorts have written to temporary files. */
     long spilledBytes() {
         return spilledBytes;
     }
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread writes
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Single writer.
     void spilled(long bytes) {
         spilledBytes += bytes;
     }

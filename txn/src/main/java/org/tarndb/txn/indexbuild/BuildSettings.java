@@ -6,19 +6,19 @@ import java.util.TreeMap;
 import org.tarndb.storage.catalog.IndexOption;
 
 /**
- * What was asked for with one build; the catalog keeps it as the options of its index.
+ * The user-defined settings of one build. The catalog stores them as index options until the build ends.
  *
- * @param maxRowsPerSecond rows read in any second at most; 0 for no limit
- * @param memoryBytes for sorting; 0 for what the database gives
- * @param paused whether an operator paused it
+ * @param maxRowsPerSecond the maximum number of rows scanned in any one-second window, or 0 for no limit
+ * @param memoryBytes the sort memory, or 0 for the database default
+ * @param paused whether the build was paused with {@code ALTER INDEX ... PAUSE BUILD}
  */
 public record BuildSettings(long maxRowsPerSecond, long memoryBytes, boolean paused) {
     public static final BuildSettings DEFAULT = new BuildSettings(0, 0, false);
 
-    /** Among the options, but not for the WITH clause. */
+    /** An internal option that the {@code WITH} clause does not accept. */
     private static final String PAUSED = "PAUSED";
 
-    /** From options that were {@linkplain IndexOption#check checked}. */
+    /** Parses index options that have already been validated. */
     static BuildSettings of(Map<String, String> options) {
         return new BuildSettings(
                 Long.parseLong(options.getOrDefault(IndexOption.MAX_ROWS_PER_SECOND.name(), "0")),
@@ -26,7 +26,7 @@ public record BuildSettings(long maxRowsPerSecond, long memoryBytes, boolean pau
                 options.containsKey(PAUSED));
     }
 
-    /** As the catalog keeps them. */
+    /** Returns the settings as index options, omitting defaults. */
     public SortedMap<String, String> toOptions() {
         SortedMap<String, String> options = new TreeMap<>();
         if (maxRowsPerSecond != 0) {
@@ -41,12 +41,10 @@ public record BuildSettings(long maxRowsPerSecond, long memoryBytes, boolean pau
         return options;
     }
 
-    /** @param limit 0 for none */
     public BuildSettings withMaxRowsPerSecond(long limit) {
         return new BuildSettings(limit, memoryBytes, paused);
     }
 
-    /** @param bytes 0 for what the database gives */
     public BuildSettings withMemoryBytes(long bytes) {
         return new BuildSettings(maxRowsPerSecond, bytes, paused);
     }

@@ -7,16 +7,15 @@ import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * A build at one moment: a row of {@code information_schema.tarn_index_builds}.
+ * The status of a build at one point in time: a row of {@code information_schema.tarn_index_builds}.
  *
- * @param indexId names the build, too
- * @param phase PAUSED as soon as that was asked for
- * @param pace how it gets on
- * @param waitsFor why it waits; null when it does not
- * @param waitsOn for a wait for commits: the transactions that it waits for, in the order of their commits, or what else
- *     they wait for
- * @param settings what was asked for with the index
- * @param failure why it failed or was canceled, with the key of a duplicate; null otherwise
+ * @param indexId the ID of the index, which also identifies the build
+ * @param phase the current phase; {@code PAUSED} as soon as a pause is requested
+ * @param pace progress and performance counters
+ * @param waitsFor the reason for waiting, or null if the build is not waiting
+ * @param waitsOn the IDs of the awaited transactions in commit order; if only internal commits are pending, the
+ *     resource that they wait for, such as {@code JOURNAL}
+ * @param failure the error of a failed or canceled build, otherwise null
  */
 public record BuildStatus(
         long indexId,
@@ -31,21 +30,22 @@ public record BuildStatus(
         BuildSettings settings,
         @Nullable TarnException failure) {
     /**
-     * How a build gets on.
+     * Progress and performance counters.
      *
-     * @param rowsDone rows the build has passed
-     * @param rowsTotal rows of the table now, or when the build ended
-     * @param rowsPerSecond over the last seconds, or over the whole build when it is over; 0 when it is not known
-     * @param started when it began in this opening of the database
-     * @param estimatedEnd when all rows will have been read at this speed; null when that can't be said
-     * @param ended null while it runs
-     * @param restarts steps and publications that were made again
-     * @param spilledBytes what its sorts have written to temporary files
-     * @param rounds times that it caught up with the writers outside the latch
-     * @param latchSharePercent the largest share of its time that it held the commit latch for in a round
-     * @param latchHolds how often it held the commit latch
-     * @param latchP99Nanos the time that 99 % of those holds did not exceed, rounded up by an eighth at most
-     * @param longestLatchNanos the longest of them
+     * @param rowsDone the number of rows scanned
+     * @param rowsTotal the number of rows in the table version being scanned, which stays constant during a step; after
+     *     the build ends, the table's row count at that time
+     * @param rowsPerSecond the recent scan rate, or the overall rate after the build ends; 0 if unknown
+     * @param started when the build started, or resumed after the database was reopened
+     * @param estimatedEnd when the scan will finish at the current rate, or null if unknown
+     * @param ended when the build ended, or null if it is running
+     * @param restarts how often a step or the activation was retried
+     * @param spilledBytes the number of bytes that sorts wrote to temporary files
+     * @param rounds the number of catch-up rounds
+     * @param latchSharePercent the highest percentage of a round for which the build held the commit latch
+     * @param latchHolds how often the build held the commit latch
+     * @param latchP99Nanos the 99th percentile of the hold times, overestimated by at most 12.5%
+     * @param longestLatchNanos the longest hold time
      */
     public record Pace(
             long rowsDone,
@@ -78,7 +78,7 @@ public record BuildStatus(
         return pace.ended != null;
     }
 
-    /** The message of the failure; null without one. */
+    /** Returns the message of {@link #failure}, or null if there is none. */
     public @Nullable String error() {
         return failure == null ? null : failure.getMessage();
     }

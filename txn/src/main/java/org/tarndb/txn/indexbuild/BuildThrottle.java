@@ -4,23 +4,22 @@ import org.tarndb.storage.env.Clock;
 import org.tarndb.txn.commit.CommitPipeline;
 
 /**
- * Decides how a build catches up with the writers, in rounds, each of which applies what was written since the version
- * that the one before it ended with. Used by one thread.
+ * A throttle that slows writers just enough for a build to catch up with them. Not thread-safe.
  *
- * <p>A round's <em>load</em> is its work divided by the time in which the writers were free to make that work. Below a
- * half, each round is at most half of the one before and the writers are left alone. Above, the build holds the commit
- * latch for a share {@code s} of a round, in short slices while it works: the writers make the work of the next round in
- * {@code 1 - s} of the time, and {@code s = 1 - 1 / (2 load)} halves the rounds again. So the number of rounds is about the
- * logarithm of the first one's length, however fast the writers are.
+ * <p>Each catch-up round applies the changes committed during the previous round. Its <em>load</em> is the time needed
+ * to apply the changes divided by the time that writers had to produce them. With a load of at most 1/2, the rounds
+ * halve in length without throttling. Otherwise the build holds the commit latch, in short slices, for a fraction
+ * {@code s = 1 - 1 / (2 * load)} of the next round. Writers can commit only in the remaining time, so the rounds halve
+ * again. The number of rounds is therefore logarithmic in the initial backlog.
  */
 final class BuildThrottle {
-    /** Rounds after which a step is given up and taken again with fewer rows. */
+    /** The number of rounds after which the step is abandoned and retried with fewer rows. */
     private static final int MAX_ROUNDS = 40;
-    /** Changed rows between two looks at the clock: some microseconds of work. */
-    private static final int TICKS = 4;
+    /** The number of rows between clock reads, which amounts to a few microseconds of work. */
+    private static final int CLOCK_INTERVAL = 4;
 
-    private static final int MOST_PERCENT = 90;
-    /** What a step that was too far behind under the latch asks for more. */
+    private static final int MAX_SHARE_PERCENT = 90;
+    /** The increase in latch share after each failed attempt to install the step. */
     private static final int PERCENT_PER_MISS = 20;
 
     private final CommitPipeline pipeline;
@@ -30,21 +29,21 @@ final class BuildThrottle {
     private int rounds;
     private int misses;
     private double load;
-    /** What a changed row has taken. */
-    private long changeNanos = Long.MAX_VALUE;
-    /** Applied in the current round. */
+    /** The time per changed row in the fastest round. Slower rounds may have been descheduled. */
+    private long nanosPerChange = Long.MAX_VALUE;
+    /** The number of changed rows applied in the current round. */
     private long changes;
-    /** Of a round, how much the latch is held. */
+
     private int sharePercent;
 
-    /** When the version was read that the tree is at, or that the round leads to. */
-    private long versionNanos;
-    /** How long the latch has been held since then. */
+    /** When the scan or the latest round started. */
+    private long roundStartNanos;
+    /** The total latch hold time in the current round. */
     private long heldNanos;
-    /** How long the writers were free to make the round's work. */
-    private long freeNanos;
-    /** How long the build has waited for it, or rested. */
-    private long waitedNanos;
+    /** The time that writers had to produce the current round's changes. */
+    private long writerNanos;
+    /** The time spent sleeping or waiting for the latch in the current round. */
+    private long idleNanos;
 
     private boolean holding;
     private long switchAtNanos;
@@ -58,48 +57,47 @@ final class BuildThrottle {
         this.sliceNanos = sliceNanos;
     }
 
-    /** @param readNanos when the version was read that the step's tree is at */
-    void begin(long readNanos) {
+    /** Resets the throttle for a step whose scan started at {@code scanStartNanos}. */
+    void begin(long scanStartNanos) {
         rounds = 0;
         misses = 0;
         load = 0;
         sharePercent = 0;
-        versionNanos = readNanos;
+        roundStartNanos = scanStartNanos;
         heldNanos = 0;
     }
 
-    /** False when the step is to be given up. */
+    /** Counts a round and returns false if the step should be abandoned. */
     boolean nextRound() {
         return rounds++ < MAX_ROUNDS;
     }
 
-    /** The share of the coming round that the build holds the latch, in percent. */
+    /** Returns the percentage of the next round for which the build will hold the latch. */
     int sharePercent() {
         return sharePercent;
     }
 
-    /** The share of the time that the build must work in this round; with less of it the rounds would not halve. */
+    /** Returns the fraction of this round that the build must spend working for the rounds to keep halving. */
     double leastShare() {
         return sharePercent > 0 ? 1 : Math.min(1, 2 * load);
     }
 
-    /** The build has not worked for so long, in the round. */
+    /** Excludes time spent sleeping from the round's work time. */
     void rested(long nanos) {
-        waitedNanos += nanos;
+        idleNanos += nanos;
     }
 
-    /** Whether the latch is held for a slice. */
     boolean isHolding() {
         return holding;
     }
 
-    /** Begins a round's work, up to a version that was read just now. */
+    /** Starts a round. The caller must have just read the version to catch up with. */
     StepTree.Pace startRound() {
         long now = clock.nanoTime();
-        freeNanos = Math.max(0, now - versionNanos - heldNanos);
-        versionNanos = now;
+        writerNanos = Math.max(0, now - roundStartNanos - heldNanos);
+        roundStartNanos = now;
         heldNanos = 0;
-        waitedNanos = 0;
+        idleNanos = 0;
         switchAtNanos = now;
         changes = 0;
         return new RoundPace();
@@ -114,13 +112,13 @@ final class BuildThrottle {
 
         @Override
         public void tick() {
-            if (sharePercent > 0 && ++ticks % TICKS == 0) {
-                holdInTurns();
+            if (sharePercent > 0 && ++ticks % CLOCK_INTERVAL == 0) {
+                toggleLatchIfDue();
             }
         }
     }
 
-    private void holdInTurns() {
+    private void toggleLatchIfDue() {
         long now = clock.nanoTime();
         if (now - switchAtNanos < 0) {
             return;
@@ -132,23 +130,23 @@ final class BuildThrottle {
             pipeline.holdLatch();
             holding = true;
             heldSinceNanos = clock.nanoTime();
-            waitedNanos += heldSinceNanos - now;
+            idleNanos += heldSinceNanos - now;
             switchAtNanos = heldSinceNanos + sliceNanos;
         }
     }
 
-    /** Ends a round's work: lets the latch go if it is held, and measures what the round took. */
+    /** Releases the latch if it is held and computes the latch share of the next round. */
     void endRound() {
         if (holding) {
             release();
         }
-        long workNanos = clock.nanoTime() - versionNanos - waitedNanos;
+        long workNanos = clock.nanoTime() - roundStartNanos - idleNanos;
         if (changes >= StepInstall.FEW_CHANGES) {
-            changeNanos = Math.min(changeNanos, Math.max(1, workNanos / changes));
+            nanosPerChange = Math.min(nanosPerChange, Math.max(1, workNanos / changes));
         }
-        load = freeNanos == 0 ? 0 : (double) workNanos / freeNanos;
+        load = writerNanos == 0 ? 0 : (double) workNanos / writerNanos;
         int needed = load <= 0.5 ? 0 : (int) Math.ceil(100 - 50 / load);
-        sharePercent = Math.min(MOST_PERCENT, needed + misses * PERCENT_PER_MISS);
+        sharePercent = Math.min(MAX_SHARE_PERCENT, needed + misses * PERCENT_PER_MISS);
     }
 
     private void release() {
@@ -159,14 +157,14 @@ final class BuildThrottle {
         progress.latched(nanos);
     }
 
-    /** So many changed rows can be applied in a slice; by the quickest round, for others may have lost the processor. */
+    /** Estimates how many changed rows can be applied within one latch slice. */
     long changesOfSlice() {
-        return changeNanos == Long.MAX_VALUE ? StepInstall.FEW_CHANGES : sliceNanos / changeNanos;
+        return nanosPerChange == Long.MAX_VALUE ? StepInstall.FEW_CHANGES : sliceNanos / nanosPerChange;
     }
 
-    /** The step was to be installed, but was too far behind to be brought up under the latch. */
+    /** Raises the latch share after the step was too far behind to be installed. */
     void missed() {
         misses++;
-        sharePercent = Math.min(MOST_PERCENT, sharePercent + PERCENT_PER_MISS);
+        sharePercent = Math.min(MAX_SHARE_PERCENT, sharePercent + PERCENT_PER_MISS);
     }
 }

@@ -1,29 +1,31 @@
 package org.tarndb.txn.indexbuild;
 
 /**
- * What a build waits for.
+ * The condition that a build is waiting for.
  *
- * @param csn for a wait that ends when the commits up to a CSN are decided; else {@link #NO_CSN}
+ * @param csn the commit sequence number up to which prepared commits must be confirmed or rolled back, or
+ *     {@link #NO_CSN} if the build is not waiting for commits
  */
 public record BuildWait(Reason reason, long csn) {
     public static final long NO_CSN = -1;
 
-    /** Why it waits. */
+    /** The values of the {@code wait_reason} column. */
     public enum Reason {
-        /** The registration waits for the commits before it. */
+        /** The commit that registers the build is not confirmed yet. */
         REGISTRATION,
-        /** Two rows have one key, and the fate of a transaction decides whether they keep it. */
+        /** A prepared transaction's outcome determines whether two rows have the same key. */
         DUPLICATE,
-        /** A row refers to a key that is not there, and the fate of a transaction decides whether it goes on to. */
+        /** A prepared transaction's outcome determines whether a row violates the foreign key. */
         REFERENCE,
-        /** The publication, or the removal of a failed build's index, waits for the commits before it and the journal. */
+        /** The commit that activates the index or foreign key is not confirmed yet. */
         PUBLICATION,
+        /** The commit that removes the index of a failed or canceled build is not confirmed yet. */
         REMOVAL,
-        /** The index, its table or a column of it is dropped by a transaction whose fate is open. */
+        /** A prepared transaction drops the index, its table or one of its columns. */
         DROP,
-        /** ALTER INDEX ... RESUME BUILD. */
+        /** The build is paused. */
         RESUME,
-        /** The second in which no more rows may be read. */
+        /** The scan has reached {@code max_rows_per_second}. */
         RATE_LIMIT
     }
 }

@@ -12,50 +12,53 @@ import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.commit.SortSpace;
 
-/** Runs one build in a thread of its own: makes its moves one after another and does the waiting between them. */
+/**
+ * The body of a build's background thread. It runs the build's steps, waits for commits, retries work that was rolled
+ * back, and cleans up after a failure.
+ */
 final class BuildWorker implements Runnable {
     private final CommitPipeline pipeline;
     private final Env env;
     private final IndexBuild build;
-    private final BuildProcedure procedure;
-    /** Null when no foreign key is built. */
-    private final @Nullable KeyValidation validation;
+    private final BuildProcedure builder;
+    /** Null unless the build adds a foreign key. */
+    private final @Nullable KeyValidation foreignKeyValidator;
 
     private final BuildProgress progress;
-    /** Cancelled when the database closes: then the build is left as it is, to be taken up again at the next open. */
+    /** Canceled when the database closes. The build then stays in the catalog and resumes at the next open. */
     private final Cancellation shutdown;
-    /** Cancelled with the database or with the build. */
-    private final Cancellation either;
-    /** The last one that was prepared. */
-    private @Nullable PendingCommit publication;
+    /** Canceled when the database closes or the build is canceled. */
+    private final Cancellation stop;
+    /** The most recently prepared activation commit. */
+    private @Nullable PendingCommit activation;
 
     BuildWorker(
             CommitPipeline pipeline,
             Env env,
             IndexBuild build,
             BuildOptions options,
-            SortSpace sorts,
+            SortSpace sortSpace,
             Cancellation shutdown) {
         this.pipeline = pipeline;
         this.env = env;
         this.build = build;
         this.progress = build.progress();
         this.shutdown = shutdown;
-        this.either = shutdown.nested();
-        ProcessorShare processors = new ProcessorShare(env, pipeline, either);
+        this.stop = shutdown.nested();
+        ProcessorShare processors = new ProcessorShare(env, pipeline, stop);
         StepPacer pacer = new StepPacer(
-                env.clock(), either, build.limit(), build::isPaused, build::sortMemoryBytes, processors, progress);
+                env.clock(), stop, build.limit(), build::isPaused, build::sortMemoryBytes, processors, progress);
         ForeignKeyTarget foreignKey = build.foreignKey();
-        this.procedure = new BuildProcedure(pipeline, build.index(), progress, options, sorts, env.clock(), pacer);
-        this.validation = foreignKey == null ? null : new KeyValidation(pipeline, foreignKey, pacer);
+        this.builder = new BuildProcedure(pipeline, build.index(), progress, options, sortSpace, env.clock(), pacer);
+        this.foreignKeyValidator = foreignKey == null ? null : new KeyValidation(pipeline, foreignKey, pacer);
     }
 
     @Override
     public void run() {
-        try (Cancellation.Registration registration = either.follow(build.cancellation())) {
+        try (Cancellation.Registration registration = stop.follow(build.cancellation())) {
             buildIndex();
-            KeyValidation keys = validation;
-            while (keys != null && !validate(keys)) {
+            KeyValidation validator = foreignKeyValidator;
+            while (validator != null && !validate(validator)) {
                 throwIfStopped();
             }
             progress.setRowsDone(build.status().rowsTotal(), env.clock().nanoTime());
@@ -63,7 +66,7 @@ final class BuildWorker implements Runnable {
         } catch (TarnException e) {
             end(e);
         } catch (RuntimeException | Error e) {
-            end(new TarnException(ErrorCode.INTERNAL_ERROR, "the build of " + build.what() + " failed: " + e, e));
+            end(new TarnException(ErrorCode.INTERNAL_ERROR, "build of " + build.what() + " failed: " + e, e));
         }
     }
 
@@ -71,27 +74,27 @@ final class BuildWorker implements Runnable {
         ForeignKeyTarget foreignKey = build.foreignKey();
         ForeignKeyDef key = foreignKey == null ? null : foreignKey.find(pipeline.confirmed());
         if (key != null && key.isEnforced()) {
-            return; // the index that it needs was there before, or was complete when the database was closed
+            return; // The supporting index is already complete.
         }
         progress.setPhase(BuildPhase.SCANNING);
-        while (!move()) {
+        while (!advance()) {
             throwIfStopped();
         }
     }
 
-    /** One move of the validation; true when the foreign key is public. */
-    private boolean validate(KeyValidation keys) {
+    /** Advances foreign key validation. Returns true once the key's activation is confirmed. */
+    private boolean validate(KeyValidation validator) {
         if (build.isPaused()) {
-            keys.letGo();
+            validator.letGo();
         }
         awaitResume();
         progress.setPhase(BuildPhase.VALIDATING);
-        StepOutcome outcome = keys.validate();
+        StepOutcome outcome = validator.validate();
         while (outcome instanceof StepOutcome.Complete) {
             progress.setPhase(BuildPhase.PUBLISHING);
-            outcome = keys.publish();
+            outcome = validator.publish();
             if (outcome instanceof StepOutcome.Prepared prepared) {
-                if (isPublished(prepared.commit())) {
+                if (awaitActivation(prepared.commit())) {
                     return true;
                 }
                 outcome = new StepOutcome.Complete();
@@ -108,18 +111,18 @@ final class BuildWorker implements Runnable {
     }
 
     private void throwIfStopped() {
-        either.throwIfCancelled();
+        stop.throwIfCancelled();
     }
 
-    /** One move; true when the build is over. */
-    private boolean move() {
+    /** Runs a step, or activates the index if it is complete. Returns true once the activation is confirmed. */
+    private boolean advance() {
         awaitResume();
-        StepOutcome outcome = procedure.step();
+        StepOutcome outcome = builder.step();
         if (outcome instanceof StepOutcome.Complete) {
             progress.setPhase(BuildPhase.PUBLISHING);
-            outcome = procedure.publish();
+            outcome = builder.publish();
             if (outcome instanceof StepOutcome.Prepared prepared) {
-                return isPublished(prepared.commit());
+                return awaitActivation(prepared.commit());
             }
             progress.restarted();
         }
@@ -137,10 +140,10 @@ final class BuildWorker implements Runnable {
         return false;
     }
 
-    /** True when the publication is confirmed; when it was rolled back with one before it, it is made again. */
-    private boolean isPublished(PendingCommit commit) {
-        publication = commit;
-        await(BuildWait.Reason.PUBLICATION, commit, either);
+    /** Waits for the activation commit. Returns false if it was rolled back and must be retried. */
+    private boolean awaitActivation(PendingCommit commit) {
+        activation = commit;
+        await(BuildWait.Reason.PUBLICATION, commit, stop);
         if (!commit.isConfirmed()) {
             pipeline.throwIfRefused();
             progress.restarted();
@@ -149,7 +152,7 @@ final class BuildWorker implements Runnable {
         return true;
     }
 
-    /** The drop may be prepared only; if it rolls back the build goes on. */
+    /** Waits for the outcome of a prepared drop, and throws if the object being built is still missing. */
     private void requireNotDropped() {
         awaitDecided(BuildWait.Reason.DROP, pipeline.tip().csn());
         if (!build.isIn(pipeline.tip())) {
@@ -160,14 +163,14 @@ final class BuildWorker implements Runnable {
     private void awaitDecided(BuildWait.Reason reason, long csn) {
         PendingCommit pending = pipeline.lastPendingUpTo(csn);
         if (pending != null) {
-            await(reason, pending, either);
+            await(reason, pending, stop);
         }
     }
 
-    private void await(BuildWait.Reason reason, PendingCommit commit, Cancellation until) {
+    private void await(BuildWait.Reason reason, PendingCommit commit, Cancellation cancellation) {
         progress.startWait(reason, commit.csn());
         try {
-            commit.awaitDecided(env.waits(), Waits.NO_DEADLINE, until);
+            commit.awaitDecided(env.waits(), Waits.NO_DEADLINE, cancellation);
         } finally {
             progress.endWait();
         }
@@ -176,7 +179,7 @@ final class BuildWorker implements Runnable {
     private void awaitResume() {
         for (Signal resumed; (resumed = build.pauseSignal()) != null; ) {
             progress.startWait(BuildWait.Reason.RESUME, BuildWait.NO_CSN);
-            try (Cancellation.Registration registration = either.onCancel(resumed::set)) {
+            try (Cancellation.Registration registration = stop.onCancel(resumed::set)) {
                 env.waits().await(resumed, Waits.NO_DEADLINE);
             } catch (InterruptedException e) {
                 throw new TarnException(ErrorCode.INTERRUPTED, "the build's thread was interrupted", e);
@@ -189,16 +192,18 @@ final class BuildWorker implements Runnable {
     }
 
     /**
-     * Ends the build with an error, and takes its index away. When the database closes it does so for a build that was
-     * canceled before, without waiting: what is prepared then is still made durable. Others are left to be taken up.
+     * Ends the build with an error and removes its index.
+     *
+     * <p>During shutdown, only a build that was explicitly canceled is removed; other builds resume at the next open.
+     * That removal is not awaited, because closing the database makes prepared commits durable.
      */
-    void end(TarnException why) {
+    void end(TarnException cause) {
         TarnException canceled = build.cancellation().reason();
         if (shutdown.isCancelled() && canceled == null) {
             build.end(BuildPhase.CANCELED, shutdown.reason());
             return;
         }
-        TarnException reason = shutdown.isCancelled() && canceled != null ? canceled : why;
+        TarnException reason = shutdown.isCancelled() && canceled != null ? canceled : cause;
         boolean tooLate = false;
         try {
             tooLate = !remove() || isReplaced();
@@ -214,25 +219,25 @@ final class BuildWorker implements Runnable {
         }
     }
 
-    private static BuildPhase phaseOf(TarnException why) {
-        return why.code() == ErrorCode.INDEX_BUILD_CANCELED ? BuildPhase.CANCELED : BuildPhase.FAILED;
+    private static BuildPhase phaseOf(TarnException cause) {
+        return cause.code() == ErrorCode.INDEX_BUILD_CANCELED ? BuildPhase.CANCELED : BuildPhase.FAILED;
     }
 
-    /** Whether what ended the build came too late: the entries are in their place, and there is nothing to be removed. */
+    /** Returns whether a {@code REINDEX} has already swapped in its entries, which cannot be undone. */
     private boolean isReplaced() {
-        PendingCommit last = publication;
+        PendingCommit last = activation;
         return build.index().isReplacement() && last != null && last.isConfirmed();
     }
 
     /**
-     * A failed build leaves nothing behind; the removal is repeated when it is rolled back with one before it.
+     * Removes the index or foreign key, retrying after a cascading rollback.
      *
-     * @return false when it is too late: the index is public, and a foreign key needs it
+     * @return false if the index must stay because it is already public and a foreign key depends on it
      */
     private boolean remove() {
-        KeyValidation keys = validation;
+        KeyValidation validator = foreignKeyValidator;
         while (true) {
-            StepOutcome outcome = keys == null ? procedure.abort() : keys.abort();
+            StepOutcome outcome = validator == null ? builder.abort() : validator.abort();
             if (outcome instanceof StepOutcome.Prepared prepared) {
                 await(BuildWait.Reason.REMOVAL, prepared.commit(), shutdown);
                 if (prepared.commit().isConfirmed()) {
@@ -240,25 +245,28 @@ final class BuildWorker implements Runnable {
                 }
             } else if (outcome instanceof StepOutcome.Needed && isPublic()) {
                 return false;
-            } else if (outcome instanceof StepOutcome.Gone && isGone()) {
+            } else if (outcome instanceof StepOutcome.Gone && awaitDropped()) {
                 return true;
             }
         }
     }
 
-    /** The publication may be prepared, and the foreign key after it: if they roll back the index can go. */
+    /**
+     * Returns whether the index is confirmed as public. If commits are pending, waits for them and returns false,
+     * because a rollback of the activation or of the dependent foreign key would allow the removal.
+     */
     private boolean isPublic() {
         PendingCommit pending = pipeline.lastPendingUpTo(pipeline.tip().csn());
         if (pending != null) {
             await(BuildWait.Reason.REMOVAL, pending, shutdown);
-            return false; // to be tried again
+            return false;
         }
-        BuildPlace place = BuildPlace.find(pipeline.confirmed(), build.index());
-        return place != null && place.isPublic();
+        BuildPlace state = BuildPlace.find(pipeline.confirmed(), build.index());
+        return state != null && state.isPublic();
     }
 
-    /** A drop that is prepared may roll back, and then what was dropped is there again. */
-    private boolean isGone() {
+    /** Waits for pending commits, since a prepared drop can roll back, and returns whether the object is gone. */
+    private boolean awaitDropped() {
         PendingCommit pending = pipeline.lastPendingUpTo(pipeline.tip().csn());
         if (pending != null) {
             await(BuildWait.Reason.DROP, pending, shutdown);

@@ -22,61 +22,62 @@ final class ConflictJudge {
     }
 
     /**
-     * The build fails only if the rows are confirmed and still as they were.
-     *
-     * @param place where they were met
+     * Determines the outcome of a step that found conflicting rows in {@code state}. The build fails only if the rows
+     * are confirmed and unchanged in the tip. If they are merely prepared, the build must wait for their outcome.
      */
-    StepOutcome judge(BuildPlace place, Conflict conflict) {
-        BuildPlace now = BuildPlace.find(pipeline.tip(), index);
-        if (now == null) {
+    StepOutcome judge(BuildPlace state, Conflict conflict) {
+        BuildPlace tip = BuildPlace.find(pipeline.tip(), index);
+        if (tip == null) {
             return new StepOutcome.Gone();
         }
-        if (!isIn(now.version(), place, conflict)) {
+        if (!containsConflict(tip.version(), state, conflict)) {
             progress.restarted();
             return new StepOutcome.Again();
         }
-        if (isIn(pipeline.confirmed(), place, conflict)) {
-            return failure(place, conflict);
+        if (containsConflict(pipeline.confirmed(), state, conflict)) {
+            return failure(state, conflict);
         }
         progress.restarted();
-        return new StepOutcome.WaitFor(decidingCsn(place, conflict));
+        return new StepOutcome.WaitFor(decidingCsn(state, conflict));
     }
 
-    /** That of the first prepared commit after which the rows are as they are now: with it they are confirmed. */
-    private long decidingCsn(BuildPlace place, Conflict conflict) {
+    /** Returns the CSN of the first prepared version that contains the conflicting rows. */
+    private long decidingCsn(BuildPlace state, Conflict conflict) {
         for (DatabaseVersion version : pipeline.openVersions()) {
-            if (isIn(version, place, conflict)) {
+            if (containsConflict(version, state, conflict)) {
                 return version.csn();
             }
         }
         return pipeline.tip().csn();
     }
 
-    private StepOutcome failure(BuildPlace place, Conflict conflict) {
-        IndexEntries entries = place.entries();
-        if (conflict instanceof Conflict.TwoRowsOneKey two) {
-            byte[] first = IndexEntries.join(two.key(), two.otherRowKey());
-            byte[] second = IndexEntries.join(two.key(), two.rowKey());
+    private StepOutcome failure(BuildPlace state, Conflict conflict) {
+        IndexEntries entries = state.entries();
+        if (conflict instanceof Conflict.TwoRowsOneKey duplicate) {
+            byte[] first = IndexEntries.join(duplicate.key(), duplicate.otherRowKey());
+            byte[] second = IndexEntries.join(duplicate.key(), duplicate.rowKey());
             return new StepOutcome.Duplicate(
                     index.isReplacement()
-                            ? IndexLoad.damaged(place.table(), entries, first, second)
-                            : IndexLoad.cannotBeUnique(place.table(), entries, first, second));
+                            ? IndexLoad.damaged(state.table(), entries, first, second)
+                            : IndexLoad.cannotBeUnique(state.table(), entries, first, second));
         }
-        Conflict.NoKey noKey = (Conflict.NoKey) conflict;
-        return new StepOutcome.NoKey(UncomputableKeyException.cannotBeMade(entries, noKey.rowKey(), noKey.reason()));
+        Conflict.NoKey uncomputable = (Conflict.NoKey) conflict;
+        return new StepOutcome.NoKey(
+                UncomputableKeyException.cannotBeMade(entries, uncomputable.rowKey(), uncomputable.reason()));
     }
 
-    /** Whether a version has the rows as they were in the place where they were met. */
-    private boolean isIn(DatabaseVersion version, BuildPlace place, Conflict conflict) {
-        if (conflict instanceof Conflict.TwoRowsOneKey two) {
-            return hasSame(version, place, two.rowKey()) && hasSame(version, place, two.otherRowKey());
+    /** Returns whether {@code version} contains the conflicting rows exactly as they are in {@code state}. */
+    private boolean containsConflict(DatabaseVersion version, BuildPlace state, Conflict conflict) {
+        if (conflict instanceof Conflict.TwoRowsOneKey duplicate) {
+            return containsRow(version, state, duplicate.rowKey())
+                    && containsRow(version, state, duplicate.otherRowKey());
         }
-        return hasSame(version, place, ((Conflict.NoKey) conflict).rowKey());
+        return containsRow(version, state, ((Conflict.NoKey) conflict).rowKey());
     }
 
-    private boolean hasSame(DatabaseVersion version, BuildPlace place, byte[] rowKey) {
+    private boolean containsRow(DatabaseVersion version, BuildPlace state, byte[] rowKey) {
         TableVersion table = version.table(index.tableId());
-        byte[] row = place.rows().get(rowKey);
+        byte[] row = state.rows().get(rowKey);
         return table != null && row != null && table.rows().get(rowKey) == row;
     }
 }

@@ -5,13 +5,9 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.version.DatabaseVersion;
 
-/**
- * A foreign key that is added ONLINE.
- *
- * @param tableId of the referencing table
- */
+/** The IDs of the foreign key being added and of its referencing table. */
 record ForeignKeyTarget(long tableId, long keyId) {
-    /** The key in a version, or null. */
+    /** Returns the key's definition in {@code version}, or null if it does not exist there. */
     @Nullable
     ForeignKeyDef find(DatabaseVersion version) {
         TableDef table = version.catalog().table(tableId);

@@ -28,7 +28,7 @@ import org.tarndb.txn.commit.LimboEntry;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.status.TransactionId;
 
-/** An online index build, running or ended. Thread-safe. */
+/** A handle for monitoring and controlling a running or finished online build. Thread-safe. */
 public final class IndexBuild {
     private final CommitPipeline pipeline;
     private final Waits waits;
@@ -42,21 +42,19 @@ public final class IndexBuild {
     private final BuildProgress progress = new BuildProgress();
     private final Cancellation cancellation = new Cancellation();
     private final Signal ended = new Signal();
-    /** Those who wait; each adds its own before it looks. */
-    private final Queue<Watch> watches = new ConcurrentLinkedQueue<>();
+    /** One entry per thread in {@link #await}, added before it reads the status so that it misses no update. */
+    private final Queue<Watch> waiters = new ConcurrentLinkedQueue<>();
 
     private volatile BuildSettings settings;
-    private volatile @Nullable Runnable whenEnded;
-    /** What the build's thread told last. */
+    private volatile @Nullable Runnable endAction;
+    /** The last milestone at which the build thread woke the waiting threads. */
     private @Nullable Milestone milestone;
 
     private volatile @Nullable TarnException error;
-    private volatile @Nullable Ending ending;
+    private volatile @Nullable Ending finalMetrics;
 
-    /** How it was when it ended. */
     private record Ending(Instant at, long rowsTotal, long rowsPerSecond) {}
 
-    /** Set when the build may go on; null while it is not paused. */
     @GuardedBy("this")
     private @Nullable Signal resumed;
 
@@ -72,51 +70,55 @@ public final class IndexBuild {
         this.started = clock.now();
         this.startedNanos = clock.nanoTime();
         this.limit = new RateLimit(clock, waits, settings.maxRowsPerSecond());
-        progress.listen(this::progressed);
+        progress.listen(this::onProgress);
     }
 
-    /** What is built, as it was registered; for a foreign key that needs no index of its own, what stands for it. */
+    /**
+     * Returns the index as it was registered. For a foreign key that uses an existing index, returns a placeholder with
+     * the key's ID and name.
+     */
     public IndexDef index() {
         return index;
     }
 
-    /** The foreign key that is validated when there is an index to find its rows by; null for none. */
+    /** Returns the foreign key to validate once the index is complete, or null if the build adds none. */
     @Nullable
     ForeignKeyTarget foreignKey() {
         return foreignKey;
     }
 
-    /** What was asked for its sorts, in bytes; 0 for what the database gives. */
     long sortMemoryBytes() {
         return settings.memoryBytes();
     }
 
-    /** The name by which it is found now: of the index, or of the foreign key. */
+    /** Returns the current name of the index or foreign key, which can be renamed during the build. */
     public TableName indexName() {
         return new TableName(table.schema(), nameIn(pipeline.confirmed()));
     }
 
     private String nameIn(DatabaseVersion version) {
         ForeignKeyDef key = foreignKey == null ? null : foreignKey.find(version);
-        BuildPlace place = foreignKey != null ? null : BuildPlace.find(version, index);
+        BuildPlace state = foreignKey != null ? null : BuildPlace.find(version, index);
         if (key != null) {
             return key.name();
         }
-        return place == null ? index.name() : place.def().name();
+        return state == null ? index.name() : state.def().name();
     }
 
     public BuildKind kind() {
         return BuildKind.of(index);
     }
 
-    /** Whether a catalog has what is built, public or not. */
+    /** Returns whether {@code catalog} contains the index or foreign key, in any state. */
     public boolean isIn(Catalog catalog) {
-        TableDef in = catalog.table(index.tableId());
-        return in != null
-                && (foreignKey == null ? in.index(index.id()) != null : in.foreignKey(foreignKey.keyId()) != null);
+        TableDef tableDef = catalog.table(index.tableId());
+        return tableDef != null
+                && (foreignKey == null
+                        ? tableDef.index(index.id()) != null
+                        : tableDef.foreignKey(foreignKey.keyId()) != null);
     }
 
-    /** For messages, as {@code foreign key F}. */
+    /** Returns the object's type and name for messages, for example {@code foreign key "f"}. */
     public String what() {
         return BuildKind.of(index).describe(index);
     }
@@ -129,9 +131,9 @@ public final class IndexBuild {
         return cancellation;
     }
 
-    /** Sets what is done when the build has ended; before it begins. */
-    void whenEnded(Runnable last) {
-        whenEnded = last;
+    /** Sets the action to run when the build ends. Must be called before the build thread starts. */
+    void whenEnded(Runnable action) {
+        endAction = action;
     }
 
     RateLimit limit() {
@@ -143,21 +145,21 @@ public final class IndexBuild {
     }
 
     /**
-     * Waits until the build is over, whatever comes; an interrupt is kept.
+     * Waits uninterruptibly for the build to end, preserving the thread's interrupt status.
      *
-     * @param deadlineNanos on the clock's scale
-     * @return whether it is over
+     * @param deadlineNanos the deadline as a {@link Clock#nanoTime} value
+     * @return false if the deadline passed first
      */
     public boolean awaitEnded(long deadlineNanos) {
         return waits.awaitUninterruptibly(ended, deadlineNanos);
     }
 
-    /** Whether the build is over: public, failed or canceled. */
+    /** Returns whether the build has succeeded, failed or been canceled. */
     public boolean isEnded() {
         return ended.isSet();
     }
 
-    /** How it is now. Keeps the commit latch for a moment while the build waits for a commit. */
+    /** Returns the current status. Briefly takes the commit latch if the build is waiting for a commit. */
     public BuildStatus status() {
         DatabaseVersion confirmed = pipeline.confirmed();
         TableDef current = confirmed.catalog().table(index.tableId());
@@ -169,17 +171,17 @@ public final class IndexBuild {
                 BuildKind.of(index),
                 index.unique(),
                 isPaused() && !isEnded() ? BuildPhase.PAUSED : progress.phase(),
-                pace(confirmed),
+                metrics(confirmed),
                 wait == null ? null : wait.reason(),
-                wait == null || wait.csn() == BuildWait.NO_CSN ? List.of() : awaited(wait.csn()),
+                wait == null || wait.csn() == BuildWait.NO_CSN ? List.of() : blockers(wait.csn()),
                 settings,
                 error);
     }
 
-    private BuildStatus.Pace pace(DatabaseVersion confirmed) {
-        Ending end = ending;
+    private BuildStatus.Pace metrics(DatabaseVersion confirmed) {
+        Ending end = finalMetrics;
         long done = progress.rowsDone();
-        long total = end == null ? rowsOfTable(confirmed) : end.rowsTotal;
+        long total = end == null ? tableRowCount(confirmed) : end.rowsTotal;
         long speed = end == null ? progress.rowsPerSecond() : end.rowsPerSecond;
         return new BuildStatus.Pace(
                 done,
@@ -197,7 +199,7 @@ public final class IndexBuild {
                 progress.latchHolds().longestNanos());
     }
 
-    private long rowsOfTable(DatabaseVersion confirmed) {
+    private long tableRowCount(DatabaseVersion confirmed) {
         TableVersion version = confirmed.table(index.tableId());
         return version == null ? 0 : version.rows().size();
     }
@@ -206,8 +208,8 @@ public final class IndexBuild {
         return clock.now().plusMillis(Math.max(0, rows) * 1000 / perSecond);
     }
 
-    /** Who decides on the commits up to a CSN: their transactions; without any, what the last of them lacks. */
-    private List<String> awaited(long csn) {
+    /** Returns the value of {@link BuildStatus#waitsOn} for a wait on the commits up to {@code csn}. */
+    private List<String> blockers(long csn) {
         List<LimboEntry> entries =
                 pipeline.limbo().stream().filter(entry -> entry.csn() <= csn).toList();
         List<String> transactions = entries.stream()
@@ -221,64 +223,62 @@ public final class IndexBuild {
     }
 
     /**
-     * Waits until the index, or the foreign key, is public.
+     * Waits until the index or foreign key is public.
      *
-     * @param waiter ends the wait, not the build
-     * @throws TarnException why the build failed or was canceled: UNIQUE_VIOLATION naming the key, FOREIGN_KEY_VIOLATION naming the row,
-     *     INDEX_CORRUPTED, INDEX_BUILD_CANCELED;
-     *     or the waiter's reason; INTERRUPTED, the build goes on
+     * @param waitCancellation cancels the wait but not the build
+     * @throws TarnException the build's error, such as {@code UNIQUE_VIOLATION}, {@code FOREIGN_KEY_VIOLATION},
+     *     {@code INDEX_CORRUPTED} or {@code INDEX_BUILD_CANCELED}; or the cancellation's reason or {@code INTERRUPTED},
+     *     in which case the build continues
      */
-    public void await(Cancellation waiter) {
-        await(waiter, status -> {});
+    public void await(Cancellation waitCancellation) {
+        await(waitCancellation, status -> {});
     }
 
     /**
-     * Waits until the index is public, and tells how the build gets on.
+     * Waits like {@link #await(Cancellation)} and reports progress.
      *
-     * @param told called by this thread at the begin, at each change of the phase or of what the build waits for, at each
-     *     further percent of the rows, and at the end; what it throws ends the wait, not the build
+     * @param listener called on the calling thread at the start, at the end, and when the phase, wait reason or percentage
+     *     changes; an exception from it ends the wait but not the build
      */
-    public void await(Cancellation waiter, Consumer<BuildStatus> told) {
-        Watch watch = new Watch();
-        watches.add(watch);
-        try (Cancellation.Registration registration = waiter.onCancel(watch::knock)) {
+    public void await(Cancellation waitCancellation, Consumer<BuildStatus> listener) {
+        Watch waiter = new Watch();
+        waiters.add(waiter);
+        try (Cancellation.Registration registration = waitCancellation.onCancel(waiter::knock)) {
             Milestone last = null;
             while (true) {
-                Signal knocked = watch.arm();
-                boolean over = ended.isSet();
+                Signal wakeup = waiter.arm();
+                boolean finished = ended.isSet();
                 Milestone now = milestone();
                 if (!now.equals(last)) {
                     last = now;
-                    told.accept(status());
+                    listener.accept(status());
                 }
-                if (over) {
+                if (finished) {
                     break;
                 }
-                waiter.throwIfCancelled();
-                waits.await(knocked, Waits.NO_DEADLINE);
+                waitCancellation.throwIfCancelled();
+                waits.await(wakeup, Waits.NO_DEADLINE);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new TarnException(
-                    ErrorCode.INTERRUPTED,
-                    "the thread was interrupted while it waited for the build of " + what() + ", which goes on",
-                    e);
+            throw new TarnException(ErrorCode.INTERRUPTED, "interrupted while waiting for build of " + what(), e)
+                    .withDetail("The build continues in the background.");
         } finally {
-            watches.remove(watch);
+            waiters.remove(waiter);
         }
         TarnException failure = error;
         if (failure != null) {
-            throw new TarnException(failure.code(), String.valueOf(failure.getMessage()), failure);
+            throw failure.wrap(failure.code(), failure.primaryMessage());
         }
     }
 
-    /** What is worth telling when it changes. */
+    /** The parts of the status whose changes are reported to listeners. */
     private record Milestone(
             BuildPhase phase, boolean paused, BuildWait.@Nullable Reason waitsFor, long percent, boolean ended) {}
 
     private Milestone milestone() {
         BuildWait wait = progress.currentWait();
-        long total = rowsOfTable(pipeline.confirmed());
+        long total = tableRowCount(pipeline.confirmed());
         return new Milestone(
                 progress.phase(),
                 isPaused(),
@@ -287,9 +287,9 @@ public final class IndexBuild {
                 isEnded());
     }
 
-    /** By the build's thread. */
-    private void progressed() {
-        if (watches.isEmpty()) {
+    /** Wakes the waiting threads if the milestone has changed. Runs on the build thread. */
+    private void onProgress() {
+        if (waiters.isEmpty()) {
             return;
         }
         Milestone now = milestone();
@@ -300,42 +300,44 @@ public final class IndexBuild {
     }
 
     private void knock() {
-        watches.forEach(Watch::knock);
+        waiters.forEach(Watch::knock);
     }
 
-    /** One who waits. */
+    /** A reusable wake-up signal for one waiting thread. */
     private static final class Watch {
-        private volatile Signal knocked = new Signal();
+        private volatile Signal wakeup = new Signal();
 
-        /** To be called before looking: a knock from here on sets the signal. */
+        /** Returns the signal that the next wake-up will set. Call this before reading the status. */
         Signal arm() {
             Signal armed = new Signal();
-            knocked = armed;
+            wakeup = armed;
             return armed;
         }
 
         void knock() {
-            knocked.set();
+            wakeup.set();
         }
     }
 
-    /** Ends the build: its index is removed. Returns at once; does nothing when the build is over. */
+    /** Requests that the build stop and remove its index. Returns immediately; has no effect on a finished build. */
     public void cancel(String reason) {
-        cancellation.cancel(new TarnException(
-                ErrorCode.INDEX_BUILD_CANCELED, "the build of " + what() + " was canceled: " + reason));
+        cancellation.cancel(
+                new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "build of " + what() + " was canceled: " + reason));
     }
 
     /**
-     * Changes what was asked for with the build: the limit and the pause take effect at once. On return it is durable, and
-     * kept when the database is opened again. Done again when it is rolled back with a commit before it.
+     * Changes the build's settings. The rate limit and the pause take effect immediately.
      *
-     * @param waiter ends the wait for that; the change is in effect all the same, and may be kept or not
-     * @throws TarnException OBJECT_NOT_IN_STATE when the build is over; DATABASE_READ_ONLY, DATABASE_CLOSED; the waiter's
-     *     reason, INTERRUPTED, COMMIT_ROLLED_BACK
+     * <p>On return the change is committed and survives a restart; the commit is retried after a cascading rollback. A
+     * change made during foreign key validation is kept only in memory.
+     *
+     * @param waitCancellation cancels the wait for the commit; the change stays in effect but might not be durable
+     * @throws TarnException {@code OBJECT_NOT_IN_STATE} if the build has ended; {@code DATABASE_READ_ONLY},
+     *     {@code DATABASE_CLOSED}, {@code COMMIT_ROLLED_BACK}, {@code INTERRUPTED} or the cancellation's reason
      */
-    public void alter(UnaryOperator<BuildSettings> change, Cancellation waiter) {
+    public void alter(UnaryOperator<BuildSettings> change, Cancellation waitCancellation) {
         if (foreignKey != null && !isIndexBuilding()) {
-            apply(change.apply(settings)); // no index is there to keep it
+            apply(change.apply(settings)); // Only an index that is being built can store settings.
             return;
         }
         SettingsChange preparation = new SettingsChange(index, change);
@@ -343,14 +345,14 @@ public final class IndexBuild {
         do {
             commit = pipeline.prepare(preparation, null);
             apply(preparation.settings());
-            commit.awaitDecided(waits, Waits.NO_DEADLINE, waiter);
+            commit.awaitDecided(waits, Waits.NO_DEADLINE, waitCancellation);
         } while (commit.isRolledBackWithEarlier() && pipeline.refusal() == null);
         commit.awaitConfirmed(waits);
     }
 
     private boolean isIndexBuilding() {
-        BuildPlace place = BuildPlace.find(pipeline.tip(), index);
-        return place != null && !place.isPublic();
+        BuildPlace state = BuildPlace.find(pipeline.tip(), index);
+        return state != null && !state.isPublic();
     }
 
     private void apply(BuildSettings changed) {
@@ -364,8 +366,8 @@ public final class IndexBuild {
     }
 
     /**
-     * Stops the build until {@link #resume()}; writers go on maintaining what is built. It stops reading at once, and
-     * installs what it has read; the catalog does not keep the pause, see {@link #alter}.
+     * Pauses the build until {@link #resume()}. The build stops scanning and installs the entries it has, which writers
+     * keep maintaining. Use {@link #alter} for a pause that survives a restart.
      */
     public void pause() {
         synchronized (this) {
@@ -386,26 +388,28 @@ public final class IndexBuild {
         }
     }
 
-    /** Ends the build when a confirmed version does not have its index. */
+    /** Cancels the build if its index or foreign key has been dropped from {@code confirmed}. */
     void cancelIfDropped(DatabaseVersion confirmed) {
         if (!mayBeIn(confirmed) && !isReplaced(confirmed)) {
             cancellation.cancel(indexDropped());
         }
     }
 
-    /** Whether a replacement is gone because its entries are in their place: the index that it replaced is there. */
+    /**
+     * Returns whether this is a {@code REINDEX} whose target still exists. Activation removes the replacement index
+     * from the catalog, which must not be mistaken for a drop.
+     */
     private boolean isReplaced(DatabaseVersion version) {
-        TableDef in = version.catalog().table(index.tableId());
-        return index.isReplacement() && in != null && in.index(index.replaces()) != null;
+        TableDef tableDef = version.catalog().table(index.tableId());
+        return index.isReplacement() && tableDef != null && tableDef.index(index.replaces()) != null;
     }
 
     TarnException indexDropped() {
-        return new TarnException(
-                ErrorCode.INDEX_BUILD_CANCELED,
-                "the build of " + what() + " was canceled: it was dropped, with its table, a column or what it needs");
+        return new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "build of " + what() + " was canceled")
+                .withDetail("The object being built, or an object that it depends on, was dropped.");
     }
 
-    /** Whether a confirmed version has the index, public or not, or will have it when its registration is confirmed. */
+    /** Returns whether {@code version} contains the object being built, or its registration is still pending. */
     boolean mayBeIn(DatabaseVersion version) {
         return progress.phase() == BuildPhase.REGISTERING || isIn(version);
     }
@@ -414,24 +418,23 @@ public final class IndexBuild {
         return foreignKey != null ? foreignKey.isIn(version) : BuildPlace.find(version, index) != null;
     }
 
-    /** The signal to wait for before the next step, or null. */
     synchronized @Nullable Signal pauseSignal() {
         return resumed;
     }
 
-    void end(BuildPhase phase, @Nullable TarnException why) {
-        error = why;
+    void end(BuildPhase phase, @Nullable TarnException failure) {
+        error = failure;
         long nanos = Math.max(1, clock.nanoTime() - startedNanos);
         long done = progress.rowsDone();
-        long total = phase == BuildPhase.DONE ? done : Math.max(done, rowsOfTable(pipeline.confirmed()));
-        ending = new Ending(clock.now(), total, Math.round(done * 1e9 / nanos));
+        long total = phase == BuildPhase.DONE ? done : Math.max(done, tableRowCount(pipeline.confirmed()));
+        finalMetrics = new Ending(clock.now(), total, Math.round(done * 1e9 / nanos));
         progress.setPhase(phase);
         ended.set();
         resume();
         knock();
-        Runnable last = whenEnded;
-        if (last != null) {
-            last.run();
+        Runnable action = endAction;
+        if (action != null) {
+            action.run();
         }
     }
 }

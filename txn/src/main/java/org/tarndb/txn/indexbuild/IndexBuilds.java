@@ -30,21 +30,21 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.lock.LockTable;
 
-/** The online index builds of a database. Thread-safe. */
+/** The manager of a database's online builds. It registers builds and runs each on its own thread. Thread-safe. */
 public final class IndexBuilds implements AutoCloseable {
-    /** Ended builds that are remembered for the view. */
-    private static final int REMEMBERED = 100;
+    /** The number of finished builds kept for monitoring. */
+    private static final int HISTORY_SIZE = 100;
 
     private final CommitPipeline pipeline;
     private final LockTable locks;
     private final Env env;
     private final BuildOptions options;
-    private final SortSpace sorts;
+    private final SortSpace sortSpace;
     private final LongSupplier objectIds;
     private final RunningBuilds running;
     private final Cancellation shutdown = new Cancellation();
 
-    /** By index id; running ones and the last ended ones, in the order of their beginning. */
+    /** Running and recently finished builds by index ID, in start order. */
     @GuardedBy("this")
     private final Map<Long, IndexBuild> builds = new LinkedHashMap<>();
 
@@ -55,27 +55,29 @@ public final class IndexBuilds implements AutoCloseable {
     private boolean closed;
 
     /**
-     * @param objectIds gives ids for indexes
-     * @param running is told of each confirmed version
+     * Creates a manager. Call {@link #resumeAll} to continue unfinished builds.
+     *
+     * @param objectIds the source of IDs for new indexes and foreign keys
+     * @param running the registry that the commit pipeline notifies of each confirmed version
      */
     public IndexBuilds(
             CommitPipeline pipeline,
             LockTable locks,
             Env env,
             BuildOptions options,
-            SortSpace sorts,
+            SortSpace sortSpace,
             LongSupplier objectIds,
             RunningBuilds running) {
         this.pipeline = pipeline;
         this.locks = locks;
         this.env = env;
         this.options = options;
-        this.sorts = sorts;
+        this.sortSpace = sortSpace;
         this.objectIds = objectIds;
         this.running = running;
     }
 
-    /** Takes up the builds that were running when the database was closed or crashed. */
+    /** Resumes the builds that were unfinished when the database closed or crashed. */
     public void resumeAll() {
         Catalog catalog = pipeline.confirmed().catalog();
         for (TableDef table : catalog.tables()) {
@@ -85,14 +87,14 @@ public final class IndexBuilds implements AutoCloseable {
                 }
             }
             for (IndexDef index : table.indexes()) {
-                if (!index.isPublic() && !isOfForeignKey(table, index)) {
+                if (!index.isPublic() && !supportsForeignKey(table, index)) {
                     resume(table, index, null);
                 }
             }
         }
     }
 
-    private static boolean isOfForeignKey(TableDef table, IndexDef index) {
+    private static boolean supportsForeignKey(TableDef table, IndexDef index) {
         return table.foreignKeys().stream().anyMatch(key -> key.supportingIndexId() == index.id());
     }
 
@@ -106,23 +108,24 @@ public final class IndexBuilds implements AutoCloseable {
     }
 
     /**
-     * Registers an index and starts to build it in the background. On return the registration is confirmed, and every
-     * later commit maintains the index. Waits for no other transaction.
+     * Registers an index and starts building it in the background. On return the registration is confirmed and all
+     * later commits maintain the index. Waits for earlier prepared commits but not for in-progress transactions.
      *
-     * @throws TarnException DUPLICATE_OBJECT; SCHEMA_CHANGED when the table is another by now: look at it and try again; OBJECT_IN_USE when a transaction in progress is about to create or drop an
-     *     index of this name; UNDEFINED_TABLE, DATABASE_READ_ONLY, DATABASE_CLOSED, COMMIT_ROLLED_BACK
+     * @throws TarnException {@code DUPLICATE_OBJECT} if the name is taken; {@code OBJECT_IN_USE} if another transaction
+     *     has locked the name; {@code SCHEMA_CHANGED} if {@code table} is stale, in which case the caller should
+     *     resolve it again and retry; {@code UNDEFINED_TABLE}, {@code DATABASE_READ_ONLY}, {@code DATABASE_CLOSED} or
+     *     {@code COMMIT_ROLLED_BACK}
      */
     public IndexBuild start(TableDef table, IndexSpec spec) {
         return start(table, spec, Cancellation.never());
     }
 
     /**
-     * As the other method.
+     * Starts a build like {@link #start(TableDef, IndexSpec)}, with a cancelable wait for the registration.
      *
-     * @param waiter ends the wait for the commits before the registration, and the build
-     * @throws TarnException the waiter's reason, INTERRUPTED: the index is taken away again
+     * @throws TarnException the cancellation's reason or {@code INTERRUPTED}; both also cancel the build
      */
-    public IndexBuild start(TableDef table, IndexSpec spec, Cancellation waiter) {
+    public IndexBuild start(TableDef table, IndexSpec spec, Cancellation cancellation) {
         IndexDef index = new IndexDef(
                 objectIds.getAsLong(),
                 spec.name(),
@@ -132,52 +135,51 @@ public final class IndexBuilds implements AutoCloseable {
                 IndexState.BUILDING,
                 spec.options(),
                 IndexDef.NOTHING);
-        return start(Registration.ofIndex(table, index), waiter);
+        return start(Registration.ofIndex(table, index), cancellation);
     }
 
     /**
-     * Registers a foreign key, and its index where it needs one of its own, and starts to build and to validate them in the
-     * background. From the moment that the index is complete, at once where one is there, every commit keeps the key. It
-     * waits for no other transaction but for what is prepared before it.
+     * Registers a foreign key and starts validating it in the background. If no index covers the referencing columns,
+     * one is built first. Commits enforce the key as soon as that index is complete.
      *
-     * @param options of the build
-     * @param waiter ends the wait for the commits before the registration, and the build
-     * @throws TarnException INVALID_FOREIGN_KEY, UNDEFINED_COLUMN, and as {@link #start(TableDef, IndexSpec,
-     *     Cancellation)}
+     * @param options the build settings as index options
+     * @throws TarnException {@code INVALID_FOREIGN_KEY}, {@code UNDEFINED_COLUMN}, or an error of
+     *     {@link #start(TableDef, IndexSpec, Cancellation)}
      */
     public IndexBuild startForeignKey(
-            TableDef table, ForeignKeySpec spec, SortedMap<String, String> options, Cancellation waiter) {
+            TableDef table, ForeignKeySpec spec, SortedMap<String, String> options, Cancellation cancellation) {
         return start(
-                new RegisterForeignKey(table, spec, objectIds.getAsLong(), objectIds.getAsLong(), options), waiter);
+                new RegisterForeignKey(table, spec, objectIds.getAsLong(), objectIds.getAsLong(), options),
+                cancellation);
     }
 
     /**
-     * Starts to make the entries of a public index anew, in the background. The index stays in use; when all rows are
-     * covered the new entries become its own, in one commit.
+     * Starts rebuilding a public index in the background. Queries use the old entries until a single commit replaces
+     * them.
      *
-     * @param options of the build
-     * @param waiter ends the wait for the commits before the registration, and the build
-     * @throws TarnException OBJECT_IN_USE when that is being done already; OBJECT_NOT_IN_STATE when the index is being
-     *     built; UNDEFINED_OBJECT; and as {@link #start(TableDef, IndexSpec, Cancellation)}
+     * @param options the build settings as index options
+     * @throws TarnException {@code OBJECT_IN_USE} if the index is already being rebuilt; {@code OBJECT_NOT_IN_STATE} if
+     *     it is not public yet; {@code UNDEFINED_OBJECT}, or an error of {@link #start(TableDef, IndexSpec,
+     *     Cancellation)}
      */
     public IndexBuild startReindex(
-            TableDef table, IndexDef index, SortedMap<String, String> options, Cancellation waiter) {
-        return start(new RegisterReplacement(table, index, objectIds.getAsLong(), options), waiter);
+            TableDef table, IndexDef index, SortedMap<String, String> options, Cancellation cancellation) {
+        return start(new RegisterReplacement(table, index, objectIds.getAsLong(), options), cancellation);
     }
 
-    private IndexBuild start(Registration registration, Cancellation waiter) {
+    private IndexBuild start(Registration registration, Cancellation cancellation) {
         LockOwner owner = new RegistrationOwner(objectIds.getAsLong(), registration);
         try {
             for (LockKey name : registration.names()) {
                 if (!locks.tryAcquire(owner, name, LockMode.EXCLUSIVE)) {
                     throw new TarnException(
-                            ErrorCode.OBJECT_IN_USE,
-                            "a transaction in progress creates, renames or drops something named "
-                                    + registration.named(registration.index().name())
-                                    + "; try again when it is over");
+                                    ErrorCode.OBJECT_IN_USE,
+                                    "name \"" + registration.index().name() + "\" is in use by another transaction")
+                            .withDetail("The transaction is creating, renaming or dropping an object with this name.")
+                            .withHint("Retry after that transaction ends.");
                 }
             }
-            IndexBuild build = awaitRegistered(registration, waiter);
+            IndexBuild build = awaitRegistered(registration, cancellation);
             launch(build);
             return build;
         } finally {
@@ -185,15 +187,15 @@ public final class IndexBuilds implements AutoCloseable {
         }
     }
 
-    /** A registration that is rolled back with a transaction before it is made again. */
-    private IndexBuild awaitRegistered(Registration registration, Cancellation waiter) {
+    /** Commits the registration, retrying after a cascading rollback. */
+    private IndexBuild awaitRegistered(Registration registration, Cancellation cancellation) {
         PendingCommit commit;
         IndexBuild build = null;
         do {
-            commit = prepareAgain(registration, build, waiter);
-            build = buildOf(registration, build);
-            remember(build);
-            awaitDecided(build, commit, waiter);
+            commit = prepareAttempt(registration, build, cancellation);
+            build = handleFor(registration, build);
+            track(build);
+            awaitDecided(build, commit, cancellation);
         } while (commit.isRolledBackWithEarlier() && pipeline.refusal() == null);
         try {
             commit.awaitConfirmed(env.waits());
@@ -205,45 +207,53 @@ public final class IndexBuilds implements AutoCloseable {
         return build;
     }
 
-    /** @param before the build whose registration was rolled back; when it can't be made again, that one is over */
-    private PendingCommit prepareAgain(Registration registration, @Nullable IndexBuild before, Cancellation waiter) {
+    /** Prepares the registration. On failure, also fails {@code previous}, the build of a rolled-back attempt. */
+    private PendingCommit prepareAttempt(
+            Registration registration, @Nullable IndexBuild previous, Cancellation cancellation) {
         try {
-            return prepare(registration, waiter);
+            return prepare(registration, cancellation);
         } catch (RuntimeException | Error e) {
-            if (before != null) {
-                TarnException why = e instanceof TarnException failure
+            if (previous != null) {
+                TarnException error = e instanceof TarnException failure
                         ? failure
                         : new TarnException(
-                                ErrorCode.INTERNAL_ERROR, "the registration of " + before.what() + " failed: " + e, e);
-                before.end(BuildPhase.FAILED, why);
+                                ErrorCode.INTERNAL_ERROR, "registration of " + previous.what() + " failed: " + e, e);
+                previous.end(BuildPhase.FAILED, error);
             }
             throw e;
         }
     }
 
-    /** The same one for the same index: who has found it, to cancel it or to wait for it, means what is registered again. */
-    private IndexBuild buildOf(Registration registration, @Nullable IndexBuild before) {
-        if (before != null && before.index().equals(registration.index())) {
-            return before;
+    /**
+     * Returns the handle for a prepared registration. A retry reuses the previous handle if the index is the same,
+     * because other sessions may already be waiting on it or have canceled it.
+     */
+    private IndexBuild handleFor(Registration registration, @Nullable IndexBuild previous) {
+        if (previous != null && previous.index().equals(registration.index())) {
+            return previous;
         }
         IndexBuild build =
                 new IndexBuild(pipeline, env, registration.planned(), registration.index(), registration.foreignKey());
-        if (before != null) { // a foreign key that needs another index now
-            TarnException canceled = before.cancellation().reason();
+        if (previous != null) { // The rollback changed which index supports the foreign key.
+            TarnException canceled = previous.cancellation().reason();
             if (canceled != null) {
                 build.cancellation().cancel(canceled);
             }
-            before.end(
+            previous.end(
                     BuildPhase.CANCELED,
                     new TarnException(
                             ErrorCode.COMMIT_ROLLED_BACK,
-                            "the registration of " + before.what() + " was rolled back, and made again otherwise"));
+                            "registration of " + previous.what()
+                                    + " was rolled back and retried with a different index"));
         }
         return build;
     }
 
-    /** A table that is altered by a prepared transaction may be as it was before, or not: the caller is to look then. */
-    private PendingCommit prepare(Registration registration, Cancellation waiter) {
+    /**
+     * Prepares the registration. Before reporting {@code SCHEMA_CHANGED}, waits for the prepared commits so that the
+     * caller's retry sees the outcome of the conflicting {@code ALTER TABLE}.
+     */
+    private PendingCommit prepare(Registration registration, Cancellation cancellation) {
         try {
             return pipeline.prepare(registration, null);
         } catch (TarnException e) {
@@ -251,94 +261,92 @@ public final class IndexBuilds implements AutoCloseable {
                     ? pipeline.lastPendingUpTo(pipeline.tip().csn())
                     : null;
             if (pending != null) {
-                pending.awaitDecided(env.waits(), Waits.NO_DEADLINE, waiter);
+                pending.awaitDecided(env.waits(), Waits.NO_DEADLINE, cancellation);
             }
             throw e;
         }
     }
 
-    private void awaitDecided(IndexBuild build, PendingCommit registration, Cancellation waiter) {
-        Cancellation either = waiter.nested();
+    private void awaitDecided(IndexBuild build, PendingCommit registration, Cancellation cancellation) {
+        Cancellation stop = cancellation.nested();
         build.progress().startWait(BuildWait.Reason.REGISTRATION, registration.csn());
-        try (Cancellation.Registration canceling = either.follow(build.cancellation())) {
-            registration.awaitDecided(env.waits(), Waits.NO_DEADLINE, either);
+        try (Cancellation.Registration canceling = stop.follow(build.cancellation())) {
+            registration.awaitDecided(env.waits(), Waits.NO_DEADLINE, stop);
         } catch (TarnException e) {
-            build.cancel("it ended while the index was being registered: " + e.getMessage());
-            launch(build); // the registration may yet be confirmed, and then the build's thread takes it back
+            build.cancel(e.primaryMessage());
+            launch(build); // The build thread removes the index if the registration is confirmed later.
             throw e;
         } finally {
             build.progress().endWait();
         }
     }
 
-    private synchronized void remember(IndexBuild build) {
+    private synchronized void track(IndexBuild build) {
         builds.put(build.index().id(), build);
-        forgetOldest();
+        trimHistory();
     }
 
     private void launch(IndexBuild build) {
         synchronized (this) {
-            if (closed) { // the build is taken up at the next open, unless it was canceled before
+            if (closed) { // Unless it was canceled, the build resumes at the next open.
                 worker(build).end(databaseClosed());
                 return;
             }
-            remember(build);
+            track(build);
             running.add(build);
             build.whenEnded(() -> running.remove(build));
-            build.cancelIfDropped(pipeline.confirmed()); // it may have been before the build was among them
+            build.cancelIfDropped(pipeline.confirmed()); // Covers a drop confirmed before running.add().
             threads.removeIf(thread -> thread.ended().isSet());
             BuildWorker worker = worker(build);
             try {
                 threads.add(env.threads().start("tarn-build-" + build.index().name(), worker));
             } catch (RuntimeException | Error e) {
                 worker.end(new TarnException(
-                        ErrorCode.OUT_OF_MEMORY,
-                        "no thread could be started for the build of " + build.what() + ": " + e,
-                        e));
+                        ErrorCode.OUT_OF_MEMORY, "could not start thread for build of " + build.what() + ": " + e, e));
             }
         }
     }
 
     private BuildWorker worker(IndexBuild build) {
-        return new BuildWorker(pipeline, env, build, options, sorts, shutdown);
+        return new BuildWorker(pipeline, env, build, options, sortSpace, shutdown);
     }
 
     @GuardedBy("this")
-    private void forgetOldest() {
+    private void trimHistory() {
         List<Long> ended = builds.values().stream()
                 .filter(IndexBuild::isEnded)
                 .map(build -> build.index().id())
                 .toList();
-        for (int i = 0; i < ended.size() - REMEMBERED; i++) {
+        for (int i = 0; i < ended.size() - HISTORY_SIZE; i++) {
             builds.remove(ended.get(i));
         }
     }
 
     /**
-     * The running build of an index, or of a foreign key, or null. Where there is an index of that name and a foreign key, it is
-     * the index's. One whose index was dropped has yet to notice: its name may be another's.
+     * Returns the running build with the given name, or null. An index takes precedence over a foreign key with the
+     * same name. Builds whose index was dropped are skipped, because the name may have been reused.
      */
     public synchronized @Nullable IndexBuild find(TableName name) {
-        IndexBuild ofForeignKey = null;
+        IndexBuild foreignKeyBuild = null;
         for (IndexBuild build : builds.values()) {
             if (!build.isEnded() && build.indexName().equals(name) && build.mayBeIn(pipeline.confirmed())) {
                 if (build.kind() != BuildKind.FOREIGN_KEY) {
                     return build;
                 }
-                ofForeignKey = build;
+                foreignKeyBuild = build;
             }
         }
-        return ofForeignKey;
+        return foreignKeyBuild;
     }
 
-    /** The builds that run and the last ones that ended, in the order of their beginning. */
+    /** Returns the status of running and recently finished builds, in start order. */
     public synchronized List<BuildStatus> statuses() {
         return builds.values().stream().map(IndexBuild::status).toList();
     }
 
     /**
-     * Stops the builds where they are and waits for their threads; they go on when the database is opened again. The removal of
-     * those that were canceled before is prepared.
+     * Stops all builds and waits for their threads. Canceled builds prepare the removal of their index; the others
+     * resume when the database is reopened.
      */
     @Override
     public void close() {
@@ -352,10 +360,10 @@ public final class IndexBuilds implements AutoCloseable {
     }
 
     private static TarnException databaseClosed() {
-        return new TarnException(ErrorCode.DATABASE_CLOSED, "the database was closed");
+        return new TarnException(ErrorCode.DATABASE_CLOSED, "database is closed");
     }
 
-    /** Holds the names while a build is registered. */
+    /** The owner of the name locks held during a registration. */
     private static final class RegistrationOwner extends LockOwner {
         private final Registration registration;
 

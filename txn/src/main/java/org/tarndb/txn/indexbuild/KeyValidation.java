@@ -21,12 +21,12 @@ import org.tarndb.txn.constraint.SupportingIndex;
 import org.tarndb.txn.ddl.CatalogChange;
 
 /**
- * The moves that make a foreign key public once commits keep it: attempts that wait for nothing but the rate limit. Used by
- * one thread.
+ * The operations that validate, activate or remove a foreign key that is added online. Each is a single attempt that
+ * blocks only for pacing. Not thread-safe.
  *
- * <p>One confirmed version is looked through, outside all locks and the latch. It must have the key enforced. What lacks a
- * partner in it is looked at again in later versions until it is no longer so, or is confirmed. {@link ReferenceScan} says
- * why that is enough.
+ * <p>Validation scans one confirmed version in which the key is already enforced, without locks or the commit latch. A
+ * missing referenced key is rechecked in newer versions until it is either repaired or known to be a violation.
+ * {@link ReferenceScan} explains why one scan is sufficient.
  */
 final class KeyValidation {
     private final CommitPipeline pipeline;
@@ -34,8 +34,8 @@ final class KeyValidation {
     private final StepControl control;
     private @Nullable ReferenceScan scan;
     private long rowsRead;
-    /** Whether the scan stands at a row without a partner that has not been decided on. */
-    private boolean isUndecided;
+    /** Whether the scan stopped at an orphan row that must be rechecked. */
+    private boolean needsRecheck;
 
     KeyValidation(CommitPipeline pipeline, ForeignKeyTarget target, StepControl control) {
         this.pipeline = pipeline;
@@ -43,14 +43,14 @@ final class KeyValidation {
         this.control = control;
     }
 
-    /** Lets the version go that is being looked through: the next attempt begins with the newest one. */
+    /** Releases the version being scanned. The next attempt starts over with the newest confirmed version. */
     void letGo() {
         scan = null;
         rowsRead = 0;
-        isUndecided = false;
+        needsRecheck = false;
     }
 
-    /** Looks through the next rows. {@link StepOutcome.Complete}: no later version has a row without a partner. */
+    /** Continues the scan. Returns {@link StepOutcome.Complete} when all rows are valid. */
     StepOutcome validate() {
         if (!target.isIn(pipeline.tip())) {
             return new StepOutcome.Gone();
@@ -63,17 +63,17 @@ final class KeyValidation {
         if (current == null) {
             return new StepOutcome.Gone();
         }
-        if (isUndecided) {
-            StepOutcome undecided = judge(current);
-            if (undecided != null) {
-                return undecided;
+        if (needsRecheck) {
+            StepOutcome outcome = recheck(current);
+            if (outcome != null) {
+                return outcome;
             }
-            isUndecided = false;
+            needsRecheck = false;
         }
-        return lookThrough(current);
+        return scanRows(current);
     }
 
-    private StepOutcome lookThrough(ReferenceScan current) {
+    private StepOutcome scanRows(ReferenceScan current) {
         RowGate gate = control.reading(rowsRead);
         long read = 0;
         long admitted = 0;
@@ -88,40 +88,40 @@ final class KeyValidation {
                 outcome = new StepOutcome.Complete();
             } else {
                 read++;
-                outcome = current.isMissing() ? judge(current) : null;
-                isUndecided = outcome != null;
+                outcome = current.isMissing() ? recheck(current) : null;
+                needsRecheck = outcome != null;
             }
         }
         rowsRead += read;
         return outcome;
     }
 
-    /** What to do about a key that is missing; null when it is not any more. */
-    private @Nullable StepOutcome judge(ReferenceScan at) {
+    /** Rechecks the missing key at the scan's position. Returns null if a confirmed commit has repaired it. */
+    private @Nullable StepOutcome recheck(ReferenceScan current) {
         DatabaseVersion confirmed = pipeline.confirmed();
         DatabaseVersion tip = pipeline.tip();
         if (!target.isIn(tip)) {
             return new StepOutcome.Gone();
         }
-        if (!at.isMissingIn(confirmed)) {
+        if (!current.isMissingIn(confirmed)) {
             return null;
         }
-        return at.isMissingIn(tip)
-                ? new StepOutcome.Violation(at.violation(confirmed))
-                : new StepOutcome.WaitFor(decidingCsn(at));
+        return current.isMissingIn(tip)
+                ? new StepOutcome.Violation(current.violation(confirmed))
+                : new StepOutcome.WaitFor(decidingCsn(current));
     }
 
-    /** That of the first prepared commit after which the key is not missing. */
-    private long decidingCsn(ReferenceScan at) {
+    /** Returns the CSN of the first prepared version in which the key is no longer missing. */
+    private long decidingCsn(ReferenceScan current) {
         for (DatabaseVersion version : pipeline.openVersions()) {
-            if (!at.isMissingIn(version)) {
+            if (!current.isMissingIn(version)) {
                 return version.csn();
             }
         }
         return pipeline.tip().csn();
     }
 
-    /** Makes the key public: durable when the commit is confirmed. */
+    /** Prepares the commit that makes the foreign key public. */
     StepOutcome publish() {
         return prepare(new KeyChange() {
             @Override
@@ -131,7 +131,7 @@ final class KeyValidation {
         });
     }
 
-    /** Takes the key away again, and the index that was made for it. */
+    /** Prepares the commit that removes the foreign key and any index created for it. */
     StepOutcome abort() {
         return prepare(new KeyChange() {
             @Override
@@ -155,7 +155,6 @@ final class KeyValidation {
         }
     }
 
-    /** A small commit about the key as the tip has it. */
     private abstract class KeyChange implements Preparation {
         private Changes changes = Changes.NONE;
 

@@ -3,27 +3,26 @@ package org.tarndb.txn.indexbuild;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * How long a build held the commit latch, each time: a histogram whose classes are an eighth of a power of two wide, so
- * a quantile is at most an eighth too high. One thread adds, any thread reads, without locks.
+ * A lock-free histogram of durations for one writer and any number of readers. Each power of two is split into eight
+ * buckets, so quantiles are overestimated by at most 12.5%.
  */
 final class LatchHolds {
-    private static final int CLASSES_PER_POWER_BITS = 3;
-    private static final int CLASSES_PER_POWER = 1 << CLASSES_PER_POWER_BITS;
+    private static final int SUB_BUCKET_BITS = 3;
+    private static final int SUB_BUCKETS = 1 << SUB_BUCKET_BITS;
 
-    private final AtomicLongArray counts = new AtomicLongArray(Long.SIZE * CLASSES_PER_POWER);
+    private final AtomicLongArray counts = new AtomicLongArray(Long.SIZE * SUB_BUCKETS);
     private volatile long longestNanos;
 
-    /** Adds one hold. */
     void add(long nanos) {
-        long held = Math.max(0, nanos);
-        int at = classOf(held);
-        counts.setRelease(at, counts.getPlain(at) + 1);
-        if (held > longestNanos) {
-            longestNanos = held;
+        long duration = Math.max(0, nanos);
+        int bucket = bucketOf(duration);
+        counts.setRelease(bucket, counts.getPlain(bucket) + 1);
+        if (duration > longestNanos) {
+            longestNanos = duration;
         }
     }
 
-    /** The longest hold in nanoseconds; 0 before the first. */
+    /** Returns the longest duration, or 0 if the histogram is empty. */
     long longestNanos() {
         return longestNanos;
     }
@@ -36,38 +35,34 @@ final class LatchHolds {
         return sum;
     }
 
-    /**
-     * The time in nanoseconds that this share of the holds did not exceed; 0 before the first.
-     *
-     * @param share above 0, at most 1
-     */
-    long quantileNanos(double share) {
-        long rank = (long) Math.ceil(count() * share);
+    /** Returns the duration at a quantile in the range (0, 1], or 0 if the histogram is empty. */
+    long quantileNanos(double quantile) {
+        long rank = (long) Math.ceil(count() * quantile);
         long seen = 0;
         for (int i = 0; i < counts.length() && rank > 0; i++) {
             seen += counts.getAcquire(i);
             if (seen >= rank) {
-                return Math.min(highestOf(i), longestNanos);
+                return Math.min(upperBound(i), longestNanos);
             }
         }
         return longestNanos;
     }
 
-    /** Below eight each number has a class of its own; above, the three bits after the first one choose it. */
-    private static int classOf(long nanos) {
-        if (nanos < CLASSES_PER_POWER) {
+    /** Returns the bucket index: the value itself below 8, otherwise its exponent and three leading mantissa bits. */
+    private static int bucketOf(long nanos) {
+        if (nanos < SUB_BUCKETS) {
             return (int) nanos;
         }
-        int shift = Long.SIZE - 1 - CLASSES_PER_POWER_BITS - Long.numberOfLeadingZeros(nanos);
-        return (shift << CLASSES_PER_POWER_BITS) + (int) (nanos >>> shift);
+        int shift = Long.SIZE - 1 - SUB_BUCKET_BITS - Long.numberOfLeadingZeros(nanos);
+        return (shift << SUB_BUCKET_BITS) + (int) (nanos >>> shift);
     }
 
-    private static long highestOf(int at) {
-        if (at < 2 * CLASSES_PER_POWER) {
-            return at;
+    private static long upperBound(int bucket) {
+        if (bucket < 2 * SUB_BUCKETS) {
+            return bucket;
         }
-        int shift = (at >> CLASSES_PER_POWER_BITS) - 1;
-        long first = at - ((long) shift << CLASSES_PER_POWER_BITS);
-        return ((first + 1) << shift) - 1;
+        int shift = (bucket >> SUB_BUCKET_BITS) - 1;
+        long mantissa = bucket - ((long) shift << SUB_BUCKET_BITS);
+        return ((mantissa + 1) << shift) - 1;
     }
 }

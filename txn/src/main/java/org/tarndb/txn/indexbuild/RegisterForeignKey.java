@@ -19,8 +19,8 @@ import org.tarndb.txn.ddl.Names;
 import org.tarndb.txn.lock.LockKey;
 
 /**
- * ADD FOREIGN KEY ... ONLINE. Where an index starts with the columns, commits keep the key from here on; else an index is
- * built first.
+ * The registration for {@code ADD FOREIGN KEY ... ONLINE}. The key is enforced immediately if an existing index starts
+ * with the referencing columns; otherwise a supporting index is built first.
  */
 final class RegisterForeignKey extends Registration {
     private final ForeignKeySpec spec;
@@ -29,14 +29,10 @@ final class RegisterForeignKey extends Registration {
     private final SortedMap<String, String> options;
     private IndexDef index;
 
-    /**
-     * @param keyId of the key
-     * @param indexId of its own index, should it need one
-     * @param options of the build
-     */
+    /** Creates the registration. {@code indexId} is used only if the key needs a new index. */
     RegisterForeignKey(
-            TableDef planned, ForeignKeySpec spec, long keyId, long indexId, SortedMap<String, String> options) {
-        super(planned);
+            TableDef plannedTable, ForeignKeySpec spec, long keyId, long indexId, SortedMap<String, String> options) {
+        super(plannedTable);
         this.spec = spec;
         this.keyId = keyId;
         this.indexId = indexId;
@@ -49,15 +45,15 @@ final class RegisterForeignKey extends Registration {
     }
 
     private static IndexDef index(long id, String name, long tableId, List<Integer> columns) {
-        IndexSpec made = SupportingIndex.spec(name, columns);
-        return new IndexDef(id, name, tableId, made.shape(), true, IndexState.BUILDING);
+        IndexSpec indexSpec = SupportingIndex.spec(name, columns);
+        return new IndexDef(id, name, tableId, indexSpec.shape(), true, IndexState.BUILDING);
     }
 
-    /** The index of a foreign key that is not public, or what stands for it when it is not its own. */
+    /** Returns the index created for {@code key}, or a placeholder if the key uses an existing index. */
     static IndexDef standIn(TableDef table, ForeignKeyDef key) {
-        IndexDef own = table.index(key.supportingIndexId());
-        return own != null && SupportingIndex.isOfForeignKey(own)
-                ? own
+        IndexDef supporting = table.index(key.supportingIndexId());
+        return supporting != null && SupportingIndex.isOfForeignKey(supporting)
+                ? supporting
                 : index(key.id(), key.name(), table.id(), key.columns());
     }
 

@@ -12,23 +12,22 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.lock.LockKey;
 
-/** REINDEX ONLINE: an index like another one is built, to replace its entries. It takes no name. */
+/** The registration for {@code REINDEX ... ONLINE}. It adds a hidden copy of the index that reserves no name. */
 final class RegisterReplacement extends Registration {
     private final long id;
     private final long replacedId;
     private final SortedMap<String, String> options;
     private IndexDef index;
 
-    /** @param id of the new index */
-    RegisterReplacement(TableDef planned, IndexDef replaced, long id, SortedMap<String, String> options) {
-        super(planned);
+    RegisterReplacement(TableDef plannedTable, IndexDef replaced, long id, SortedMap<String, String> options) {
+        super(plannedTable);
         this.id = id;
         this.replacedId = replaced.id();
         this.options = options;
-        this.index = like(replaced);
+        this.index = copyOf(replaced);
     }
 
-    private IndexDef like(IndexDef replaced) {
+    private IndexDef copyOf(IndexDef replaced) {
         return new IndexDef(
                 id,
                 replaced.name(),
@@ -49,22 +48,20 @@ final class RegisterReplacement extends Registration {
     List<CatalogChange> changes(Catalog catalog, TableDef table) {
         IndexDef replaced = table.index(replacedId);
         if (replaced == null) {
-            throw new TarnException(
-                    ErrorCode.UNDEFINED_OBJECT, "index " + index.name() + " of table " + table.name() + " was dropped");
+            throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "index \"" + index.name() + "\" does not exist");
         }
         if (!replaced.isPublic()) {
             throw new TarnException(
                     ErrorCode.OBJECT_NOT_IN_STATE,
-                    "index " + replaced.name() + " is being built, and needs no REINDEX");
+                    "cannot reindex index \"" + replaced.name() + "\" while it is being built");
         }
         if (table.replacementOf(replacedId) != null) {
             throw new TarnException(
-                    ErrorCode.OBJECT_IN_USE,
-                    "index " + replaced.name()
-                            + " is being rebuilt already; wait for that, or cancel it with ALTER INDEX "
-                            + replaced.name() + " CANCEL BUILD");
+                            ErrorCode.OBJECT_IN_USE, "index \"" + replaced.name() + "\" is already being rebuilt")
+                    .withHint("Wait for the rebuild, or cancel it with ALTER INDEX " + replaced.name()
+                            + " CANCEL BUILD.");
         }
-        index = like(replaced);
+        index = copyOf(replaced);
         return List.of(new CatalogChange.CreateIndex(index));
     }
 

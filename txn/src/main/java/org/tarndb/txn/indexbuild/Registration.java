@@ -19,50 +19,53 @@ import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.Names;
 import org.tarndb.txn.lock.LockKey;
 
-/** The commit that begins a build: adds what is to be built to the tip's catalog. Made again when it is rolled back. */
+/**
+ * The catalog change that starts a build by adding the unfinished index or foreign key. It is recomputed from the tip
+ * on every attempt, so it can be retried after a cascading rollback.
+ */
 abstract class Registration implements Preparation {
-    private final TableDef planned;
+    private final TableDef plannedTable;
     private Changes changes = Changes.NONE;
 
-    /** @param planned the table as the statement saw it */
-    Registration(TableDef planned) {
-        this.planned = planned;
+    /** Creates a registration for the table definition that the statement was planned against. */
+    Registration(TableDef plannedTable) {
+        this.plannedTable = plannedTable;
     }
 
-    /** The names that are taken: nobody else may be about to take or free one of them. */
+    /** Returns the locks on the names that the registration reserves. */
     abstract List<LockKey> names();
 
     /**
-     * What is to be done to a catalog.
+     * Validates the registration against {@code catalog} and returns the changes to apply.
      *
-     * @param table as the catalog has it; columns are where they were
-     * @throws TarnException why it can't be done
+     * @param table the current table definition, which has the same row layout as the planned one
      */
     abstract List<CatalogChange> changes(Catalog catalog, TableDef table);
 
-    /** What is to be built by the changes made last: the index, or what stands for a foreign key without its own. */
+    /** Returns the index of the latest attempt; see {@link IndexBuild#index}. */
     abstract IndexDef index();
 
-    /** The foreign key that is to be validated then; null for none. */
+    /** Returns the foreign key to validate, or null if the build adds none. */
     abstract @Nullable ForeignKeyTarget foreignKey();
 
     TableDef planned() {
-        return planned;
+        return plannedTable;
     }
 
     TableName named(String name) {
-        return new TableName(planned.name().schema(), name);
+        return new TableName(plannedTable.name().schema(), name);
     }
 
     @Override
     public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
-        TableDef current = tip.catalog().table(planned.id());
+        TableDef current = tip.catalog().table(plannedTable.id());
         if (current == null) {
-            throw new TarnException(ErrorCode.UNDEFINED_TABLE, "table " + planned.name() + " does not exist");
+            throw new TarnException(
+                    ErrorCode.UNDEFINED_TABLE, "table \"" + plannedTable.name().name() + "\" does not exist");
         }
-        if (current.layout().schemaId() != planned.layout().schemaId()
-                || !current.name().equals(planned.name())) {
-            throw altered();
+        if (current.layout().schemaId() != plannedTable.layout().schemaId()
+                || !current.name().equals(plannedTable.name())) {
+            throw schemaChanged();
         }
         changes = Changes.NONE;
         for (CatalogChange change : changes(tip.catalog(), current)) {
@@ -71,16 +74,21 @@ abstract class Registration implements Preparation {
         return ChangeApplier.apply(tip, changes, guard);
     }
 
-    private TarnException altered() {
+    private TarnException schemaChanged() {
         return new TarnException(
-                ErrorCode.SCHEMA_CHANGED, "table " + planned.name() + " was altered meanwhile; run it again");
+                        ErrorCode.SCHEMA_CHANGED,
+                        "table \"" + plannedTable.name().name() + "\" was altered concurrently")
+                .withHint("Retry the statement.");
     }
 
-    /** Expressions know columns by their names. */
+    /** Rejects a concurrent column rename, because index expressions refer to columns by name. */
     void requireSameNames(TableDef current) {
         for (int i = 0; i < current.columns().size(); i++) {
-            if (!current.columns().get(i).name().equals(planned.columns().get(i).name())) {
-                throw altered();
+            if (!current.columns()
+                    .get(i)
+                    .name()
+                    .equals(plannedTable.columns().get(i).name())) {
+                throw schemaChanged();
             }
         }
     }
@@ -92,19 +100,19 @@ abstract class Registration implements Preparation {
 
     void requireFreeIndexName(Catalog catalog, String name) {
         if (catalog.index(named(name)) != null) {
-            throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "index " + named(name) + " exists already");
+            throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "index \"" + name + "\" already exists");
         }
     }
 
     void requireFreeConstraintName(Catalog catalog, String name) {
         if (catalog.tableOfConstraint(named(name)) != null) {
-            throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "constraint " + named(name) + " exists already");
+            throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "constraint \"" + name + "\" already exists");
         }
     }
 
-    /** Of an index; of a UNIQUE constraint, too. */
-    static Registration ofIndex(TableDef planned, IndexDef index) {
-        return new Registration(planned) {
+    /** Returns the registration for an index or a unique constraint. */
+    static Registration ofIndex(TableDef plannedTable, IndexDef index) {
+        return new Registration(plannedTable) {
             @Override
             List<LockKey> names() {
                 LockKey name = Names.ofIndex(named(index.name()));

@@ -7,12 +7,12 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.version.DatabaseVersion;
 
 /**
- * The builds that run. One that reads, or waits, does not look at versions itself, so a drop of its index is told to it.
- * Thread-safe.
+ * A registry that cancels running builds when their index is dropped. A build that is scanning or waiting would not
+ * otherwise notice the drop. Thread-safe.
  */
 public final class RunningBuilds {
     private final List<IndexBuild> builds = new CopyOnWriteArrayList<>();
-    /** That of the last version; guarded by the commit latch. */
+    /** The catalog of the last confirmed version. Guarded by the commit latch. */
     private @Nullable Catalog catalog;
 
     void add(IndexBuild build) {
@@ -23,7 +23,7 @@ public final class RunningBuilds {
         builds.remove(build);
     }
 
-    /** Ends the builds whose index is not in this version. Called with the commit latch held. */
+    /** Cancels the builds whose index is missing from a newly confirmed version. Requires the commit latch. */
     public void confirmed(DatabaseVersion version) {
         if (version.catalog() != catalog) {
             catalog = version.catalog();

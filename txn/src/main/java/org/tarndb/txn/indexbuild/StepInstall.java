@@ -8,9 +8,12 @@ import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.commit.Preparation;
 
-/** The end of a step, under the latch: the last few changes, then tree and cursor go into the next version. */
+/**
+ * The commit that completes a step. Under the commit latch, it applies the last few row changes and then stores the
+ * index tree and the new build cursor in the next version. It has no journal record.
+ */
 final class StepInstall implements Preparation {
-    /** Ends the attempt to prepare; nothing has happened to the tip. */
+    /** A signal that abandons a prepare and leaves the tip unchanged. */
     static final class AbandonedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -26,22 +29,22 @@ final class StepInstall implements Preparation {
         }
     }
 
-    /** Why the step can't be installed on this tip. */
+    /** The reason why a commit cannot be applied to the current tip. */
     sealed interface Cause {
-        /** Too many rows have changed since; another round outside the latch is due. */
+        /** Too many rows have changed; another catch-up round is needed. */
         record TooFar() implements Cause {}
 
-        /** The tip is not the one the step began from: its cursor is another, or the index is gone. */
+        /** The build cursor was rolled back, or the object being built was dropped. */
         record OtherCursor() implements Cause {}
 
         record Conflicting(BuildPlace place, StepTree.Conflict conflict) implements Cause {}
     }
 
-    /** So few changed rows are applied whatever time they take: another attempt would have as many. */
+    /** The number of changes exempt from the time budget, since a retry would face about as many. */
     static final int FEW_CHANGES = 64;
 
-    /** Changed rows between two looks at the clock: some microseconds of work. */
-    private static final int TICKS = 4;
+    /** The number of rows between clock reads, which amounts to a few microseconds of work. */
+    private static final int CLOCK_INTERVAL = 4;
 
     private final IndexDef index;
     private final StepTree tree;
@@ -98,7 +101,7 @@ final class StepInstall implements Preparation {
                 index.tableId(), place.tableVersion().withIndex(new IndexVersion(index.id(), tree.entries(), end)));
     }
 
-    /** Ends the work when it takes too long. */
+    /** A listener that abandons the installation when it exceeds its row or time budget. */
     private final class Limit implements StepTree.Pace {
         private final long startNanos;
         private int changes;
@@ -118,7 +121,9 @@ final class StepInstall implements Preparation {
 
         @Override
         public void tick() {
-            if (++ticks % TICKS == 0 && changes > FEW_CHANGES && clock.nanoTime() - startNanos > options.sliceNanos()) {
+            if (++ticks % CLOCK_INTERVAL == 0
+                    && changes > FEW_CHANGES
+                    && clock.nanoTime() - startNanos > options.sliceNanos()) {
                 throw new AbandonedException(new Cause.TooFar());
             }
         }

@@ -3,35 +3,30 @@ package org.tarndb.txn.indexbuild;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.commit.PendingCommit;
 
-/** What came of one attempt to bring a build forward. */
+/** The result of one attempt to advance, activate or abort a build. */
 sealed interface StepOutcome {
-    /** The step, or the publication, is in the limbo. */
+    /** The commit is prepared but may not be confirmed yet. */
     record Prepared(PendingCommit commit) implements StepOutcome {}
 
-    /** The index covers all rows; it can be published. */
+    /** All rows are indexed or validated, so the object can be activated. */
     record Complete() implements StepOutcome {}
 
-    /** Nothing was done, for the tip moved in a way that the attempt can't follow. Try again. */
+    /** The attempt was interrupted by a pause or a concurrent change and should be repeated. */
     record Again() implements StepOutcome {}
 
-    /**
-     * Two rows have one key, or a row has none, and not all are confirmed. Try again when all that is prepared up to this
-     * CSN is decided.
-     */
+    /** A violation depends on prepared commits. Retry when those up to {@code csn} are confirmed or rolled back. */
     record WaitFor(long csn) implements StepOutcome {}
 
-    /** Two confirmed rows have one key. */
+    /** Confirmed rows have a duplicate key, cause an error in an index expression, or violate the foreign key. */
     record Duplicate(TarnException error) implements StepOutcome {}
 
-    /** A confirmed row has no key. */
     record NoKey(TarnException error) implements StepOutcome {}
 
-    /** A confirmed row refers to a key that is not there. */
     record Violation(TarnException error) implements StepOutcome {}
 
-    /** The index can't be taken away: a foreign key that came since it was published needs it. */
+    /** The index cannot be removed, because a foreign key added after its activation depends on it. */
     record Needed() implements StepOutcome {}
 
-    /** The tip does not have the index: it was dropped, alone or with its table. */
+    /** The object being built is no longer in the tip. */
     record Gone() implements StepOutcome {}
 }

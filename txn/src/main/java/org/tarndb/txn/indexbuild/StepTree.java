@@ -14,20 +14,16 @@ import org.tarndb.storage.tree.TreeEditor;
 import org.tarndb.txn.commit.Duplicates;
 
 /**
- * The index tree that a step makes: exactly the entries of the rows up to the step's end in some version of the rows,
- * which {@link #catchUp} moves from one version to another. Not thread-safe.
+ * The private index tree of a step. It holds exactly the entries for the rows up to the step's end in one version of
+ * the table, and {@link #catchUp} moves it to another version. Not thread-safe.
  */
 final class StepTree {
-    /** Rows that keep the index from being made as they are. */
+    /** Rows that prevent the index from being built. */
     sealed interface Conflict {
-        /** Two rows with one key of a unique index. */
+        /** Two rows with the same key in a unique index. */
         record TwoRowsOneKey(byte[] key, byte[] rowKey, byte[] otherRowKey) implements Conflict {}
 
-        /**
-         * A row for which an expression of the index has no value.
-         *
-         * @param reason what the expression threw
-         */
+        /** A row for which an index expression failed with {@code reason}. */
         record NoKey(byte[] rowKey, TarnException reason) implements Conflict {}
     }
 
@@ -36,11 +32,7 @@ final class StepTree {
     private Tree<byte[]> rows;
     private Tree<byte[]> entries;
 
-    /**
-     * A tree that holds the entries of these rows.
-     *
-     * @param covered from the first row to the step's end
-     */
+    /** Wraps {@code entries}, which must index exactly the {@code rows} within {@code covered}. */
     StepTree(IndexEntries index, KeyRange covered, Tree<byte[]> rows, Tree<byte[]> entries) {
         this.index = index;
         this.covered = covered;
@@ -57,8 +49,8 @@ final class StepTree {
     }
 
     /**
-     * The number of covered rows that differ in another version, counted up to a limit. Nobody has a turn meanwhile: the limit
-     * is what may be applied under the latch.
+     * Counts the covered rows that differ in {@code version}, stopping at {@code limit}. The limit must be small
+     * because this method does not check for cancellation.
      */
     long distanceTo(Tree<byte[]> version, long limit) {
         DiffCursor<byte[]> diff = Tree.diff(rows, version, covered);
@@ -70,15 +62,13 @@ final class StepTree {
     }
 
     /**
-     * Moves the tree to another version of the rows.
+     * Updates the tree to match another version of the table's rows.
      *
-     * @param current the index in that version: it knows the row schemas that came since
-     * @param pace called between slices of the work
-     * @return rows of that version that can't be indexed as they are, or null; after a conflict the tree must not be used
-     *     any more
+     * @param current the entry encoder of that version, which also knows row layouts added since the scan
+     * @return the first conflict, or null; the tree must be discarded after a conflict
      */
     @Nullable
-    Conflict catchUp(IndexEntries current, Tree<byte[]> version, Pace pace) {
+    Conflict catchUp(IndexEntries current, Tree<byte[]> version, Pace listener) {
         index = current;
         TreeEditor<byte[]> editor = entries.edit();
         KeyWriter writer = new KeyWriter();
@@ -87,7 +77,7 @@ final class StepTree {
         while (diff.next()) {
             byte[] before = diff.before();
             byte[] after = diff.after();
-            byte[] gone = before == null ? null : index.entry(writer, before, diff.key());
+            byte[] removed = before == null ? null : index.entry(writer, before, diff.key());
             byte[] added;
             try {
                 added = after == null ? null : index.entry(writer, after, diff.key());
@@ -97,9 +87,9 @@ final class StepTree {
                 }
                 return new Conflict.NoKey(diff.key(), e);
             }
-            boolean sameKey = Arrays.equals(gone, added);
-            if (gone != null && !sameKey) {
-                editor.remove(gone);
+            boolean sameKey = Arrays.equals(removed, added);
+            if (removed != null && !sameKey) {
+                editor.remove(removed);
             }
             if (after != null && added != null) {
                 if (!sameKey) {
@@ -111,17 +101,17 @@ final class StepTree {
                     editor.put(added, index.value(after));
                 }
             }
-            pace.change();
+            listener.change();
         }
         Tree<byte[]> changed = editor.build();
-        Conflict conflict = conflictAmong(written, changed, pace);
+        Conflict conflict = findDuplicate(written, changed, listener);
         entries = changed;
         rows = version;
         return conflict;
     }
 
-    /** Looked for after all changes are made: a key may move from one row to another. */
-    private @Nullable Conflict conflictAmong(List<byte[]> written, Tree<byte[]> changed, Pace pace) {
+    /** Checks the new entries for duplicates. This runs after all changes, because a key can move between rows. */
+    private @Nullable Conflict findDuplicate(List<byte[]> written, Tree<byte[]> changed, Pace listener) {
         for (byte[] entry : written) {
             byte[] key = Arrays.copyOf(entry, index.keyLength(entry));
             byte[] rowKey = index.rowKey(entry);
@@ -129,17 +119,16 @@ final class StepTree {
             if (other != null) {
                 return new Conflict.TwoRowsOneKey(key, rowKey, other);
             }
-            pace.tick();
+            listener.tick();
         }
         return null;
     }
 
-    /** Gives others their turn; what it throws ends the work, and the tree is as it was. */
+    /** A callback for pacing {@link #catchUp}. An exception from it stops the work and leaves the tree unchanged. */
     @FunctionalInterface
     interface Pace {
         void tick();
 
-        /** As {@link #tick}, after a changed row was applied. */
         default void change() {
             tick();
         }

@@ -1,19 +1,22 @@
 /**
- * Online index builds: CREATE INDEX ... ONLINE, outside any user transaction, while the table is written to.
+ * Online builds of indexes, unique constraints and foreign keys. They run in the background, outside user transactions,
+ * while the table is being modified. The design is based on Tarantool's RFC "Index Build 4.x" and is described in
+ * {@code docs/internals/online-index-build.md}.
  *
- * <p>A build is registered by a small commit that adds the index in the state BUILDING. From then on every prepare
- * maintains the index for rows up to the build cursor of the tip it applies to. A <em>step</em> takes the rows of one
- * version between the cursor and a later one, makes the index tree that covers them outside the commit latch, brings it up
- * to the tip by what changed since, and then, under the latch, installs tree and cursor as a commit of its own. So there is
- * one point in the order of commits at which the rows of the step go over from the build to the writers, and when a
- * transaction before that point rolls back, the step rolls back with it. When the cursor has passed the last row, a small
- * commit makes the index public. The journal sees the registration, the publication and the abort, never a step.
+ * <ol>
+ *   <li>A <em>registration</em> commit adds an empty index. From then on, every commit maintains the index for the rows
+ *       up to the <em>build cursor</em>.
+ *   <li>Each <em>step</em> indexes a range of rows from an immutable version, catches up with concurrent changes, and
+ *       commits the tree together with the advanced cursor. If an earlier prepared transaction rolls back, the step
+ *       rolls back too and is retried. Steps are not journaled.
+ *   <li>An <em>activation</em> commit makes the index public once the cursor has reached the end.
+ * </ol>
  *
- * <p>{@code BuildProcedure} has one method for each of these, none of which waits; {@code BuildWorker} calls them in a
- * thread of its own and does the waiting. Tests call them step by step.
+ * <p>A writer is rejected if its unique key is already in the index. The build fails on a duplicate only if both rows
+ * are confirmed.
  *
- * <p>Outcomes of a duplicate in a unique index: the writer fails where the key is in the index (at its statement, or at
- * its prepare); the build fails only for two confirmed rows.
+ * <p>{@code IndexBuilds} is the entry point. {@code IndexBuilder} implements single attempts, which tests can call
+ * directly, and {@code BuildWorker} runs them on a background thread.
  */
 @NullMarked
 package org.tarndb.txn.indexbuild;

@@ -1,43 +1,43 @@
 package org.tarndb.txn.progress;
 
-/** How fast rows go by: the mean of the last seconds. Used by one thread. */
+/** A moving average of rows per second over roughly the last eight seconds. Not thread-safe. */
 public final class RateMeter {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
-    /** Marks lie a second apart or more, so this is how many seconds the mean is taken over. */
-    private static final int MARKS = 8;
+    /** The size of the ring buffer. Samples are at least one second apart. */
+    private static final int SAMPLE_COUNT = 8;
 
-    private final long[] nanos = new long[MARKS];
-    private final long[] rows = new long[MARKS];
+    private final long[] nanos = new long[SAMPLE_COUNT];
+    private final long[] rows = new long[SAMPLE_COUNT];
     private int count;
 
-    /** Begins anew: what was read before does not count. */
+    /** Discards all samples. */
     public void reset() {
         count = 0;
     }
 
     /**
-     * Notes how many rows have been read.
+     * Records the cumulative row count. A count below the last sample resets the meter.
      *
-     * @param nowNanos on any scale that goes on evenly
-     * @return rows per second; 0 while it is not known
+     * @param nowNanos the current time of a monotonic clock
+     * @return the rate in rows per second, or 0 if it is not known yet
      */
     public long noted(long rowsRead, long nowNanos) {
-        if (count == 0 || rowsRead < rows[(count - 1) % MARKS]) {
+        if (count == 0 || rowsRead < rows[(count - 1) % SAMPLE_COUNT]) {
             count = 0;
-            mark(rowsRead, nowNanos);
+            addSample(rowsRead, nowNanos);
             return 0;
         }
-        if (nowNanos - nanos[(count - 1) % MARKS] >= NANOS_PER_SECOND) {
-            mark(rowsRead, nowNanos);
+        if (nowNanos - nanos[(count - 1) % SAMPLE_COUNT] >= NANOS_PER_SECOND) {
+            addSample(rowsRead, nowNanos);
         }
-        int oldest = count < MARKS ? 0 : count % MARKS;
+        int oldest = count < SAMPLE_COUNT ? 0 : count % SAMPLE_COUNT;
         long elapsed = nowNanos - nanos[oldest];
         return elapsed <= 0 ? 0 : Math.round((rowsRead - rows[oldest]) * (double) NANOS_PER_SECOND / elapsed);
     }
 
-    private void mark(long rowsRead, long nowNanos) {
-        nanos[count % MARKS] = nowNanos;
-        rows[count % MARKS] = rowsRead;
+    private void addSample(long rowsRead, long nowNanos) {
+        nanos[count % SAMPLE_COUNT] = nowNanos;
+        rows[count % SAMPLE_COUNT] = rowsRead;
         count++;
     }
 }

@@ -1,4 +1,4 @@
-/** How work in the background gets on: index builds and publications. */
+/** Progress measurement shared by index builds and publications. */
 @NullMarked
 package org.tarndb.txn.progress;
 

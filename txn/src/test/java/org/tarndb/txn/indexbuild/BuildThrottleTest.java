@@ -12,7 +12,7 @@ import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 
-/** The share of time that a build takes from writers it cannot catch up with. */
+/** Tests latch throttling against simulated writers, using virtual time. */
 class BuildThrottleTest {
     private static final long SLICE_NANOS = 500_000;
     private static final long CHANGE_NANOS = 2_000;
@@ -37,17 +37,17 @@ class BuildThrottleTest {
     private final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, null);
     private final BuildThrottle throttle = new BuildThrottle(pipeline, clock, progress, SLICE_NANOS);
 
-    /** As the other one, for a build that never rests. */
     private int rounds(double load) {
         return rounds(load, 1);
     }
 
     /**
-     * Writers whose changes of a free second take the build so many seconds; runs the rounds until little is left.
+     * Runs catch-up rounds until the backlog fits in one latch slice, and returns their number.
      *
-     * @param workShare of the time that it works, or as much as it must
+     * @param load the seconds of catch-up work that unthrottled writers produce per second
+     * @param dutyCycle the fraction of time that the build works, unless the throttle requires more
      */
-    private int rounds(double load, double workShare) {
+    private int rounds(double load, double dutyCycle) {
         throttle.begin(clock.nanos);
         clock.nanos += READ_NANOS;
         double work = load * READ_NANOS;
@@ -60,12 +60,12 @@ class BuildThrottleTest {
                 }
                 clock.nanos += CHANGE_NANOS;
                 pace.change();
-                double share = Math.max(workShare, throttle.leastShare());
-                long restNanos = (long) (CHANGE_NANOS * (1 - share) / share);
-                assertTrue(restNanos == 0 || !throttle.isHolding(), "a rest under the latch");
-                clock.nanos += restNanos;
-                throttle.rested(restNanos);
-                next += load * restNanos;
+                double share = Math.max(dutyCycle, throttle.leastShare());
+                long sleepNanos = (long) (CHANGE_NANOS * (1 - share) / share);
+                assertTrue(sleepNanos == 0 || !throttle.isHolding(), "must not sleep while holding the latch");
+                clock.nanos += sleepNanos;
+                throttle.rested(sleepNanos);
+                next += load * sleepNanos;
             }
             throttle.endRound();
             work = next;
@@ -77,43 +77,43 @@ class BuildThrottleTest {
     }
 
     @Test
-    void leavesWritersAloneThatItCatchesUpWith() {
+    void doesNotThrottleSlowWriters() {
         assertTrue(rounds(0.4) <= 8);
         assertEquals(0, throttle.sharePercent());
         assertEquals(0, progress.latchHolds().count());
     }
 
-    /** The first rounds, before the load is known, may grow to 1.6 s; halved 12 times that is below a slice. */
+    /** Before the load is known, a round can grow to 1.6 s. Halving that 12 times makes it shorter than a slice. */
     @ParameterizedTest
     @ValueSource(doubles = {0.6, 0.9, 1, 1.5, 2, 4})
-    void halvesTheRoundsOfFasterOnes(double load) {
+    void convergesWithFastWriters(double load) {
         int rounds = rounds(load);
         assertTrue(rounds <= 15, "rounds: " + rounds);
         assertTrue(progress.latchHolds().count() > 0);
     }
 
-    /** The changes of a round are made in its rests too. The first one takes five times its work, before the load is known. */
+    /** Writers continue while the build sleeps, so the first round produces five times the usual backlog. */
     @ParameterizedTest
     @ValueSource(doubles = {0.05, 0.2, 0.4, 0.6, 1, 2, 4})
-    void theRoundsConvergeThoughTheBuildRests(double load) {
+    void convergesWhenBuildYieldsCpu(double load) {
         int rounds = rounds(load, 0.2);
         assertTrue(rounds <= 17, "rounds: " + rounds);
-        assertEquals(load > 0.5, progress.latchHolds().count() > 0, "a rest alone costs no hold of the latch");
-        assertEquals(SLICE_NANOS / CHANGE_NANOS, throttle.changesOfSlice(), "a rest is no work");
+        assertEquals(load > 0.5, progress.latchHolds().count() > 0, "sleeping must not cause throttling");
+        assertEquals(SLICE_NANOS / CHANGE_NANOS, throttle.changesOfSlice(), "sleep time must not count as work");
     }
 
     @Test
-    void theShareIsNoLargerThanItMustBe() {
+    void usesSmallestSufficientLatchShare() {
         rounds(1);
         assertEquals(50, throttle.sharePercent(), 5);
         throttle.begin(clock.nanos);
-        assertEquals(0, throttle.sharePercent(), "for each step anew");
+        assertEquals(0, throttle.sharePercent(), "the share is reset for each step");
     }
 
     @Test
-    void knowsWhatFitsIntoASlice() {
+    void estimatesChangesPerSlice() {
         throttle.begin(clock.nanos);
-        assertEquals(StepInstall.FEW_CHANGES, throttle.changesOfSlice(), "before it has seen a round");
+        assertEquals(StepInstall.FEW_CHANGES, throttle.changesOfSlice(), "default before the first round");
         rounds(0.4);
         assertEquals(SLICE_NANOS / CHANGE_NANOS, throttle.changesOfSlice());
     }
@@ -121,15 +121,15 @@ class BuildThrottleTest {
     @Test
     void holdsTheLatchInShortSlices() {
         rounds(2);
-        assertTrue(progress.latchHolds().quantileNanos(0.5) >= SLICE_NANOS, "it is held");
+        assertTrue(progress.latchHolds().quantileNanos(0.5) >= SLICE_NANOS, "the latch is held for whole slices");
         assertTrue(
                 progress.latchHolds().longestNanos() <= SLICE_NANOS + 4 * CHANGE_NANOS,
-                "for no longer than a slice and the changes between two looks at the clock");
-        pipeline.prepare((tip, guard) -> tip, null); // the latch is free
+                "a hold may exceed a slice by at most one clock interval");
+        pipeline.prepare((tip, guard) -> tip, null); // Requires that the latch was released.
     }
 
     @Test
-    void takesMoreAfterAMiss() {
+    void raisesLatchShareAfterFailedInstall() {
         throttle.begin(clock.nanos);
         throttle.missed();
         int first = throttle.sharePercent();
@@ -143,7 +143,7 @@ class BuildThrottleTest {
     }
 
     @Test
-    void letsTheLatchGoWhenARoundEndsEarly() {
+    void releasesLatchAtEndOfRound() {
         throttle.begin(clock.nanos);
         throttle.missed();
         StepTree.Pace pace = throttle.startRound();
@@ -157,7 +157,7 @@ class BuildThrottleTest {
     }
 
     @Test
-    void givesAStepUpInTheEnd() {
+    void limitsRoundsPerStep() {
         throttle.begin(clock.nanos);
         int rounds = 0;
         while (throttle.nextRound()) {

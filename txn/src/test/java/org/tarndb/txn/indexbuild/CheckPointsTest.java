@@ -41,8 +41,8 @@ import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.view.Delta;
 
 /**
- * Each loop of a build looks at whether it was canceled at least once in {@link RowGate#CHECK_ROWS} rows: what a loop did is
- * counted against its looks, and each of them ends it. {@code EntrySorterTest} does so for the loops of a sort.
+ * Tests that every loop of a build checks for cancellation at least once per {@link RowGate#CHECK_ROWS} rows, and that
+ * every check can stop the build. {@code EntrySorterTest} covers the loops inside the sort.
  */
 class CheckPointsTest {
     private static final int ROWS = 9 * RowGate.CHECK_ROWS;
@@ -74,9 +74,9 @@ class CheckPointsTest {
     private final BuildProgress progress = new BuildProgress();
     private final SimulatedFileSystem files = new SimulatedFileSystem();
     private final MemoryAccount memory = new MemoryAccount(256 << 20);
-    private final CountingControl control = new CountingControl();
+    private final CountingControl pacer = new CountingControl();
 
-    /** Counts the looks of each phase. */
+    /** A pacer that counts cancellation checks by phase. */
     private final class CountingControl implements StepControl {
         private final Map<BuildPhase, Long> looks = new EnumMap<>(BuildPhase.class);
         private Runnable onLook = () -> {};
@@ -113,124 +113,123 @@ class CheckPointsTest {
         journal.acknowledgeAll();
     }
 
-    /** Rows {a, a + more}, so many of them. */
-    private void write(long first, long count, long more) {
+    /** Commits {@code count} rows {@code (a, a + offset)} with consecutive keys. */
+    private void write(long first, long count, long offset) {
         Delta delta = Delta.EMPTY;
         for (long a = first; a < first + count; a++) {
-            byte[] row = TABLE.layout().encode(new Object[] {a, a + more});
+            byte[] row = TABLE.layout().encode(new Object[] {a, a + offset});
             delta = delta.put(TABLE.id(), TABLE.keyCodec().encode(a), row);
         }
         prepare(Changes.ofRows(delta));
     }
 
-    private BuildProcedure procedure(BuildOptions options) {
+    private BuildProcedure builder(BuildOptions options) {
         SortSpace space = new SortSpace(SortFiles.in(files, Path.of("/db/tmp")), memory);
-        return new BuildProcedure(pipeline, INDEX, progress, options, space, new ManualClock(), control);
+        return new BuildProcedure(pipeline, INDEX, progress, options, space, new ManualClock(), pacer);
     }
 
     private static BuildOptions options(long stepRows, long sortBytes) {
         return new BuildOptions(stepRows, 1_000, SLICE_NANOS, sortBytes);
     }
 
-    private void step(BuildProcedure procedure) {
-        control.looks.clear();
+    private void step(BuildProcedure builder) {
+        pacer.looks.clear();
         progress.setPhase(BuildPhase.SCANNING);
-        assertInstanceOf(StepOutcome.Prepared.class, procedure.step());
+        assertInstanceOf(StepOutcome.Prepared.class, builder.step());
     }
 
     private void assertLooks(BuildPhase phase, long rows) {
-        long looks = control.looks(phase);
-        assertTrue(looks >= rows / RowGate.CHECK_ROWS, looks + " looks in " + rows + " rows " + phase);
+        long looks = pacer.looks(phase);
+        assertTrue(looks >= rows / RowGate.CHECK_ROWS, looks + " checks in " + rows + " rows " + phase);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {64 << 10, 64 << 20})
-    void readingAndLoading(long sortBytes) {
+    void checksWhileScanningAndLoading(long sortBytes) {
         write(0, ROWS, 0);
-        step(procedure(options(ROWS, sortBytes)));
+        step(builder(options(ROWS, sortBytes)));
         assertLooks(BuildPhase.SCANNING, ROWS);
         assertLooks(BuildPhase.SORTING, ROWS);
     }
 
     @Test
-    void mergingWithTheEntriesOfEarlierSteps() {
+    void checksWhileMergingWithEarlierSteps() {
         write(0, 2 * ROWS, 0);
-        BuildProcedure procedure = procedure(options(ROWS, 64 << 20));
-        step(procedure);
-        step(procedure);
+        BuildProcedure builder = builder(options(ROWS, 64 << 20));
+        step(builder);
+        step(builder);
         assertLooks(BuildPhase.SORTING, 2 * ROWS);
     }
 
-    /** Few entries are put in, then compared: a look for each of the two, and one before the step goes on. */
+    /** Expects one check for the insertions, one for the duplicate search and one after the load. */
     @Test
-    void puttingFewEntriesInOneByOne() {
+    void checksWhileInsertingFewEntries() {
         write(0, ROWS, 0);
-        step(procedure(options(ROWS - 100, 64 << 20)));
-        step(procedure(options(ROWS, 64 << 20)));
-        assertEquals(3, control.looks(BuildPhase.SORTING));
+        step(builder(options(ROWS - 100, 64 << 20)));
+        step(builder(options(ROWS, 64 << 20)));
+        assertEquals(3, pacer.looks(BuildPhase.SORTING));
     }
 
-    /** A round looks once, then for the changes, and again for the keys that came with them. */
+    /** Each changed row counts twice: once when it is applied and once when its key is checked for duplicates. */
     @Test
-    void catchingUp() {
+    void checksWhileCatchingUp() {
         write(0, ROWS, 0);
         int changes = 3 * RowGate.CHECK_ROWS;
-        control.onLook = () -> {
-            control.onLook = () -> {};
+        pacer.onLook = () -> {
+            pacer.onLook = () -> {};
             write(0, changes, ROWS);
         };
-        step(procedure(options(ROWS, 64 << 20)));
+        step(builder(options(ROWS, 64 << 20)));
         assertEquals(1, progress.rounds());
         assertLooks(BuildPhase.CATCHING_UP, 2L * changes);
     }
 
-    /** Fewer changes than are applied under the latch; the next attempt to install the step is another round. */
+    /** Installation needs only one check, because the options limit the rows applied under the latch. */
     @Test
-    void installing() {
+    void checksBeforeInstalling() {
         write(0, 10, 0);
-        step(procedure(options(ROWS, 64 << 20)));
-        assertEquals(1, control.looks(BuildPhase.CATCHING_UP));
+        step(builder(options(ROWS, 64 << 20)));
+        assertEquals(1, pacer.looks(BuildPhase.CATCHING_UP));
         assertThrows(
                 IllegalArgumentException.class,
                 () -> new BuildOptions(ROWS, RowGate.CHECK_ROWS + 1, SLICE_NANOS, 64 << 20));
     }
 
     @Test
-    void validatingAForeignKey() {
+    void checksWhileValidatingForeignKey() {
         write(0, ROWS, 0);
         prepare(Changes.ofCatalog(new CatalogChange.AddForeignKey(TABLE.id(), KEY)));
         progress.setPhase(BuildPhase.VALIDATING);
-        KeyValidation validation = new KeyValidation(pipeline, new ForeignKeyTarget(TABLE.id(), KEY.id()), control);
+        KeyValidation validation = new KeyValidation(pipeline, new ForeignKeyTarget(TABLE.id(), KEY.id()), pacer);
         assertInstanceOf(StepOutcome.Complete.class, validation.validate());
         assertLooks(BuildPhase.VALIDATING, ROWS);
     }
 
-    /** Whichever look it is, the step is not made, and nothing of it is left. */
     @Test
-    void anyLookEndsAStep() {
+    void cancellationAtAnyCheckReleasesResources() {
         write(0, ROWS, 0);
-        long[] left = new long[1];
-        long last = -1;
-        boolean ended = true;
-        for (long at = 0; ended; at++) {
-            left[0] = at;
-            control.onLook = () -> {
-                if (left[0]-- == 0) {
-                    throw new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "the test");
+        long[] remaining = new long[1];
+        long lastCanceled = -1;
+        boolean canceled = true;
+        for (long cancelAt = 0; canceled; cancelAt++) {
+            remaining[0] = cancelAt;
+            pacer.onLook = () -> {
+                if (remaining[0]-- == 0) {
+                    throw new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "test request");
                 }
             };
             DatabaseVersion before = pipeline.tip();
             try {
-                step(procedure(options(ROWS, 64 << 10)));
-                ended = false;
+                step(builder(options(ROWS, 64 << 10)));
+                canceled = false;
             } catch (TarnException e) {
                 assertEquals(ErrorCode.INDEX_BUILD_CANCELED, e.code());
                 assertSame(before, pipeline.tip());
-                last = at;
+                lastCanceled = cancelAt;
             }
             assertEquals(List.of(), files.allFiles());
             assertEquals(0, memory.transactionBytes());
         }
-        assertEquals(control.allLooks() - 1, last);
+        assertEquals(pacer.allLooks() - 1, lastCanceled);
     }
 }

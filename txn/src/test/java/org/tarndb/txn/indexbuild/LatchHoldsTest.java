@@ -7,32 +7,31 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Quantiles of the histogram against those of the sorted values. */
 class LatchHoldsTest {
-    private final LatchHolds holds = new LatchHolds();
+    private final LatchHolds histogram = new LatchHolds();
 
     @Test
     void isEmptyAtFirst() {
-        assertEquals(0, holds.count());
-        assertEquals(0, holds.longestNanos());
-        assertEquals(0, holds.quantileNanos(0.99));
+        assertEquals(0, histogram.count());
+        assertEquals(0, histogram.longestNanos());
+        assertEquals(0, histogram.quantileNanos(0.99));
     }
 
     @Test
     void smallTimesAreExact() {
         for (long nanos = 1; nanos <= 15; nanos++) {
-            holds.add(nanos);
+            histogram.add(nanos);
         }
         for (int rank = 1; rank <= 15; rank++) {
-            assertEquals(rank, holds.quantileNanos(rank / 15.0));
+            assertEquals(rank, histogram.quantileNanos(rank / 15.0));
         }
     }
 
     @Test
-    void aClockThatWentBackCountsAsNothing() {
-        holds.add(-5);
-        assertEquals(1, holds.count());
-        assertEquals(0, holds.quantileNanos(1));
+    void treatsNegativeDurationAsZero() {
+        histogram.add(-5);
+        assertEquals(1, histogram.count());
+        assertEquals(0, histogram.quantileNanos(1));
     }
 
     @Test
@@ -41,15 +40,15 @@ class LatchHoldsTest {
         long[] nanos = new long[10_000];
         for (int i = 0; i < nanos.length; i++) {
             nanos[i] = random.nextLong(1L << random.nextInt(1, 63));
-            holds.add(nanos[i]);
+            histogram.add(nanos[i]);
         }
         Arrays.sort(nanos);
-        assertEquals(nanos.length, holds.count());
-        assertEquals(nanos[nanos.length - 1], holds.longestNanos());
-        assertEquals(nanos[nanos.length - 1], holds.quantileNanos(1));
+        assertEquals(nanos.length, histogram.count());
+        assertEquals(nanos[nanos.length - 1], histogram.longestNanos());
+        assertEquals(nanos[nanos.length - 1], histogram.quantileNanos(1));
         for (int percent = 1; percent < 100; percent++) {
             double exact = nanos[(int) Math.ceil(nanos.length * percent / 100.0) - 1];
-            long found = holds.quantileNanos(percent / 100.0);
+            long found = histogram.quantileNanos(percent / 100.0);
             assertTrue(found >= exact && found <= exact * 1.125, percent + " %: " + found + " for " + exact);
         }
     }

@@ -20,7 +20,7 @@ import org.tarndb.storage.testkit.SetProcessors;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 
-/** When a build rests, and for how long. */
+/** Tests how {@code BuildPacer} limits a build's CPU use when the processors are saturated. */
 class ProcessorShareTest {
     private static final long MICRO = TimeUnit.MICROSECONDS.toNanos(1);
 
@@ -28,7 +28,7 @@ class ProcessorShareTest {
     private final Cancellation cancellation = new Cancellation();
     private final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, null);
     private final SetProcessors processors = new SetProcessors();
-    private final ProcessorShare share = new ProcessorShare(
+    private final ProcessorShare pacer = new ProcessorShare(
             new Env(FileSystem.local(), scheduler, scheduler, scheduler, Entropy.system(), processors),
             pipeline,
             cancellation);
@@ -42,77 +42,79 @@ class ProcessorShareTest {
         pipeline.prepare((tip, guard) -> tip.withCsn(tip.csn() + 1), null);
     }
 
-    /** The share of the time in which work is done, when it is done in pieces of half a millisecond. */
-    private double worked(boolean isWrittenTo, double leastShare) {
+    /** Simulates work in 0.5 ms units and returns the fraction of the elapsed time spent working. */
+    private double measureDutyCycle(boolean withCommits, double minDutyCycle) {
         long start = scheduler.nanoTime();
         long workedNanos = 0;
-        share.begin();
+        pacer.begin();
         for (int i = 0; i < 2_000; i++) {
             scheduler.advance(500 * MICRO);
             workedNanos += 500 * MICRO;
-            if (isWrittenTo) {
+            if (withCommits) {
                 commit();
             }
             long before = scheduler.nanoTime();
-            assertEquals(share.cede(leastShare), scheduler.nanoTime() - before, "it tells how long it rested");
+            assertEquals(pacer.cede(minDutyCycle), scheduler.nanoTime() - before, "returns the sleep time");
         }
         return (double) workedNanos / (scheduler.nanoTime() - start);
     }
 
     @ParameterizedTest
     @CsvSource({"1, 0.15", "2, 0.3", "4, 0.6", "7, 1", "64, 1"})
-    void takesItsPartOfSaturatedProcessors(int count, double expected) {
+    void limitsCpuShareWhenSaturated(int count, double expected) {
         processors.count = count;
-        assertEquals(expected, worked(true, 0), 0.01);
+        assertEquals(expected, measureDutyCycle(true, 0), 0.01);
     }
 
     @Test
-    void worksAllTheTimeWhileAProcessorIsLeft() {
+    void doesNotSleepWithSpareCpu() {
         processors.load = 0.8;
-        assertEquals(1, worked(true, 0));
+        assertEquals(1, measureDutyCycle(true, 0));
     }
 
     @Test
-    void worksAllTheTimeWhileNobodyUsesTheDatabase() {
-        assertEquals(1, worked(false, 0));
+    void doesNotSleepWhenDatabaseIsIdle() {
+        assertEquals(1, measureDutyCycle(false, 0));
     }
 
     @Test
-    void worksAsMuchAsItMust() {
-        assertEquals(0.7, worked(true, 0.7), 0.01);
-        assertEquals(0.3, worked(true, 0.1), 0.01);
-        assertEquals(1, worked(true, 1));
+    void respectsMinimumDutyCycle() {
+        assertEquals(0.7, measureDutyCycle(true, 0.7), 0.01);
+        assertEquals(0.3, measureDutyCycle(true, 0.1), 0.01);
+        assertEquals(1, measureDutyCycle(true, 1));
     }
 
     @Test
-    void restsInShortTurns() {
+    void boundsWorkAndSleepIntervals() {
         commit();
         scheduler.advance(ProcessorShare.WORK_NANOS - 1);
-        assertEquals(0, share.cede(0));
+        assertEquals(0, pacer.cede(0));
         scheduler.advance(1);
-        long restNanos = share.cede(0);
-        assertTrue(Math.abs(restNanos - ProcessorShare.WORK_NANOS * 7 / 3) <= 1, "seven tenths: " + restNanos);
+        long sleepNanos = pacer.cede(0);
+        assertTrue(
+                Math.abs(sleepNanos - ProcessorShare.WORK_NANOS * 7 / 3) <= 1,
+                "expected a 30% duty cycle, but slept for " + sleepNanos);
         commit();
         scheduler.advance(TimeUnit.SECONDS.toNanos(10));
-        assertEquals(ProcessorShare.LONGEST_REST_NANOS, share.cede(0), "the thread may have lost its processor");
+        assertEquals(ProcessorShare.LONGEST_REST_NANOS, pacer.cede(0), "sleep time is capped");
     }
 
     @Test
-    void aWaitIsNoWork() {
+    void ignoresTimeBeforeScanStarts() {
         commit();
         scheduler.advance(TimeUnit.SECONDS.toNanos(1));
-        share.begin();
-        assertEquals(0, share.cede(0));
+        pacer.begin();
+        assertEquals(0, pacer.cede(0));
     }
 
     @Test
-    void cancelEndsARest() {
+    void cancellationEndsSleep() {
         commit();
         scheduler.advance(ProcessorShare.WORK_NANOS);
-        Call<Long> resting = scheduler.actor("build").call(() -> share.cede(0));
-        assertTrue(resting.isBlocked());
-        cancellation.cancel(new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "the test"));
+        Call<Long> sleeping = scheduler.actor("build").call(() -> pacer.cede(0));
+        assertTrue(sleeping.isBlocked());
+        cancellation.cancel(new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "test request"));
         scheduler.runUntilIdle();
-        assertEquals(0L, resting.result(), "at once");
+        assertEquals(0L, sleeping.result(), "no time should pass");
     }
 }

@@ -39,7 +39,7 @@ import org.tarndb.txn.commit.SortSpace;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.view.Delta;
 
-/** The last look under the latch: what has happened since the look before it. */
+/** Tests changes that occur between a step's last catch-up round and its installation under the commit latch. */
 class StepInstallTest {
     private static final int LATCHED_CHANGES = 3;
     private static final long SLICE_NANOS = 1_000_000;
@@ -69,35 +69,35 @@ class StepInstallTest {
         journal.acknowledgeAll();
     }
 
-    /** Prepares rows {a, a, 0} with keys from the first to the last. */
+    /** Prepares rows {@code (a, a, 0)} for the keys from {@code first} to {@code last}, inclusive. */
     private PendingCommit write(long first, long last) {
-        Delta delta = Delta.EMPTY;
+        Delta writeSet = Delta.EMPTY;
         for (long a = first; a <= last; a++) {
             byte[] row = TABLE.layout().encode(new Object[] {a, a, 0L});
-            delta = delta.put(TABLE.id(), TABLE.keyCodec().encode(a), row);
+            writeSet = writeSet.put(TABLE.id(), TABLE.keyCodec().encode(a), row);
         }
-        return pipeline.prepare(Changes.ofRows(delta), CommitMode.DEFAULT, null);
+        return pipeline.prepare(Changes.ofRows(writeSet), CommitMode.DEFAULT, null);
     }
 
-    /** A step over so many rows, ready to be installed. */
+    /** Returns a step over the next {@code rows} rows, ready to be installed. */
     private StepInstall step(long rows) {
         return step(rows, OPTIONS, new ManualClock());
     }
 
     private StepInstall step(long rows, BuildOptions options, Clock clock) {
-        BuildPlace place = BuildPlace.find(pipeline.tip(), INDEX);
-        assertNotNull(place);
-        BuildCursor end = place.cursorAfter(rows);
+        BuildPlace state = BuildPlace.find(pipeline.tip(), INDEX);
+        assertNotNull(state);
+        BuildCursor end = state.cursorAfter(rows);
         StepTree tree =
-                new StepTree(place.entries(), BuildPlace.upTo(end), place.rows(), load(place, BuildPlace.upTo(end)));
-        return new StepInstall(INDEX, tree, place.index().cursor(), end, options, clock, new BuildProgress());
+                new StepTree(state.entries(), BuildPlace.upTo(end), state.rows(), load(state, BuildPlace.upTo(end)));
+        return new StepInstall(INDEX, tree, state.index().cursor(), end, options, clock, new BuildProgress());
     }
 
-    private static Tree<byte[]> load(BuildPlace place, KeyRange range) {
+    private static Tree<byte[]> load(BuildPlace state, KeyRange range) {
         try (IndexLoad load = IndexLoad.read(
-                place.entries(),
-                place.rows().cursor(range),
-                place.rows().count(range),
+                state.entries(),
+                state.rows().cursor(range),
+                state.rows().count(range),
                 SortSpace.HEAP,
                 1 << 20,
                 RowGate.reporting(read -> {}),
@@ -106,7 +106,7 @@ class StepInstallTest {
         }
     }
 
-    private StepInstall.Cause abandoned(StepInstall step) {
+    private StepInstall.Cause assertAbandoned(StepInstall step) {
         DatabaseVersion tip = pipeline.tip();
         StepInstall.Cause cause = assertThrows(StepInstall.AbandonedException.class, () -> pipeline.prepare(step, null))
                 .reason();
@@ -114,7 +114,7 @@ class StepInstallTest {
         return cause;
     }
 
-    private void assertExact() {
+    private void assertIndexMatchesRows() {
         for (DatabaseVersion version : pipeline.openVersions()) {
             TableDef table = version.catalog().table(TABLE.id());
             assertNotNull(table);
@@ -123,38 +123,35 @@ class StepInstallTest {
         }
     }
 
-    /** R4: what it was made from has rolled back, with the step before it. */
     @Test
-    void theStepBeforeRolledBack() {
+    void abandonsStepWhenPreviousStepRolledBack() {
         PendingCommit t = write(5, 5);
         pipeline.prepare(step(2), null);
         StepInstall next = step(2);
         journal.reject(t.csn());
-        assertInstanceOf(StepInstall.Cause.OtherCursor.class, abandoned(next));
+        assertInstanceOf(StepInstall.Cause.OtherCursor.class, assertAbandoned(next));
         pipeline.prepare(step(100), null);
-        assertExact();
+        assertIndexMatchesRows();
     }
 
-    /** R3: the rows that changed since the last round outside the latch are in the step, as they are now. */
     @Test
-    void fewRowsChangedAreCaughtUpWith() {
+    void appliesSmallBacklogUnderLatch() {
         StepInstall step = step(100);
         write(5, 4 + LATCHED_CHANGES - 1);
         pipeline.prepare(step, null);
-        assertExact();
+        assertIndexMatchesRows();
     }
 
-    /** Bounded stalls: many rows are not applied under the latch. */
     @Test
-    void manyRowsChangedAreNot() {
+    void abandonsStepWhenBacklogExceedsRowBudget() {
         StepInstall step = step(100);
         write(5, 4 + LATCHED_CHANGES);
-        assertInstanceOf(StepInstall.Cause.TooFar.class, abandoned(step));
+        assertInstanceOf(StepInstall.Cause.TooFar.class, assertAbandoned(step));
     }
 
-    /** Bounded stalls: what takes too long is given up, and the step's tree is as it was: the step can be brought up later. */
+    /** An abandoned attempt must leave the step's tree intact, so that a later attempt can succeed. */
     @Test
-    void changesThatTakeTooLongAreNot() {
+    void abandonsStepWhenBacklogExceedsTimeBudget() {
         ManualClock slow = new ManualClock();
         Clock clock = new Clock() {
             @Override
@@ -171,20 +168,19 @@ class StepInstallTest {
         BuildOptions options = new BuildOptions(Long.MAX_VALUE, 1_000, SLICE_NANOS, 1 << 20);
         StepInstall step = step(100, options, clock);
         write(5, 204);
-        assertInstanceOf(StepInstall.Cause.TooFar.class, abandoned(step));
-        assertInstanceOf(StepInstall.Cause.TooFar.class, abandoned(step));
-        Delta gone = Delta.EMPTY;
+        assertInstanceOf(StepInstall.Cause.TooFar.class, assertAbandoned(step));
+        assertInstanceOf(StepInstall.Cause.TooFar.class, assertAbandoned(step));
+        Delta deletions = Delta.EMPTY;
         for (long a = 5; a <= 204 - StepInstall.FEW_CHANGES; a++) {
-            gone = gone.put(TABLE.id(), TABLE.keyCodec().encode(a), Delta.DELETED);
+            deletions = deletions.put(TABLE.id(), TABLE.keyCodec().encode(a), Delta.DELETED);
         }
-        pipeline.prepare(Changes.ofRows(gone), CommitMode.DEFAULT, null);
-        pipeline.prepare(step, null); // so few are left that another attempt would have as many
-        assertExact();
+        pipeline.prepare(Changes.ofRows(deletions), CommitMode.DEFAULT, null);
+        pipeline.prepare(step, null); // The remaining changes are exempt from the time budget.
+        assertIndexMatchesRows();
     }
 
-    /** R3: the key is as it was, what the entry includes is not. */
     @Test
-    void includedColumnsAreCaughtUpWith() {
+    void appliesChangesToIncludedColumns() {
         IndexDef covering = new IndexDef(
                 3,
                 "J",
@@ -193,46 +189,45 @@ class StepInstallTest {
                 false,
                 IndexState.BUILDING);
         pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateIndex(covering)), CommitMode.DEFAULT, null);
-        BuildPlace place = BuildPlace.find(pipeline.tip(), covering);
-        assertNotNull(place);
+        BuildPlace state = BuildPlace.find(pipeline.tip(), covering);
+        assertNotNull(state);
         TreeBuilder<byte[]> entries = Tree.builder();
-        Cursor<byte[]> row = place.rows().cursor(KeyRange.all());
+        Cursor<byte[]> row = state.rows().cursor(KeyRange.all());
         while (row.next()) {
-            byte[] entry = place.entries().entry(row.value(), row.key());
+            byte[] entry = state.entries().entry(row.value(), row.key());
             assertNotNull(entry);
-            entries.add(entry, place.entries().value(row.value()));
+            entries.add(entry, state.entries().value(row.value()));
         }
-        StepTree tree = new StepTree(place.entries(), BuildPlace.upTo(BuildCursor.END), place.rows(), entries.build());
-        Delta delta = Delta.EMPTY.put(
+        StepTree tree = new StepTree(state.entries(), BuildPlace.upTo(BuildCursor.END), state.rows(), entries.build());
+        Delta writeSet = Delta.EMPTY.put(
                 TABLE.id(), TABLE.keyCodec().encode(2L), TABLE.layout().encode(new Object[] {2L, 2L, 7L}));
-        pipeline.prepare(Changes.ofRows(delta), CommitMode.DEFAULT, null);
+        pipeline.prepare(Changes.ofRows(writeSet), CommitMode.DEFAULT, null);
         pipeline.prepare(
                 new StepInstall(
                         covering,
                         tree,
-                        place.index().cursor(),
+                        state.index().cursor(),
                         BuildCursor.END,
                         OPTIONS,
                         new ManualClock(),
                         new BuildProgress()),
                 null);
-        assertExact();
+        assertIndexMatchesRows();
     }
 
-    /** R7: two rows with one key are for the build to judge. */
     @Test
-    void aDuplicateCameUp() {
+    void reportsDuplicateFoundUnderLatch() {
         StepInstall step = step(100);
-        Delta delta = Delta.EMPTY.put(
+        Delta writeSet = Delta.EMPTY.put(
                 TABLE.id(), TABLE.keyCodec().encode(9L), TABLE.layout().encode(new Object[] {9L, 1L, 0L}));
-        pipeline.prepare(Changes.ofRows(delta), CommitMode.DEFAULT, null);
-        assertInstanceOf(StepInstall.Cause.Conflicting.class, abandoned(step));
+        pipeline.prepare(Changes.ofRows(writeSet), CommitMode.DEFAULT, null);
+        assertInstanceOf(StepInstall.Cause.Conflicting.class, assertAbandoned(step));
     }
 
     @Test
-    void theIndexIsGone() {
+    void abandonsStepWhenIndexIsDropped() {
         StepInstall step = step(100);
         pipeline.prepare(Changes.ofCatalog(new CatalogChange.DropIndex(INDEX)), CommitMode.DEFAULT, null);
-        assertInstanceOf(StepInstall.Cause.OtherCursor.class, abandoned(step));
+        assertInstanceOf(StepInstall.Cause.OtherCursor.class, assertAbandoned(step));
     }
 }

@@ -24,7 +24,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.RowGate;
 
-/** How fast a build reads, and what stops it. */
+/** Tests how {@code BuildPacer} limits the scan rate and reacts to pauses and cancellation. */
 class StepPacerTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
@@ -45,8 +45,8 @@ class StepPacerTest {
         return new StepPacer(scheduler, cancellation, limit, () -> paused, () -> 0, processors, progress);
     }
 
-    /** The time at which each row is read. A row takes a random time, up to so much. */
-    private long[] read(RateLimit limit, int rows, int mostNanosPerRow, Random random) {
+    /** Simulates a scan with a random cost per row and returns the time at which each row was read. */
+    private long[] read(RateLimit limit, int rows, int maxNanosPerRow, Random random) {
         long[] times = new long[rows];
         StepPacer pacer = pacer(limit);
         int read = 0;
@@ -56,7 +56,7 @@ class StepPacerTest {
             long admitted;
             while (read < rows && (admitted = gate.admit(read - before)) > 0) {
                 for (long i = 0; i < admitted && read < rows; i++) {
-                    scheduler.advance(mostNanosPerRow == 0 ? 0 : random.nextInt(mostNanosPerRow));
+                    scheduler.advance(maxNanosPerRow == 0 ? 0 : random.nextInt(maxNanosPerRow));
                     times[read++] = scheduler.nanoTime();
                 }
             }
@@ -66,12 +66,12 @@ class StepPacerTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 3, 19, 20, 30, 999, 54_321})
-    void noSecondHasMoreRowsThanTheLimit(long limit) {
+    void neverExceedsLimitInAnySecond(long limit) {
         Random random = new Random(limit);
         int[] nanosPerRow = {0, (int) (SECOND / limit / 2), (int) (SECOND / limit * 2 - 1)};
-        for (int most : nanosPerRow) {
+        for (int max : nanosPerRow) {
             int rows = (int) Math.min(4 * limit + 3, 250_000);
-            long[] times = read(new RateLimit(scheduler, scheduler, limit), rows, Math.max(0, most), random);
+            long[] times = read(new RateLimit(scheduler, scheduler, limit), rows, Math.max(0, max), random);
             for (int i = 0; i + limit < rows; i++) {
                 assertTrue(
                         times[i + (int) limit] - times[i] >= SECOND,
@@ -80,33 +80,31 @@ class StepPacerTest {
         }
     }
 
-    /** Rows that take no time of their own pass at the limit, evenly. */
     @ParameterizedTest
     @ValueSource(longs = {1, 30, 1000, 54_321})
-    void theLimitIsReached(long limit) {
+    void reachesLimitAtEvenRate(long limit) {
         long[] times = read(new RateLimit(scheduler, scheduler, limit), (int) (3 * limit), 0, new Random(1));
-        assertTrue(times[times.length - 1] - times[0] <= 3 * SECOND, "three seconds' rows in three seconds");
+        assertTrue(times[times.length - 1] - times[0] <= 3 * SECOND, "the scan should reach the rate limit");
         long tenth = Math.max(1, limit / 10);
-        long most = 0;
+        long max = 0;
         for (int i = 0, j = 0; i < times.length; i++) {
             while (times[i] - times[j] >= SECOND / 10) {
                 j++;
             }
-            most = Math.max(most, i - j + 1);
+            max = Math.max(max, i - j + 1);
         }
-        assertTrue(most <= 2 * tenth + 1, "in a tenth of a second: " + most);
+        assertTrue(max <= 2 * tenth + 1, "in a tenth of a second: " + max);
     }
 
     @Test
-    void withoutALimitNothingIsWaitedFor() {
+    void doesNotWaitWithoutLimit() {
         long[] times = read(new RateLimit(scheduler, scheduler, RateLimit.NONE), 100_000, 0, new Random(1));
         assertEquals(0, Arrays.stream(times).max().orElseThrow());
     }
 
-    /** Cancel is looked at before every 1,024th row, whatever the limit. */
     @ParameterizedTest
     @ValueSource(longs = {RateLimit.NONE, 10, 1_000_000_000})
-    void aCheckIsNeverFarAway(long limit) {
+    void checksCancellationRegularlyAtAnyLimit(long limit) {
         RowGate gate = pacer(new RateLimit(scheduler, scheduler, limit)).reading(0);
         long read = 0;
         for (int i = 0; i < 100; i++) {
@@ -114,14 +112,14 @@ class StepPacerTest {
             assertTrue(next > 0 && next <= RowGate.CHECK_ROWS, "rows until the next check: " + next);
             read += next;
         }
-        cancellation.cancel(new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "the test"));
+        cancellation.cancel(new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "test request"));
         long done = read;
         assertEquals(
                 ErrorCode.INDEX_BUILD_CANCELED,
                 assertThrows(TarnException.class, () -> gate.admit(done)).code());
     }
 
-    /** A wait of a second, begun in a thread of its own. */
+    /** Returns a call that is blocked on its second row by a limit of one row per second. */
     private Call<Long> waiting(RateLimit limit) {
         Actor reader = scheduler.actor("reader");
         RowGate gate = pacer(limit).reading(0);
@@ -134,18 +132,18 @@ class StepPacerTest {
     }
 
     @Test
-    void cancelEndsTheWait() {
+    void cancellationEndsWait() {
         Call<Long> waiting = waiting(new RateLimit(scheduler, scheduler, 1));
-        cancellation.cancel(new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "the test"));
+        cancellation.cancel(new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "test request"));
         scheduler.runUntilIdle();
         assertEquals(
                 ErrorCode.INDEX_BUILD_CANCELED,
                 waiting.failure(TarnException.class).code());
-        assertEquals(0, scheduler.nanoTime(), "at once");
+        assertEquals(0, scheduler.nanoTime(), "no time should pass");
     }
 
     @Test
-    void aPauseEndsTheWaitAndTheStep() {
+    void pauseEndsWaitAndScan() {
         RateLimit limit = new RateLimit(scheduler, scheduler, 1);
         Call<Long> waiting = waiting(limit);
         paused = true;
@@ -156,33 +154,33 @@ class StepPacerTest {
     }
 
     @Test
-    void anotherLimitEndsTheWait() {
+    void higherLimitShortensWait() {
         RateLimit limit = new RateLimit(scheduler, scheduler, 1);
         Call<Long> waiting = waiting(limit);
         limit.set(1000);
         scheduler.runUntilIdle();
-        assertTrue(waiting.isBlocked(), "rows were read just now");
+        assertTrue(waiting.isBlocked(), "the next batch is not due yet");
         scheduler.advance(SECOND / 20);
         scheduler.runUntilIdle();
         assertEquals(50L, waiting.result());
     }
 
     @Test
-    void aLowerLimitHoldsFromTheNextRowOn() {
+    void lowerLimitDiscardsCurrentBatch() {
         RateLimit limit = new RateLimit(scheduler, scheduler, 1_000_000);
         RowGate gate = pacer(limit).reading(0);
         long read = gate.admit(0);
         limit.set(1);
         long before = read;
         Call<Long> next = scheduler.actor("reader").call(() -> gate.admit(before));
-        assertTrue(next.isBlocked(), "what was left of a batch under the old limit does not pass");
+        assertTrue(next.isBlocked(), "the rest of the old batch must be discarded");
         scheduler.advance(SECOND);
         scheduler.runUntilIdle();
         assertEquals(1L, next.result());
     }
 
     @Test
-    void aStepReadsForAMinuteAtMost() {
+    void endsScanAfterOneMinute() {
         RowGate gate =
                 pacer(new RateLimit(scheduler, scheduler, RateLimit.NONE)).reading(0);
         assertTrue(gate.admit(0) > 0);

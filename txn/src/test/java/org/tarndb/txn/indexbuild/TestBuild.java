@@ -6,9 +6,9 @@ import org.tarndb.storage.env.Clock;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.SortSpace;
 
-/** Makes the moves of a build one at a time, in the thread of the test. The build's own thread must not run meanwhile. */
+/** A driver that runs a build's steps on the test thread. The build's own thread must be suspended meanwhile. */
 public final class TestBuild {
-    /** What came of a move. */
+    /** A simplified {@link StepOutcome} for assertions. */
     public enum Outcome {
         PREPARED,
         COMPLETE,
@@ -35,34 +35,31 @@ public final class TestBuild {
         return step(() -> {});
     }
 
-    /** @param meanwhile done when the step has begun to read its rows, before it is brought up to the tip */
-    public Outcome step(Runnable meanwhile) {
+    /**
+     * Runs a step and calls {@code onCheck} at each cancellation check. The first call comes after the step has
+     * chosen its version and before it catches up.
+     */
+    public Outcome step(Runnable onCheck) {
         IndexDef index = pipeline.tip().catalog().index(name);
         if (index == null) {
             return Outcome.GONE;
         }
         return index.isPublic()
                 ? Outcome.COMPLETE
-                : kind(procedure(index, meanwhile).step());
+                : toOutcome(builder(index, onCheck).step());
     }
 
     public Outcome publish() {
         IndexDef index = pipeline.tip().catalog().index(name);
-        return index == null ? Outcome.GONE : kind(procedure(index, () -> {}).publish());
+        return index == null ? Outcome.GONE : toOutcome(builder(index, () -> {}).publish());
     }
 
-    private BuildProcedure procedure(IndexDef index, Runnable whileReading) {
+    private BuildProcedure builder(IndexDef index, Runnable onCheck) {
         return new BuildProcedure(
-                pipeline,
-                index,
-                new BuildProgress(),
-                options,
-                SortSpace.HEAP,
-                clock,
-                StepControl.checking(whileReading));
+                pipeline, index, new BuildProgress(), options, SortSpace.HEAP, clock, StepControl.checking(onCheck));
     }
 
-    private static Outcome kind(StepOutcome outcome) {
+    private static Outcome toOutcome(StepOutcome outcome) {
         if (outcome instanceof StepOutcome.Prepared) {
             return Outcome.PREPARED;
         }

@@ -7,14 +7,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Choices of one value for each of several axes, few of them, such that any two values of any two axes are together in
- * one. Greedy: each choice begins with a pair that is still missing and takes for every other axis what adds most.
+ * A generator of pairwise test cases: every pair of values from two different axes occurs in at least one case. The
+ * greedy algorithm starts each case from an uncovered pair and fills the other axes with the values that cover the most
+ * new pairs.
  */
 final class AllPairs {
     private record Pair(int axis, int value, int otherAxis, int otherValue) {}
 
     private final int[] sizes;
-    private final Set<Pair> missing = new HashSet<>();
+    private final Set<Pair> uncovered = new HashSet<>();
     private final List<Pair> inOrder = new ArrayList<>();
 
     private AllPairs(int[] sizes) {
@@ -26,10 +27,10 @@ final class AllPairs {
                 }
             }
         }
-        missing.addAll(inOrder);
+        uncovered.addAll(inOrder);
     }
 
-    /** @param sizes how many values each axis has; at least two axes */
+    /** Returns test cases as one value index per axis, given the sizes of two or more axes. */
     static List<int[]> of(int... sizes) {
         return new AllPairs(sizes).choices();
     }
@@ -37,7 +38,7 @@ final class AllPairs {
     private List<int[]> choices() {
         List<int[]> choices = new ArrayList<>();
         for (Pair pair : inOrder) {
-            if (missing.contains(pair)) {
+            if (uncovered.contains(pair)) {
                 choices.add(choiceWith(pair));
             }
         }
@@ -56,7 +57,7 @@ final class AllPairs {
         }
         for (int axis = 0; axis < sizes.length; axis++) {
             for (int other = axis + 1; other < sizes.length; other++) {
-                missing.remove(new Pair(axis, choice[axis], other, choice[other]));
+                uncovered.remove(new Pair(axis, choice[axis], other, choice[other]));
             }
         }
         return choice;
@@ -64,27 +65,27 @@ final class AllPairs {
 
     private int bestValue(int[] choice, int axis) {
         int best = 0;
-        long most = -1;
+        long bestCount = -1;
         for (int value = 0; value < sizes[axis]; value++) {
-            long added = added(choice, axis, value);
-            if (added > most) {
-                most = added;
+            long newPairs = newPairs(choice, axis, value);
+            if (newPairs > bestCount) {
+                bestCount = newPairs;
                 best = value;
             }
         }
         return best;
     }
 
-    private long added(int[] choice, int axis, int value) {
-        long added = 0;
+    private long newPairs(int[] choice, int axis, int value) {
+        long newPairs = 0;
         for (int other = 0; other < choice.length; other++) {
             if (choice[other] >= 0 && other != axis) {
                 Pair pair = other < axis
                         ? new Pair(other, choice[other], axis, value)
                         : new Pair(axis, value, other, choice[other]);
-                added += missing.contains(pair) ? 1 : 0;
+                newPairs += uncovered.contains(pair) ? 1 : 0;
             }
         }
-        return added;
+        return newPairs;
     }
 }

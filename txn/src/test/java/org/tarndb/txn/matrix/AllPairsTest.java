@@ -19,7 +19,7 @@ class AllPairsTest {
 
     @ParameterizedTest
     @MethodSource("axes")
-    void everyPairOfValuesIsThere(int[] sizes) {
+    void coversEveryPair(int[] sizes) {
         List<int[]> choices = AllPairs.of(sizes);
         for (int axis = 0; axis < sizes.length; axis++) {
             for (int other = axis + 1; other < sizes.length; other++) {
@@ -42,9 +42,9 @@ class AllPairsTest {
         }
     }
 
-    /** Two axes need every combination; more axes need hardly more than the two largest. */
+    /** The product of the two largest axis sizes is a lower bound on the number of cases. */
     @Test
-    void choicesAreFew() {
+    void generatesFewCases() {
         assertEquals(6, AllPairs.of(2, 3).size());
         assertTrue(AllPairs.of(9, 9, 8, 8, 7, 7, 3, 3, 5, 2, 3, 4, 4).size() < 160);
     }

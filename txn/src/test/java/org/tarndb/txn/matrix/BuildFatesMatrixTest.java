@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.txn.indexbuild.BuildPhase;
 
 /**
- * Table 3.3 of docs/online-index.md: the build is canceled, or its table or index is dropped, at any of its moments and
- * beside a writer in every order. The writer is unaffected.
+ * Cancels or pauses a build, or drops its table or index, after each build event and interleaved with one writer. The
+ * writer must not be affected.
  */
 class BuildFatesMatrixTest {
     private static final List<Fate> FATES = List.of(Fate.CONFIRMED, Fate.LOG_ERROR, Fate.LIMBO_TIMEOUT);
@@ -24,7 +24,7 @@ class BuildFatesMatrixTest {
 
     @ParameterizedTest
     @MethodSource("moments")
-    void canceled(Fate fate, int moment) {
+    void cancellationDoesNotAffectWriter(Fate fate, int moment) {
         for (Change change : CHANGES) {
             new Schedules("canceled after " + moment + ", " + change + ", " + fate)
                     .everyOrder(
@@ -37,10 +37,9 @@ class BuildFatesMatrixTest {
         }
     }
 
-    /** It makes no further move until it is resumed; what is built is maintained meanwhile. */
     @ParameterizedTest
     @MethodSource("moments")
-    void paused(Fate fate, int moment) {
+    void pausedIndexIsMaintained(Fate fate, int moment) {
         for (Change change : CHANGES) {
             new Schedules("paused after " + moment + ", " + change + ", " + fate)
                     .everyOrder(
@@ -56,17 +55,17 @@ class BuildFatesMatrixTest {
         }
     }
 
-    /** The drop waits for a writer in progress, and is prepared when that has prepared or is rolled back. */
+    /** The drop is prepared only after the in-progress writer has prepared or rolled back. */
     @ParameterizedTest
     @MethodSource("moments")
-    void tableDropped(Fate fate, int moment) {
+    void droppingTableNeverFailsBuild(Fate fate, int moment) {
         for (Change change : CHANGES) {
-            for (Event decided : new Event[] {Event.DROP_LOGGED, Event.DROP_REFUSED}) {
-                new Schedules("table dropped after " + moment + ", " + decided + ", " + change + ", " + fate)
+            for (Event dropOutcome : new Event[] {Event.DROP_LOGGED, Event.DROP_REFUSED}) {
+                new Schedules("table dropped after " + moment + ", " + dropOutcome + ", " + change + ", " + fate)
                         .everyOrder(
                                 new Setting(Change.ROWS, KeyKind.PLAIN, true, 2),
                                 fate.of("T", change, 4, 100L),
-                                BuildScripts.interrupted(moment, Event.DROP_TABLE, decided),
+                                BuildScripts.interrupted(moment, Event.DROP_TABLE, dropOutcome),
                                 fate == Fate.LIMBO_TIMEOUT ? 318 : 78,
                                 scene -> fate.begin(scene, "T"),
                                 scene -> {
@@ -77,10 +76,9 @@ class BuildFatesMatrixTest {
         }
     }
 
-    /** The index was public; who began before goes on without it. */
     @ParameterizedTest
     @MethodSource("moments")
-    void indexDropped(Fate fate, int moment) {
+    void droppingPublicIndexDoesNotAffectWriter(Fate fate, int moment) {
         for (Change change : CHANGES) {
             Script build = BuildScripts.FINISH.then(
                     new Script("B", List.of(Event.ALL_LOGGED, Event.DROP_INDEX, Event.DROP_LOGGED)));

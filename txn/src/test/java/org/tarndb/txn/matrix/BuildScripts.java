@@ -3,9 +3,9 @@ package org.tarndb.txn.matrix;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What becomes of the build. */
+/** Event sequences for the build. */
 final class BuildScripts {
-    /** In steps of two rows; the second step ends at the end. */
+    /** A successful build that covers the table in two steps of two rows. */
     static final Script FINISH = new Script(
             "B",
             List.of(
@@ -20,7 +20,7 @@ final class BuildScripts {
 
     private BuildScripts() {}
 
-    /** A build that meets an event after so many of its own. */
+    /** Returns the first {@code after} events of {@link #FINISH}, followed by {@code events} and a journal write. */
     static Script interrupted(int after, Event... events) {
         List<Event> all = new ArrayList<>(FINISH.events().subList(0, after));
         all.addAll(List.of(events));

@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two writers and a build: what they do to which rows, and when the first of each writer's events and its fate come in the
- * build's script. One value for each axis of the scenarios.
+ * A test case with two writers and one build. Each component is an axis for pairwise testing; the suffixes 1 and 2
+ * identify the writer.
  */
 record Cast(
         Change change1,
@@ -23,7 +23,7 @@ record Cast(
         long stepRows,
         KeyKind kind,
         BuildFate buildFate) {
-    /** Where the row is. */
+    /** The row that a writer changes. */
     enum Place {
         FIRST(2),
         MIDDLE(4),
@@ -36,22 +36,22 @@ record Cast(
         }
     }
 
-    /** What the two have to do with each other. */
+    /** The way in which the two writers' changes overlap. */
     enum Relation {
         NONE,
-        /** Both change the row, one after the other. */
+        /** Both writers change the same row. */
         ONE_ROW,
-        /** Both take a key. */
+        /** Both writers use the same new index key. */
         ONE_KEY,
-        /** The second takes the key that the first frees. */
+        /** The second writer uses the key that the first one frees. */
         KEY_FREED_AND_TAKEN,
-        /** The second takes the key of a row that was there before. */
+        /** The second writer uses the key of an existing row. */
         KEY_OF_ANOTHER_ROW,
-        /** What they write is NULL. */
+        /** Both writers use a null key. */
         NULLS
     }
 
-    /** Before which event of the build, counted in its script. */
+    /** A position in the build's script at which a writer starts or ends. */
     enum Moment {
         BEFORE_REGISTRATION(0),
         BEFORE_THE_VISIT(2),
@@ -161,7 +161,7 @@ record Cast(
         };
     }
 
-    /** Who begins and ends at these moments of the build. */
+    /** Merges the writers' events into the build's script at the chosen positions. */
     List<Event> schedule() {
         List<Event> build = build().events();
         return Orders.at(

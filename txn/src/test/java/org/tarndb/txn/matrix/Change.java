@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The kinds of change that a writer makes, to one row or to several around it. */
+/** The kinds of change that a writer can make. */
 enum Change {
     INSERT {
         @Override
@@ -50,14 +50,14 @@ enum Change {
             return List.of(new Op.Move(row, row - 1));
         }
     },
-    /** The row's key goes to another row, on which the statement comes later. */
+    /** Gives the row a new index key and then assigns its old key to another row. */
     KEY_FROM_ROW_TO_ROW {
         @Override
         List<Op> ops(long row, @Nullable Long key) {
             return List.of(new Op.Update(row, key), new Op.Update(row == 8 ? 2 : row + 2, 10 * row));
         }
     },
-    /** Rows on all sides of any cursor. */
+    /** Changes every row, so that both sides of the build cursor are affected. */
     MANY_ROWS {
         @Override
         List<Op> ops(long row, @Nullable Long key) {
@@ -70,18 +70,18 @@ enum Change {
         }
     };
 
-    /** Rows 2, 4, 6 and 8, where B is ten times A. */
+    /** The initial rows as alternating values of columns A and B. */
     static final List<Long> ROWS = List.of(2L, 20L, 4L, 40L, 6L, 60L, 8L, 80L);
 
     /**
-     * What it does.
+     * Returns the row operations of this change.
      *
-     * @param row one of {@link #ROWS}
-     * @param key the new B, where there is one
+     * @param row a primary key from {@link #ROWS}
+     * @param key the new value of the indexed column B, if the change sets one
      */
     abstract List<Op> ops(long row, @Nullable Long key);
 
-    /** Begins a script with it. Several statements where one would not see what it did before. */
+    /** Appends this change to a script. Reinserting a deleted row takes a separate statement. */
     Script.Draft by(Script.Draft writer, long row, @Nullable Long key) {
         List<Op> ops = ops(row, key);
         if (this == DELETE_AND_INSERT) {
@@ -90,7 +90,7 @@ enum Change {
         return writer.statement(ops.toArray(new Op[0]));
     }
 
-    /** B by A after the changes, plainly. */
+    /** Applies {@code ops} to the initial rows and returns the expected map from column A to column B. */
     static Map<Long, @Nullable Long> after(List<Long> pairs, List<Op> ops) {
         Map<Long, @Nullable Long> rows = new TreeMap<>();
         for (int i = 0; i < pairs.size(); i += 2) {

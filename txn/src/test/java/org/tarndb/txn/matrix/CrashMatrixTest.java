@@ -15,9 +15,8 @@ import org.tarndb.txn.matrix.CrashScene.BuildMoment;
 import org.tarndb.txn.matrix.CrashScene.WriterMoment;
 
 /**
- * Table 3.3 of docs/online-index.md, a crash of the machine: the build and a writer have come as far as each axis says, the
- * writer before the build or after it; then the machine crashes and the database is opened again. What was confirmed is
- * there, what was only prepared is not, the build begins anew and ends by itself with the rows that were found.
+ * Simulates a power failure at every combination of build stage and writer stage. After recovery, confirmed changes
+ * must be present, changes that were only prepared must be absent, and the build must resume and finish.
  */
 class CrashMatrixTest {
     static Stream<Arguments> moments() {
@@ -27,12 +26,12 @@ class CrashMatrixTest {
 
     @ParameterizedTest
     @MethodSource("moments")
-    void crashAndRestart(WriterMoment writer, BuildMoment build) {
+    void recoversAndResumesBuild(WriterMoment writer, BuildMoment build) {
         int number = writer.ordinal() + build.ordinal();
         for (Change change : Change.values()) {
             for (boolean writerFirst : new boolean[] {true, false}) {
                 for (boolean duplicate : new boolean[] {true, false}) {
-                    if (isTaken(number++) && writer.canBe(writerFirst, build)) {
+                    if (isSampled(number++) && writer.canBe(writerFirst, build)) {
                         run(writer, build, change, writerFirst, duplicate ? 60L : 100L);
                     }
                 }
@@ -40,8 +39,8 @@ class CrashMatrixTest {
         }
     }
 
-    /** A plain build takes a part. */
-    private static boolean isTaken(int number) {
+    /** Selects every ninth case unless {@code tarn.test.budget} is raised. */
+    private static boolean isSampled(int number) {
         return Schedules.BUDGET > 1 || number % 9 == 0;
     }
 

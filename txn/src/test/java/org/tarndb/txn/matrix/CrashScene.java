@@ -32,13 +32,13 @@ import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 
-/** A database on files that lose what was not forced, with a unique build and a writer that stop where the test says. */
+/** A database on simulated files in which a unique index build and a writer can be stopped at a chosen stage. */
 final class CrashScene implements AutoCloseable {
-    /** How far the build is. */
+    /** The build's stage at the time of the crash. */
     enum BuildMoment {
         NOT_BEGUN,
         REGISTERED,
-        /** Steps of two rows: the crash comes while the second is made. */
+        /** The second two-row step is scanning. */
         IN_A_STEP,
         AFTER_A_STEP,
         SCANNED,
@@ -46,7 +46,7 @@ final class CrashScene implements AutoCloseable {
         PUBLISHED
     }
 
-    /** How far the writer is. */
+    /** The writer's stage at the time of the crash. */
     enum WriterMoment {
         IN_PROGRESS,
         PREPARED,
@@ -60,7 +60,10 @@ final class CrashScene implements AutoCloseable {
             return compareTo(QUORUM_UNDECIDED) >= 0;
         }
 
-        /** A build that is published behind a writer has the journal write the writer's record, too. */
+        /**
+         * Returns whether the combination is reachable. Confirming the activation also flushes an earlier writer's
+         * record, so that writer cannot still be pending.
+         */
         boolean canBe(boolean beforeTheBuild, BuildMoment build) {
             boolean settled = this == IN_PROGRESS || this == CONFIRMED || this == QUORUM_CONFIRMED;
             return settled || !beforeTheBuild || build != BuildMoment.PUBLISHED;
@@ -99,7 +102,7 @@ final class CrashScene implements AutoCloseable {
         return db.scheduler.background("tarn journal");
     }
 
-    /** Goes on with the build up to a moment. */
+    /** Advances the build to the given stage. */
     void build(BuildMoment moment) {
         TestBuild moves = new TestBuild(db.pipeline(), Scene.INDEX, STEPS, db.scheduler);
         while (reached.compareTo(moment) < 0) {
@@ -152,7 +155,7 @@ final class CrashScene implements AutoCloseable {
         }
         Call<?> committing = actor.call(transaction::commit);
         commit = committing;
-        if (committing.isDone()) { // refused
+        if (committing.isDone()) { // The commit was rejected.
             committing.failure();
             return;
         }
@@ -176,16 +179,18 @@ final class CrashScene implements AutoCloseable {
         db.checkInvariants();
     }
 
-    /** Whether the writer's statement or its commit failed before anything was prepared. */
+    /** Returns whether the writer never prepared its commit. */
     boolean isRefused() {
         Call<?> committing = commit;
         return committing == null || (committing.isDone() && committing.failure() != null);
     }
 
-    /** @param inTheStep whether nothing has happened since the step was made */
-    void crashAndOpen(boolean inTheStep) {
+    /**
+     * Crashes and reopens the database. If {@code useStepImage} is set, uses the crash image taken during a step, if any.
+     */
+    void crashAndOpen(boolean useStepImage) {
         SimulatedFileSystem inStep = crashedInStep;
-        SimulatedFileSystem crashed = inStep != null && inTheStep ? inStep : files.crash(seed);
+        SimulatedFileSystem crashed = inStep != null && useStepImage ? inStep : files.crash(seed);
         Call<?> committing = commit;
         if (committing != null) {
             committing.failure();
@@ -215,7 +220,7 @@ final class CrashScene implements AutoCloseable {
         return found;
     }
 
-    /** How the build ends that was taken up; null when there is none. */
+    /** Finishes the resumed build, verifies the index and returns the final phase, or null if there was no build. */
     @Nullable
     BuildPhase finish() {
         IndexBuild build = db.database.builds().find(Scene.INDEX);
@@ -232,7 +237,8 @@ final class CrashScene implements AutoCloseable {
                     .sorted(KeyKind.PLAIN.order())
                     .map(Row::toString)
                     .toList();
-            assertEquals(expected, scan(index).stream().map(Row::toString).toList(), "O2");
+            assertEquals(
+                    expected, scan(index).stream().map(Row::toString).toList(), "index scan must match table scan");
         }
         db.checkNothingHeld();
         return build == null

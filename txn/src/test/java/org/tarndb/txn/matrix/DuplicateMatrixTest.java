@@ -15,8 +15,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.txn.indexbuild.BuildPhase;
 
 /**
- * Table 3.2 of docs/online-index.md: one writer and a unique build that meet in a key, in every order of their events. The
- * other classes, of two writers, are in {@link TwoWritersMatrixTest}.
+ * Interleaves a unique index build with one writer that creates or removes a duplicate key. The prefixes D1 to D11
+ * refer to the duplicate cases in {@code docs/internals/online-index-build.md}. {@link TwoWritersMatrixTest} covers the
+ * cases that need two writers.
  */
 class DuplicateMatrixTest {
     private static final List<Long> WITH_DUPLICATE = List.of(2L, 20L, 4L, 70L, 6L, 60L, 8L, 70L);
@@ -70,7 +71,7 @@ class DuplicateMatrixTest {
 
     @ParameterizedTest
     @MethodSource("clashes")
-    void everyOrderOfOneWriterAndABuildThatMeetInAKey(Clash clash, Fate fate) {
+    void failsBuildOnlyOnConfirmedDuplicate(Clash clash, Fate fate) {
         Script writer = fate.after(Script.of("T").statement(clash.ops.toArray(new Op[0])));
         for (long stepRows : new long[] {1, 2}) {
             new Schedules(clash + ", " + fate + ", steps of " + stepRows)
@@ -84,7 +85,7 @@ class DuplicateMatrixTest {
         }
     }
 
-    /** The rows are those before or those after; a build that succeeds has no duplicate, and one that fails has seen one. */
+    /** Checks that the writer was atomic and that the build's outcome matches the presence of duplicates. */
     private static void checkEnd(Scene scene, Clash clash) {
         Map<Long, @Nullable Long> rows = scene.rows();
         assertEquals(Change.after(clash.rows, scene.isConfirmed("T") ? clash.ops : List.of()), rows);
@@ -92,11 +93,15 @@ class DuplicateMatrixTest {
         keys.removeIf(key -> key == null);
         boolean duplicate = keys.stream().distinct().count() < keys.size();
         BuildPhase end = scene.buildEnded();
-        assertTrue(end == BuildPhase.DONE || end == BuildPhase.FAILED, () -> "the build ends " + end);
+        assertTrue(end == BuildPhase.DONE || end == BuildPhase.FAILED, () -> "unexpected final phase: " + end);
         if (clash.name().startsWith("D7")) {
-            assertTrue(end == BuildPhase.FAILED || !duplicate, "D7: it succeeds only if one is changed in time");
+            assertTrue(
+                    end == BuildPhase.FAILED || !duplicate, "the build may succeed only if the duplicate was repaired");
         } else {
-            assertEquals(duplicate, end == BuildPhase.FAILED, () -> "only a duplicate makes it fail: " + rows);
+            assertEquals(
+                    duplicate,
+                    end == BuildPhase.FAILED,
+                    () -> "the build must fail exactly when there is a duplicate: " + rows);
         }
     }
 }

@@ -16,7 +16,7 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 
-/** What is in the trees of a version, and which entries its rows ask for (O1). */
+/** Helpers for comparing an index's actual entries with those expected from the table's rows. */
 final class Entries {
     private Entries() {}
 
@@ -29,7 +29,7 @@ final class Entries {
         return rows;
     }
 
-    /** @param covered whether a row is left of the build's cursor */
+    /** Returns the expected entries for the rows that the build cursor has {@code covered}. */
     static Set<String> expected(Collection<Row> rows, Predicate<Row> covered, KeyKind kind) {
         Set<String> entries = new TreeSet<>();
         for (Row row : rows) {

@@ -2,25 +2,29 @@ package org.tarndb.txn.matrix;
 
 import java.util.function.Consumer;
 
-/** One event of a schedule. What is impossible when its turn comes (a commit that was refused is acknowledged) is left out. */
+/** One event of a schedule. An event that no longer applies, such as confirming a rejected commit, does nothing. */
 record Event(String name, Consumer<Scene> action) {
     static final Event REGISTER =
-            new Event("B registers", scene -> scene.build().register());
+            new Event("build registers", scene -> scene.build().register());
     static final Event STEP_MADE =
-            new Event("B makes a step", scene -> scene.build().step());
-    /** Ends the step that is being made; it does nothing by itself. */
-    static final Event STEP_PREPARED = new Event("B's step is prepared", scene -> {});
+            new Event("build starts a step", scene -> scene.build().step());
+    /** A marker for the end of a step. Events between {@link #STEP_MADE} and this marker run inside the step. */
+    static final Event STEP_PREPARED = new Event("build prepares the step", scene -> {});
 
-    static final Event PUBLISH = new Event("B publishes", scene -> scene.build().publish());
+    static final Event PUBLISH =
+            new Event("build activates the index", scene -> scene.build().publish());
     static final Event BUILD_LOGGED =
-            new Event("B's record is written", scene -> scene.journal().logBuild());
+            new Event("build record is written", scene -> scene.journal().logBuild());
     static final Event CANCEL =
-            new Event("B is canceled", scene -> scene.build().cancel());
-    static final Event RUN = new Event("B's thread runs", scene -> scene.build().run());
-    static final Event PAUSE = new Event("B is paused", scene -> scene.build().pause());
-    static final Event RESUME = new Event("B is resumed", scene -> scene.build().resume());
+            new Event("build is canceled", scene -> scene.build().cancel());
+    static final Event RUN =
+            new Event("build thread runs", scene -> scene.build().run());
+    static final Event PAUSE =
+            new Event("build is paused", scene -> scene.build().pause());
+    static final Event RESUME =
+            new Event("build is resumed", scene -> scene.build().resume());
     static final Event TIME_OUT =
-            new Event("the quorum takes too long", scene -> scene.journal().timeOut());
+            new Event("quorum times out", scene -> scene.journal().timeOut());
     static final Event DROP_TABLE =
             new Event("the table is dropped", scene -> scene.drop().dropTable());
     static final Event DROP_INDEX =
@@ -28,12 +32,9 @@ record Event(String name, Consumer<Scene> action) {
     static final Event DROP_LOGGED =
             new Event("the drop's record is written", scene -> scene.drop().logWritten());
     static final Event DROP_REFUSED =
-            new Event("the drop's record is refused", scene -> scene.drop().logFailed());
+            new Event("the drop's record is rejected", scene -> scene.drop().logFailed());
     static final Event ALL_LOGGED =
-            new Event("the journal has all", scene -> scene.journal().logAll());
-
-    /** A whole step, with nothing in its middle. */
-    static final Event STEP = new Event("B takes a step", scene -> scene.build().step());
+            new Event("all records are written", scene -> scene.journal().logAll());
 
     @Override
     public String toString() {

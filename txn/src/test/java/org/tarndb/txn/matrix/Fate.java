@@ -3,21 +3,21 @@ package org.tarndb.txn.matrix;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** What becomes of a writer after its statement, if the schedule's other events let it. */
+/** The intended ending of a writer. Other events in the schedule can make it fail earlier. */
 enum Fate {
     CONFIRMED(false, draft -> draft.prepare().logWritten()),
     LOG_ERROR(false, draft -> draft.prepare().logFailed()),
     ROLLBACK(false, Script.Draft::rollback),
-    /** Its changes are undone to a savepoint, and it commits without them. */
+    /** The writer rolls back to a savepoint and commits without the change. */
     SAVEPOINT_ROLLBACK(false, draft -> draft.rollbackToSavepoint().prepare().logWritten()),
     QUORUM_CONFIRMED(true, draft -> draft.prepare().logWritten().acknowledged().decisionWritten()),
     QUORUM_FASTER_THAN_THE_LOG(
             true, draft -> draft.prepare().acknowledged().logWritten().decisionWritten()),
     LIMBO_TIMEOUT(true, draft -> draft.prepare().logWritten().timeOut()),
     LIMBO_TIMEOUT_BEFORE_THE_LOG(true, draft -> draft.prepare().timeOut()),
-    /** REPEATABLE READ, with a snapshot from the beginning: it fails when its row has changed since. */
+    /** The writer takes a {@code REPEATABLE READ} snapshot first and fails if its row changes afterward. */
     CONFLICT(false, draft -> draft.prepare().logWritten()),
-    /** Its statement is canceled if it waits. */
+    /** The writer's statement is canceled if it is blocked. */
     STATEMENT_CANCELED(false, draft -> draft.cancelStatement().prepare().logWritten());
 
     final boolean synchronous;
@@ -28,7 +28,7 @@ enum Fate {
         this.events = events;
     }
 
-    /** A writer that makes this change and has this fate. */
+    /** Returns the script of a writer that makes {@code change} and ends with this outcome. */
     Script of(String writer, Change change, long row, @Nullable Long key) {
         Script.Draft draft = Script.of(writer);
         if (this == CONFLICT) {
@@ -39,9 +39,9 @@ enum Fate {
         return after(change.by(draft, row, key));
     }
 
-    /** A writer that has begun like this and has this fate. */
-    Script after(Script.Draft begun) {
-        return events.apply(begun).end();
+    /** Completes a script with the events that lead to this outcome. */
+    Script after(Script.Draft builder) {
+        return events.apply(builder).end();
     }
 
     void begin(Scene scene, String writer) {

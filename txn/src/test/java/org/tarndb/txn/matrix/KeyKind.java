@@ -14,30 +14,30 @@ import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.txn.ddl.IndexSpec;
 
-/** What is indexed, as the database and as the model see it. */
+/** The index definitions under test, each with the model's equivalent of its keys and ordering. */
 enum KeyKind {
-    /** (B). */
+    /** An index on {@code (B)}. */
     PLAIN(new IndexShape(List.of(column(1, false, false)), false), nullsLast(naturalOrder())),
-    /** (D, B), where all rows have one D. */
+    /** An index on {@code (D, B)}, where D is the same in all rows. */
     COMPOSITE(
             new IndexShape(List.of(column(3, false, false), column(1, false, false)), false),
             nullsLast(naturalOrder())),
-    /** (B DESC). */
+    /** An index on {@code (B DESC)}. */
     DESCENDING(new IndexShape(List.of(column(1, true, false)), false), nullsLast(reverseOrder())),
-    /** (B DESC NULLS FIRST, D). */
+    /** An index on {@code (B DESC NULLS FIRST, D)}. */
     NULLS_FIRST(
             new IndexShape(List.of(column(1, true, true), column(3, false, false)), false), nullsFirst(reverseOrder())),
-    /** (B) INCLUDE (C). */
+    /** An index on {@code (B) INCLUDE (C)}. */
     COVERING(
             new IndexShape(List.of(column(1, false, false)), false).withIncluded(List.of(2)),
             nullsLast(naturalOrder())),
-    /** (B) NULLS NOT DISTINCT: one row may have NULL. */
+    /** An index on {@code (B) NULLS NOT DISTINCT}. */
     NULLS_NOT_DISTINCT(
             new IndexShape(List.of(column(1, false, false)), false).withNullsDistinct(false),
             nullsLast(naturalOrder())),
-    /** (B + 1). */
+    /** An index on {@code (B + 1)}. */
     EXPRESSION(new IndexShape(List.of(new IndexColumn("B + 1", false, false)), false), nullsLast(naturalOrder())),
-    /** (B) WHERE B > 45: changes bring rows into the index and take them out. */
+    /** An index on {@code (B) WHERE B > 45}, which rows enter and leave as they are updated. */
     PARTIAL(new IndexShape(List.of(column(1, false, false)), false).withPredicate("B > 45"), nullsLast(naturalOrder()));
 
     private static final long PARTIAL_ABOVE = 45;
@@ -55,14 +55,14 @@ enum KeyKind {
     }
 
     IndexSpec spec(String name, boolean unique) {
-        IndexShape whole = new IndexShape(shape.columns(), unique)
+        IndexShape fullShape = new IndexShape(shape.columns(), unique)
                 .withIncluded(shape.included())
                 .withNullsDistinct(shape.nullsDistinct())
                 .withPredicate(shape.predicate());
-        return new IndexSpec(name, whole, false, new TreeMap<>());
+        return new IndexSpec(name, fullShape, false, new TreeMap<>());
     }
 
-    /** The entry of a row: the index key's values, the row's key, the included columns. */
+    /** Returns the row's expected entry: the index key, the primary key and the included columns. */
     List<Object> entry(Row row) {
         List<Object> entry = new ArrayList<>();
         for (IndexColumn column : shape.columns()) {
@@ -78,12 +78,12 @@ enum KeyKind {
         return entry;
     }
 
-    /** Whether the row has an entry. */
+    /** Returns whether the row satisfies the index predicate. */
     boolean contains(Row row) {
         return shape.predicate() == null || (row.b != null && row.b > PARTIAL_ABOVE);
     }
 
-    /** The order in which the index has its rows. */
+    /** Returns the order of an index scan. */
     Comparator<Row> order() {
         return (left, right) -> {
             int byKey = order.compare(left.b, right.b);
@@ -91,7 +91,7 @@ enum KeyKind {
         };
     }
 
-    /** What no two rows may have when the index is unique; null for a key that does not count. */
+    /** Returns the key that a unique index constrains, or null if the row is exempt. */
     @Nullable
     Object uniqueKey(Row row) {
         if (!contains(row)) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three writers and a build: rows, changes, fates and orders are drawn from a seed. */
+/** Runs three writers and a build with seeded random rows, changes, outcomes and interleavings. */
 class ManyWritersMatrixTest {
     private static final int PARTS = 8;
     private static final int SEEDS = 20 * Schedules.BUDGET;
@@ -15,7 +15,7 @@ class ManyWritersMatrixTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
-    void drawn(int part) {
+    void randomSchedulesMatchModel(int part) {
         for (int i = 0; i < SEEDS; i++) {
             play(part + (long) PARTS * i);
         }
@@ -26,13 +26,13 @@ class ManyWritersMatrixTest {
         List<Fate> fates = new ArrayList<>();
         List<List<Event>> scripts = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
-            Fate fate = draw(random, Fate.values());
+            Fate fate = pick(random, Fate.values());
             fates.add(fate);
             scripts.add(writer(random, "T" + i, fate).events());
         }
         scripts.add(build(random).events());
         Setting setting =
-                new Setting(rows(random), draw(random, KeyKind.values()), random.nextInt(4) > 0, 1 + random.nextInt(3));
+                new Setting(rows(random), pick(random, KeyKind.values()), random.nextInt(4) > 0, 1 + random.nextInt(3));
         new Schedules("seed " + seed)
                 .play(
                         setting,
@@ -46,7 +46,7 @@ class ManyWritersMatrixTest {
                         scene -> {});
     }
 
-    /** One or two changes before its fate. */
+    /** Returns a script with one or two random changes and the given outcome. */
     private static Script writer(Random random, String name, Fate fate) {
         Script.Draft draft = Script.of(name);
         if (fate == Fate.CONFLICT) {
@@ -63,18 +63,18 @@ class ManyWritersMatrixTest {
     }
 
     private static void change(Random random, Script.Draft draft) {
-        draw(random, Change.values()).by(draft, 2 + 2 * random.nextInt(4), KEYS.get(random.nextInt(KEYS.size())));
+        pick(random, Change.values()).by(draft, 2 + 2 * random.nextInt(4), KEYS.get(random.nextInt(KEYS.size())));
     }
 
     private static Script build(Random random) {
-        Script whole = random.nextInt(3) == 0
+        Script script = random.nextInt(3) == 0
                 ? BuildScripts.FINISH
                 : BuildScripts.interrupted(
-                        2 + random.nextInt(6), draw(random, new Event[] {Event.CANCEL, Event.RUN, Event.RUN}));
-        return whole.then(new Script("B", List.of(Event.BUILD_LOGGED, Event.DROP_INDEX, Event.DROP_LOGGED)));
+                        2 + random.nextInt(6), pick(random, new Event[] {Event.CANCEL, Event.RUN, Event.RUN}));
+        return script.then(new Script("B", List.of(Event.BUILD_LOGGED, Event.DROP_INDEX, Event.DROP_LOGGED)));
     }
 
-    /** Four to eight rows, now and then with a duplicate or a NULL. */
+    /** Returns four to eight rows, occasionally with a duplicate or null key. */
     private static List<Long> rows(Random random) {
         List<Long> rows = new ArrayList<>();
         int count = 4 + random.nextInt(5);
@@ -85,7 +85,7 @@ class ManyWritersMatrixTest {
         return rows;
     }
 
-    private static <T> T draw(Random random, T[] values) {
+    private static <T> T pick(Random random, T[] values) {
         return values[random.nextInt(values.length)];
     }
 }

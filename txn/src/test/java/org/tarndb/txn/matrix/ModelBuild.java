@@ -11,9 +11,12 @@ import org.tarndb.txn.matrix.ModelVersion.Cursor;
 import org.tarndb.txn.matrix.ModelVersion.IndexState;
 import org.tarndb.txn.matrix.ModelVersion.Kind;
 
-/** The build by the rules R1 to R10 of docs/online-index.md: what each of its moves comes to, and how it ends. */
+/**
+ * The reference model of an index build. It predicts the outcome of each step and of the whole build from the rules in
+ * {@code docs/internals/online-index-build.md}.
+ */
 final class ModelBuild {
-    /** A step that has begun to read. */
+    /** A step that is scanning version {@code from} up to the cursor {@code end}. */
     record Begun(ModelVersion from, Cursor end) {}
 
     private final ModelOrder order;
@@ -22,16 +25,16 @@ final class ModelBuild {
     private final long stepRows;
     private @Nullable ModelVersion registration;
     private boolean registered;
-    /** Its own thread makes its moves from now on. */
+    /** Whether the background thread, rather than the test, now drives the build. */
     private boolean running;
 
-    private boolean moved;
+    private boolean attempted;
     private boolean canceled;
     private boolean paused;
     private @Nullable ModelVersion awaited;
-    private @Nullable ModelVersion publication;
-    private @Nullable BuildPhase ending;
-    private @Nullable BuildPhase ended;
+    private @Nullable ModelVersion activation;
+    private @Nullable BuildPhase pendingPhase;
+    private @Nullable BuildPhase finalPhase;
 
     ModelBuild(ModelOrder order, KeyKind kind, boolean unique, long stepRows) {
         this.order = order;
@@ -52,21 +55,15 @@ final class ModelBuild {
         return running;
     }
 
-    /** How it ended; null while it goes on. */
+    /** Returns the final phase, or null if the build has not ended. */
     @Nullable
     BuildPhase ended() {
-        return ended;
+        return finalPhase;
     }
 
     void register() {
         registration = order.addIndex(Kind.REGISTRATION, IndexState.BUILDING, Cursor.NOTHING);
         proceed();
-    }
-
-    /** After a restart: taken up if it is in the confirmed version and not public. */
-    void resume() {
-        registered = true;
-        registration = null;
     }
 
     void cancel() {
@@ -80,9 +77,9 @@ final class ModelBuild {
         proceed();
     }
 
-    /** What is prepared is decided all the same; its thread makes no further move. */
+    /** Prevents further steps. Commits that are already prepared can still be confirmed. */
     void pause() {
-        paused = ended == null;
+        paused = finalPhase == null;
     }
 
     void resumeAfterPause() {
@@ -90,9 +87,9 @@ final class ModelBuild {
         proceed();
     }
 
-    // --- moves, each an attempt
+    // Single attempts, mirroring IndexBuilder
 
-    /** Null when there is nothing to read. */
+    /** Starts a step. Returns null if the index is complete or dropped. */
     @Nullable
     Begun beginStep() {
         ModelVersion tip = order.tip();
@@ -104,25 +101,25 @@ final class ModelBuild {
         return new Begun(tip, last >= keys.size() - 1 ? Cursor.END : new Cursor(keys.get((int) last)));
     }
 
-    /** What may come of a step that was begun here; one thing, but where two pairs of rows have one key each. */
-    Set<Outcome> outcomesOf(@Nullable Begun begun) {
+    /** Returns the allowed outcomes of a step. There can be several if the rows contain more than one duplicate. */
+    Set<Outcome> outcomesOf(@Nullable Begun step) {
         ModelVersion tip = order.tip();
-        if (begun == null) {
+        if (step == null) {
             return EnumSet.of(tip.hasIndex() ? Outcome.COMPLETE : Outcome.GONE);
         }
-        List<Row[]> before = unique ? begun.from.duplicates(kind, begun.end) : List.of();
+        List<Row[]> before = unique ? step.from.duplicates(kind, step.end) : List.of();
         if (!before.isEmpty()) {
-            return judge(before);
+            return classifyDuplicates(before);
         }
-        if (!tip.hasIndex() || tip.cursor != begun.from.cursor) {
+        if (!tip.hasIndex() || tip.cursor != step.from.cursor) {
             return EnumSet.of(Outcome.AGAIN);
         }
-        List<Row[]> now = unique ? tip.duplicates(kind, begun.end) : List.of();
-        return now.isEmpty() ? EnumSet.of(Outcome.PREPARED) : judge(now);
+        List<Row[]> now = unique ? tip.duplicates(kind, step.end) : List.of();
+        return now.isEmpty() ? EnumSet.of(Outcome.PREPARED) : classifyDuplicates(now);
     }
 
-    /** R7. */
-    private Set<Outcome> judge(List<Row[]> pairs) {
+    /** Returns the outcome for each duplicate pair. Only a confirmed, unchanged pair fails the build. */
+    private Set<Outcome> classifyDuplicates(List<Row[]> pairs) {
         Set<Outcome> outcomes = EnumSet.noneOf(Outcome.class);
         ModelVersion tip = order.tip();
         for (Row[] pair : pairs) {
@@ -141,8 +138,8 @@ final class ModelBuild {
         return rows.get(pair[0].a) == pair[0] && rows.get(pair[1].a) == pair[1];
     }
 
-    void install(Begun begun) {
-        order.addIndex(Kind.STEP, order.tip().index, begun.end);
+    void install(Begun step) {
+        order.addIndex(Kind.STEP, order.tip().index, step.end);
     }
 
     Outcome publish() {
@@ -153,13 +150,13 @@ final class ModelBuild {
         if (!tip.cursor.isEnd()) {
             return Outcome.AGAIN;
         }
-        publication = order.addIndex(Kind.PUBLICATION, IndexState.PUBLIC, Cursor.END);
+        activation = order.addIndex(Kind.PUBLICATION, IndexState.PUBLIC, Cursor.END);
         return Outcome.PREPARED;
     }
 
-    // --- its own thread
+    // The background thread, mirroring BuildWorker
 
-    /** Goes on as far as it can. */
+    /** Runs the build until it blocks or ends. */
     void proceed() {
         ModelVersion registering = registration;
         if (registering != null) {
@@ -172,18 +169,18 @@ final class ModelBuild {
                 registered = true;
             }
         }
-        while (registered && running && ended == null && move()) {
-            // it makes its moves
+        while (registered && running && finalPhase == null && transition()) {
+            // The loop condition does the work.
         }
     }
 
-    /** One move; false when it waits or has ended. */
-    private boolean move() {
-        if (ending == null && canceled) {
-            if (!moved && !paused) {
-                moveWithoutReading();
+    /** Performs one state transition. Returns false if the build is blocked or has ended. */
+    private boolean transition() {
+        if (pendingPhase == null && canceled) {
+            if (!attempted && !paused) {
+                activateIfComplete();
             }
-            ending = BuildPhase.CANCELED;
+            pendingPhase = BuildPhase.CANCELED;
             awaited = null;
         }
         ModelVersion waitingFor = awaited;
@@ -194,45 +191,48 @@ final class ModelBuild {
             awaited = null;
             return afterWait(waitingFor);
         }
-        if (ending != null) {
+        if (pendingPhase != null) {
             return remove();
         }
         return !paused && advance();
     }
 
-    /** Its thread looks for a cancellation before it reads rows, and after each move. */
-    private void moveWithoutReading() {
+    /**
+     * Activates a complete index despite a cancellation, which the real thread notices only in a scan or after an
+     * attempt.
+     */
+    private void activateIfComplete() {
         if (beginStep() == null && order.tip().hasIndex()) {
             publish();
         }
     }
 
     private boolean afterWait(ModelVersion decided) {
-        if (ending != null && decided.kind == Kind.REMOVAL && decided.confirmed) {
-            ended = ending;
-        } else if (ending == null && decided == publication && decided.confirmed) {
-            ended = BuildPhase.DONE;
+        if (pendingPhase != null && decided.kind == Kind.REMOVAL && decided.confirmed) {
+            finalPhase = pendingPhase;
+        } else if (pendingPhase == null && decided == activation && decided.confirmed) {
+            finalPhase = BuildPhase.DONE;
         }
         return true;
     }
 
     private boolean advance() {
-        moved = true;
-        Begun begun = beginStep();
-        Set<Outcome> outcomes = outcomesOf(begun);
+        attempted = true;
+        Begun step = beginStep();
+        Set<Outcome> outcomes = outcomesOf(step);
         Outcome outcome = outcomes.contains(Outcome.DUPLICATE)
                 ? Outcome.DUPLICATE
                 : outcomes.iterator().next();
         switch (outcome) {
-            case PREPARED -> install(java.util.Objects.requireNonNull(begun));
+            case PREPARED -> install(java.util.Objects.requireNonNull(step));
             case COMPLETE -> {
                 publish();
-                awaited = publication;
+                awaited = activation;
             }
-            case DUPLICATE -> ending = BuildPhase.FAILED;
+            case DUPLICATE -> pendingPhase = BuildPhase.FAILED;
             case GONE -> {
                 if (order.limbo().isEmpty()) {
-                    ending = BuildPhase.CANCELED;
+                    pendingPhase = BuildPhase.CANCELED;
                 } else {
                     awaited = order.tip();
                 }
@@ -246,7 +246,7 @@ final class ModelBuild {
         if (order.tip().hasIndex()) {
             awaited = order.addIndex(Kind.REMOVAL, IndexState.ABSENT, Cursor.NOTHING);
         } else if (order.limbo().isEmpty()) {
-            ended = ending;
+            finalPhase = pendingPhase;
             return false;
         } else {
             awaited = order.tip();
@@ -258,7 +258,7 @@ final class ModelBuild {
     public String toString() {
         return "build" + (registered ? ", registered" : "") + (running ? ", running" : "")
                 + (paused ? ", paused" : "") + (canceled ? ", canceled" : "")
-                + (ending == null ? "" : ", ending " + ending)
-                + (ended == null ? "" : ", " + ended);
+                + (pendingPhase == null ? "" : ", ending " + pendingPhase)
+                + (finalPhase == null ? "" : ", " + finalPhase);
     }
 }

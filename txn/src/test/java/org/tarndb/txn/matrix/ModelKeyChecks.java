@@ -5,62 +5,62 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 
-/** The unique keys that a {@link ModelStatement} took, looked for at its end: D1, D3 to D5, D9, D10. */
+/** The model of the uniqueness checks that run at the end of a {@link ModelStatement}. */
 final class ModelKeyChecks {
     private record Taken(Object key, long a) {}
 
     private final ModelWriter writer;
-    private final List<Taken> taken = new ArrayList<>();
-    private final ModelWait decision;
+    private final List<Taken> claims = new ArrayList<>();
+    private final ModelWait commitWait;
     private int checked;
-    private @Nullable Row holderBefore;
+    private @Nullable Row awaitedHolder;
 
     ModelKeyChecks(ModelWriter writer) {
         this.writer = writer;
-        this.decision = new ModelWait(writer);
+        this.commitWait = new ModelWait(writer);
     }
 
     void add(Object key, long a) {
-        taken.add(new Taken(key, a));
+        claims.add(new Taken(key, a));
     }
 
     void clear() {
-        taken.clear();
+        claims.clear();
         checked = 0;
-        decision.clear();
+        commitWait.clear();
     }
 
-    /** @param seenIn the version in which the last row's change saw the index */
-    void run(@Nullable ModelVersion seenIn) {
-        for (; checked < taken.size(); checked++) {
-            check(taken.get(checked), writer.wasBuilding(seenIn));
-            decision.clear();
+    /** Runs the remaining checks. {@code indexVersion} is the version from which the statement last read the index state. */
+    void run(@Nullable ModelVersion indexVersion) {
+        for (; checked < claims.size(); checked++) {
+            check(claims.get(checked), writer.wasBuilding(indexVersion));
+            commitWait.clear();
         }
     }
 
-    private void check(Taken each, boolean wasBuilding) {
-        Row row = writer.delta().get(each.a);
-        if (row == null || !each.key.equals(writer.uniqueKey(row))) {
+    private void check(Taken claim, boolean wasBuilding) {
+        Row row = writer.delta().get(claim.a);
+        if (row == null || !claim.key.equals(writer.uniqueKey(row))) {
             return;
         }
         for (Row own : writer.delta().values()) {
-            if (own != null && own.a != each.a && each.key.equals(writer.uniqueKey(own))) {
+            if (own != null && own.a != claim.a && claim.key.equals(writer.uniqueKey(own))) {
                 throw new StatementEnd.Refusal(ErrorCode.UNIQUE_VIOLATION);
             }
         }
         while (true) {
-            if (decision.isSet()) {
-                decision.await();
-                requireOther(holderBefore);
+            if (commitWait.isSet()) {
+                commitWait.await();
+                failIfStillHeld(awaitedHolder);
             }
             ModelVersion tip = writer.tip();
-            Row holder = indexed(tip, each);
+            Row holder = findIndexedHolder(tip, claim);
             if (holder == null && wasBuilding) {
-                holder = writer.preparedHolder(tip, each.key, each.a);
+                holder = writer.preparedHolder(tip, claim.key, claim.a);
             }
             if (holder == null) {
                 ModelVersion confirmed = writer.order.confirmed();
-                if (confirmed.ordinal < tip.ordinal && indexed(confirmed, each) != null) {
+                if (confirmed.ordinal < tip.ordinal && findIndexedHolder(confirmed, claim) != null) {
                     writer.buildOn(tip);
                 }
                 return;
@@ -68,15 +68,15 @@ final class ModelKeyChecks {
             if (isConfirmed(holder)) {
                 throw new StatementEnd.Refusal(ErrorCode.UNIQUE_VIOLATION);
             }
-            holderBefore = holder;
-            decision.until(tip);
+            awaitedHolder = holder;
+            commitWait.until(tip);
         }
     }
 
-    /** The row that was waited for is confirmed, and is still there. */
-    private void requireOther(@Nullable Row before) {
-        Row now = before == null ? null : writer.tip().rows.get(before.a);
-        if (now != null && now == before && isConfirmed(now)) {
+    /** Fails if the awaited row is now confirmed and still holds the key. */
+    private void failIfStillHeld(@Nullable Row holder) {
+        Row now = holder == null ? null : writer.tip().rows.get(holder.a);
+        if (now != null && now == holder && isConfirmed(now)) {
             throw new StatementEnd.Refusal(ErrorCode.UNIQUE_VIOLATION);
         }
     }
@@ -85,13 +85,13 @@ final class ModelKeyChecks {
         return writer.order.confirmed().rows.get(row.a) == row;
     }
 
-    private @Nullable Row indexed(ModelVersion in, Taken each) {
-        for (Row other : in.rows.values()) {
-            if (in.hasIndex()
-                    && in.cursor.covers(other.a)
-                    && other.a != each.a
+    private @Nullable Row findIndexedHolder(ModelVersion version, Taken claim) {
+        for (Row other : version.rows.values()) {
+            if (version.hasIndex()
+                    && version.cursor.covers(other.a)
+                    && other.a != claim.a
                     && !writer.delta().containsKey(other.a)
-                    && each.key.equals(writer.uniqueKey(other))) {
+                    && claim.key.equals(writer.uniqueKey(other))) {
                 return other;
             }
         }

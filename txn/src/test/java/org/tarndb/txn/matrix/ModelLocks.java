@@ -5,11 +5,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Exclusive locks with queues, first come first served. The head of a queue holds the lock. */
+/** The model of the lock table: a FIFO queue per exclusive lock, whose head is the holder. */
 final class ModelLocks {
     private final Map<Object, List<ModelWriter>> queues = new HashMap<>();
 
-    /** True when the writer has it now; else it is in the queue. */
+    /** Enqueues the writer and returns whether it holds the lock. */
     boolean acquire(ModelWriter writer, Object key) {
         List<ModelWriter> queue = queues.computeIfAbsent(key, k -> new ArrayList<>());
         if (!queue.contains(writer)) {
@@ -18,17 +18,12 @@ final class ModelLocks {
         return queue.get(0) == writer;
     }
 
-    boolean holds(ModelWriter writer, Object key) {
-        List<ModelWriter> queue = queues.get(key);
-        return queue != null && !queue.isEmpty() && queue.get(0) == writer;
-    }
-
     void releaseAll(ModelWriter writer) {
         queues.values().forEach(queue -> queue.remove(writer));
         queues.values().removeIf(List::isEmpty);
     }
 
-    /** Leaves a queue that it waits in. */
+    /** Withdraws a waiting request. */
     void giveUp(ModelWriter writer, Object key) {
         List<ModelWriter> queue = queues.get(key);
         if (queue != null) {
@@ -36,7 +31,7 @@ final class ModelLocks {
         }
     }
 
-    /** Whether the writer waits for itself, by way of others. */
+    /** Returns whether the writer is part of a deadlock. */
     boolean isInCycle(ModelWriter writer) {
         List<ModelWriter> seen = new ArrayList<>();
         List<ModelWriter> next = blockersOf(writer);
@@ -46,9 +41,9 @@ final class ModelLocks {
             }
             seen.addAll(next);
             next = next.stream()
-                    .flatMap(each -> blockersOf(each).stream())
+                    .flatMap(blocker -> blockersOf(blocker).stream())
                     .distinct()
-                    .filter(each -> !seen.contains(each))
+                    .filter(blocker -> !seen.contains(blocker))
                     .toList();
         }
         return false;
@@ -57,9 +52,9 @@ final class ModelLocks {
     private List<ModelWriter> blockersOf(ModelWriter writer) {
         List<ModelWriter> blockers = new ArrayList<>();
         for (List<ModelWriter> queue : queues.values()) {
-            int place = queue.indexOf(writer);
-            if (place > 0) {
-                blockers.addAll(queue.subList(0, place));
+            int position = queue.indexOf(writer);
+            if (position > 0) {
+                blockers.addAll(queue.subList(0, position));
             }
         }
         return blockers;

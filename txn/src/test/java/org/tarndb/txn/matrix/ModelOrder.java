@@ -11,7 +11,7 @@ import org.tarndb.txn.matrix.ModelVersion.Cursor;
 import org.tarndb.txn.matrix.ModelVersion.IndexState;
 import org.tarndb.txn.matrix.ModelVersion.Kind;
 
-/** The total order of commits, as plain lists: the confirmed version, and those in the limbo. */
+/** The model of the commit pipeline: the confirmed version and the limbo, the queue of prepared versions. */
 final class ModelOrder {
     private ModelVersion confirmed;
     private final List<ModelVersion> limbo = new ArrayList<>();
@@ -33,7 +33,7 @@ final class ModelOrder {
         return limbo;
     }
 
-    /** The confirmed version and those in the limbo. */
+    /** Returns the confirmed version followed by the prepared versions. */
     List<ModelVersion> open() {
         List<ModelVersion> versions = new ArrayList<>();
         versions.add(confirmed);
@@ -46,7 +46,7 @@ final class ModelOrder {
         return add(Kind.TRANSACTION, with(tip.rows, written), tip.index, tip.cursor, written, synchronous);
     }
 
-    /** Rows with changes on top. */
+    /** Returns a copy of {@code rows} with a write set applied. A null value deletes the row. */
     static NavigableMap<Long, Row> with(NavigableMap<Long, Row> rows, Map<Long, @Nullable Row> written) {
         NavigableMap<Long, Row> changed = new TreeMap<>(rows);
         written.forEach((a, row) -> {
@@ -63,7 +63,7 @@ final class ModelOrder {
         return add(kind, tip().rows, index, cursor, new TreeMap<>(), false);
     }
 
-    /** Nothing comes after it but its removal: no writer has the table then. */
+    /** Prepares a drop of the table. No writer can commit after it unless it rolls back. */
     ModelVersion dropTable() {
         return add(Kind.DROPPED_TABLE, new TreeMap<>(), IndexState.ABSENT, Cursor.NOTHING, new TreeMap<>(), false);
     }
@@ -77,72 +77,66 @@ final class ModelOrder {
             boolean synchronous) {
         ModelVersion added = new ModelVersion(++lastOrdinal, kind, rows, index, cursor, written, synchronous);
         limbo.add(added);
-        confirmWhatCanBe();
+        confirmReady();
         return added;
     }
 
-    /** The journal has all up to this one. */
+    /** Marks the journal records up to and including {@code last} as durable. */
     void durable(ModelVersion last) {
-        limbo.forEach(each -> {
-            each.durable |= each.ordinal <= last.ordinal;
-            each.decisionDurable |= each.decided && each.decidedAfter < last.ordinal;
+        limbo.forEach(version -> {
+            version.durable |= version.ordinal <= last.ordinal;
+            version.decisionDurable |= version.decided && version.decidedAfter < last.ordinal;
         });
-        confirmWhatCanBe();
+        confirmReady();
     }
 
-    /** The journal has all that was handed to it. */
+    /** Marks all submitted journal records as durable. */
     void allDurable() {
-        limbo.forEach(each -> {
-            each.durable = true;
-            each.decisionDurable |= each.decided;
+        limbo.forEach(version -> {
+            version.durable = true;
+            version.decisionDurable |= version.decided;
         });
-        confirmWhatCanBe();
+        confirmReady();
     }
 
-    /** The quorum has all that was prepared up to now. */
+    /** Records the quorum's acknowledgment of all prepared commits. */
     void acknowledge() {
-        limbo.stream().filter(each -> each.synchronous && !each.decided).forEach(each -> {
-            each.decided = true;
-            each.decidedAfter = lastOrdinal;
-        });
+        limbo.stream()
+                .filter(version -> version.synchronous && !version.decided)
+                .forEach(version -> {
+                    version.decided = true;
+                    version.decidedAfter = lastOrdinal;
+                });
     }
 
-    /** The first that waits for the quorum; null when there is none. */
+    /** Returns the oldest commit that is waiting for the quorum, or null. */
     @Nullable
     ModelVersion firstUndecided() {
-        return first(each -> each.synchronous && !each.decided);
+        return first(version -> version.synchronous && !version.decided);
     }
 
-    private @Nullable ModelVersion first(Predicate<ModelVersion> which) {
-        return limbo.stream().filter(which).findFirst().orElse(null);
+    private @Nullable ModelVersion first(Predicate<ModelVersion> condition) {
+        return limbo.stream().filter(condition).findFirst().orElse(null);
     }
 
-    private void confirmWhatCanBe() {
+    private void confirmReady() {
         while (!limbo.isEmpty() && limbo.get(0).isConfirmable()) {
             confirmed = limbo.remove(0);
             confirmed.confirmed = true;
         }
     }
 
-    /** The journal refuses this one's record and all after it; a decision among them is handed over again. */
+    /** Rejects the journal records from {@code first} on. Rejected quorum decisions are resubmitted. */
     void refuse(ModelVersion first) {
         cut(first);
         limbo.stream()
-                .filter(each -> each.decidedAfter >= first.ordinal)
-                .forEach(each -> each.decidedAfter = lastOrdinal);
+                .filter(version -> version.decidedAfter >= first.ordinal)
+                .forEach(version -> version.decidedAfter = lastOrdinal);
     }
 
-    /** Takes this one and all after it away. */
+    /** Rolls back {@code first} and all later commits. */
     void cut(ModelVersion first) {
-        limbo.stream().filter(each -> each.ordinal >= first.ordinal).forEach(each -> each.cut = true);
-        limbo.removeIf(each -> each.cut);
-    }
-
-    /** Goes on from a version that was found after a restart. */
-    void restart(NavigableMap<Long, Row> rows, IndexState index) {
-        limbo.clear();
-        Cursor cursor = index == IndexState.PUBLIC ? Cursor.END : Cursor.NOTHING;
-        confirmed = new ModelVersion(++lastOrdinal, Kind.START, rows, index, cursor, new TreeMap<>(), false);
-        confirmed.confirmed = true;
+        limbo.stream().filter(version -> version.ordinal >= first.ordinal).forEach(version -> version.cut = true);
+        limbo.removeIf(version -> version.cut);
     }
 }

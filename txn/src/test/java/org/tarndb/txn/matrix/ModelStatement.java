@@ -7,31 +7,31 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 
-/** One statement of a {@link ModelWriter}: it waits in the middle of a row's change and goes on from there. */
+/** The model of a statement of a {@link ModelWriter}. It can block partway through a row change and resume there. */
 final class ModelStatement {
-    private record Key(Object of) {}
+    private record Key(Object value) {}
 
     private final ModelWriter writer;
     private final List<Op> ops;
     private final NavigableMap<Long, @Nullable Row> deltaBefore;
     private ModelVersion version;
     private NavigableMap<Long, Row> view;
-    private int done;
-    private boolean begun;
-    /** The row is locked and looked at; what may be waited for now are its keys. */
-    private boolean rowIsMine;
+    private int nextOp;
+    private boolean rowStarted;
+    /** Whether the current row is locked and validated, leaving only its unique keys to be locked. */
+    private boolean rowLocked;
 
-    private @Nullable ModelVersion indexSeenIn;
+    private @Nullable ModelVersion indexVersion;
     private final List<Row> insertions = new ArrayList<>();
     private final ModelKeyChecks checks;
-    private final ModelWait decision;
-    private @Nullable Object wanted;
+    private final ModelWait commitWait;
+    private @Nullable Object awaitedLock;
 
     ModelStatement(ModelWriter writer, List<Op> ops) {
         this.writer = writer;
         this.ops = ops;
         this.checks = new ModelKeyChecks(writer);
-        this.decision = new ModelWait(writer);
+        this.commitWait = new ModelWait(writer);
         this.deltaBefore = new TreeMap<>(writer.delta());
         this.version = writer.versionToRead();
         this.view = ModelOrder.with(version.rows, deltaBefore);
@@ -41,15 +41,15 @@ final class ModelStatement {
         return deltaBefore;
     }
 
-    /** True when it has ended; false while it waits. */
+    /** Runs or resumes the statement. Returns true if it finished and false if it is blocked. */
     boolean run() {
-        if (writer.isDoomed() && done == 0 && !begun) {
+        if (writer.isDoomed() && nextOp == 0 && !rowStarted) {
             throw new StatementEnd.Refusal(ErrorCode.DEPENDENCY_ROLLED_BACK);
         }
         try {
             while (true) {
                 try {
-                    runFrom();
+                    runRemaining();
                     writer.buildOn(version);
                     return true;
                 } catch (StatementEnd.Restart e) {
@@ -68,31 +68,31 @@ final class ModelStatement {
         writer.setDelta(new TreeMap<>(deltaBefore));
         version = writer.tip();
         view = ModelOrder.with(version.rows, deltaBefore);
-        done = 0;
-        begun = false;
+        nextOp = 0;
+        rowStarted = false;
         insertions.clear();
         checks.clear();
     }
 
-    private void runFrom() {
-        for (; done < ops.size(); done++) {
-            change(ops.get(done));
-            begun = false;
+    private void runRemaining() {
+        for (; nextOp < ops.size(); nextOp++) {
+            change(ops.get(nextOp));
+            rowStarted = false;
         }
         for (; !insertions.isEmpty(); insertions.remove(0)) {
             insert(insertions.get(0));
-            begun = false;
+            rowStarted = false;
         }
-        checks.run(indexSeenIn);
+        checks.run(indexVersion);
     }
 
-    /** The indexes of a row's change are those of the tip when it begins. */
+    /** Starts a row change, which uses the indexes that the tip has at this point. */
     private void begin() {
-        if (!begun) {
-            begun = true;
-            rowIsMine = false;
-            indexSeenIn = writer.tip();
-            decision.clear();
+        if (!rowStarted) {
+            rowStarted = true;
+            rowLocked = false;
+            indexVersion = writer.tip();
+            commitWait.clear();
         }
     }
 
@@ -123,20 +123,20 @@ final class ModelStatement {
         }
     }
 
-    /** The row, locked and still as it was read; null when there is none. */
+    /** Locks a row and checks that it is unchanged since it was read. Returns null if there is no row to change. */
     private @Nullable Row claim(long a) {
         Row read = view.get(a);
         if (read == null) {
             return null;
         }
         begin();
-        if (rowIsMine) {
+        if (rowLocked) {
             return read;
         }
         lock(a);
         NavigableMap<Long, @Nullable Row> delta = writer.delta();
         if (delta.containsKey(a) != deltaBefore.containsKey(a) || delta.get(a) != deltaBefore.get(a)) {
-            return null; // this statement has changed it already
+            return null; // This statement has already changed the row.
         }
         Row current = delta.containsKey(a) ? delta.get(a) : writer.tip().rows.get(a);
         if (current != read) {
@@ -144,7 +144,7 @@ final class ModelStatement {
                     ? new StatementEnd.Refusal(ErrorCode.SERIALIZATION_FAILURE)
                     : StatementEnd.Restart.INSTANCE;
         }
-        rowIsMine = true;
+        rowLocked = true;
         return read;
     }
 
@@ -160,10 +160,10 @@ final class ModelStatement {
 
     private void insert(Row row) {
         begin();
-        if (!rowIsMine) {
+        if (!rowLocked) {
             lock(row.a);
             requireAbsent(row);
-            rowIsMine = true;
+            rowLocked = true;
         }
         put(null, row);
     }
@@ -173,7 +173,7 @@ final class ModelStatement {
             throw new StatementEnd.Refusal(ErrorCode.UNIQUE_VIOLATION);
         }
         while (!writer.delta().containsKey(row.a)) {
-            decision.await();
+            commitWait.await();
             ModelVersion tip = writer.tip();
             Row current = tip.rows.get(row.a);
             Row confirmed = writer.order.confirmed().rows.get(row.a);
@@ -189,12 +189,12 @@ final class ModelStatement {
             if (current == confirmed) {
                 throw new StatementEnd.Refusal(ErrorCode.UNIQUE_VIOLATION);
             }
-            decision.until(tip);
+            commitWait.until(tip);
         }
     }
 
     private void lockKeys(@Nullable Row old, @Nullable Row row) {
-        ModelVersion seen = indexSeenIn;
+        ModelVersion seen = indexVersion;
         Object oldKey = old == null ? null : writer.uniqueKey(old);
         Object newKey = row == null ? null : writer.uniqueKey(row);
         if (seen == null || !seen.hasIndex() || java.util.Objects.equals(oldKey, newKey)) {
@@ -211,10 +211,10 @@ final class ModelStatement {
 
     private void lock(Object key) {
         if (writer.locks.acquire(writer, key)) {
-            wanted = null;
+            awaitedLock = null;
             return;
         }
-        wanted = key;
+        awaitedLock = key;
         if (writer.isDoomed()) {
             giveUp();
             throw new StatementEnd.Refusal(ErrorCode.DEPENDENCY_ROLLED_BACK);
@@ -227,7 +227,7 @@ final class ModelStatement {
     }
 
     void giveUp() {
-        Object key = wanted;
+        Object key = awaitedLock;
         if (key != null) {
             writer.locks.giveUp(writer, key);
         }

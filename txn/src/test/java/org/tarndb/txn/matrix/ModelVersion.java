@@ -7,9 +7,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One version of T, and the commit that made it. What is not final is the commit's fate. */
+/** The model of one table version and the commit that created it. The mutable fields track the commit's outcome. */
 final class ModelVersion {
-    /** What made it. */
+    /** The kind of commit. */
     enum Kind {
         START,
         TRANSACTION,
@@ -21,14 +21,13 @@ final class ModelVersion {
         DROPPED_TABLE
     }
 
-    /** The index in one version. */
     enum IndexState {
         ABSENT,
         BUILDING,
         PUBLIC
     }
 
-    /** Up to which row the index is built. One object is one step's cursor. */
+    /** A build cursor. Cursors are compared by identity, so a retried step has a different one. */
     static final class Cursor {
         static final Cursor NOTHING = new Cursor(Long.MIN_VALUE);
         static final Cursor END = new Cursor(Long.MAX_VALUE);
@@ -58,16 +57,16 @@ final class ModelVersion {
     final NavigableMap<Long, Row> rows;
     final IndexState index;
     final Cursor cursor;
-    /** The rows that the commit wrote; the value is null for one that it deleted. */
+    /** The commit's write set. A null value is a deletion. */
     final NavigableMap<Long, @Nullable Row> written;
 
     final boolean hasTable;
     final boolean journaled;
     final boolean synchronous;
     boolean durable;
-    /** The quorum has it, and the record that says so is handed to the journal. */
+    /** Whether the quorum has acknowledged the commit and the decision record has been submitted to the journal. */
     boolean decided;
-    /** The last commit whose record comes before that record. */
+    /** The ordinal of the last commit that precedes the decision record in the journal. */
     long decidedAfter;
 
     boolean decisionDurable;
@@ -113,12 +112,12 @@ final class ModelVersion {
         return index != IndexState.ABSENT;
     }
 
-    /** The number of rows up to the cursor. */
+    /** Returns the number of rows up to the build cursor. */
     int rowsCovered() {
         return (int) rows.keySet().stream().filter(cursor::covers).count();
     }
 
-    /** Pairs of rows up to a cursor that have one key which only one row may have. */
+    /** Returns the pairs of rows up to {@code end} that would violate uniqueness. */
     List<Row[]> duplicates(KeyKind kind, Cursor end) {
         List<Row[]> pairs = new ArrayList<>();
         for (Row row : rows.values()) {

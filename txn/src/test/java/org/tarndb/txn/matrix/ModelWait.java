@@ -3,7 +3,7 @@ package org.tarndb.txn.matrix;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 
-/** A statement's wait for the fate of what is prepared. */
+/** The model of a statement's wait for the outcome of prepared commits. */
 final class ModelWait {
     private final ModelWriter writer;
     private @Nullable ModelVersion last;
@@ -24,13 +24,13 @@ final class ModelWait {
         return last != null;
     }
 
-    /** Goes on when all up to the version is decided. */
+    /** Returns if all awaited commits are confirmed or rolled back; otherwise throws to suspend the statement. */
     void await() {
         ModelVersion awaited = last;
         if (awaited == null) {
             return;
         }
-        if (writer.order.limbo().stream().anyMatch(each -> each.ordinal <= awaited.ordinal)) {
+        if (writer.order.limbo().stream().anyMatch(version -> version.ordinal <= awaited.ordinal)) {
             if (writer.isDoomed()) {
                 throw new StatementEnd.Refusal(ErrorCode.DEPENDENCY_ROLLED_BACK);
             }

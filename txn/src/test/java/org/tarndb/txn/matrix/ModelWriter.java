@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 
 /**
- * A transaction by the rules of docs/online-index.md and docs/transactions.md: what it locks, for what it waits, where it
- * is refused (R5, R6), and what it goes down with (R11).
+ * The reference model of a transaction. It predicts the transaction's locks, waits and errors, and whether a cascading
+ * rollback aborts it.
  */
 final class ModelWriter {
     enum State {
         IDLE,
         IN_STATEMENT,
-        /** Its commit waits for the fate of {@link #commit}. */
+        /** Waiting for the outcome of {@link #commit}. */
         PREPARED,
         OVER
     }
@@ -37,10 +37,10 @@ final class ModelWriter {
     private Deque<List<Op>> pending = new ArrayDeque<>();
     private @Nullable ModelVersion commit;
     private @Nullable ModelVersion snapshot;
-    private @Nullable ModelVersion foundation;
+    private @Nullable ModelVersion baseVersion;
     private long newestOrdinal = -1;
     private boolean doomed;
-    private boolean readsOnly;
+    private boolean readOnly;
     private @Nullable ErrorCode error;
 
     ModelWriter(
@@ -64,7 +64,7 @@ final class ModelWriter {
         return state;
     }
 
-    /** What its last statement or its commit failed with; null when it did not. */
+    /** Returns the error of the last statement or the commit, or null if it succeeded. */
     @Nullable
     ErrorCode error() {
         return error;
@@ -75,10 +75,10 @@ final class ModelWriter {
         return commit;
     }
 
-    /** Whether it has changed rows, and that is confirmed. */
+    /** Returns whether the transaction changed rows and its commit is confirmed. */
     boolean isCommitted() {
-        ModelVersion made = commit;
-        return made != null && !readsOnly && made.confirmed;
+        ModelVersion version = commit;
+        return version != null && !readOnly && version.confirmed;
     }
 
     boolean isDoomed() {
@@ -89,24 +89,24 @@ final class ModelWriter {
         return delta;
     }
 
-    /** The key that no other row may have; null when there is no such rule for the row. */
+    /** Returns the row's unique key, or null if uniqueness does not apply to the row. */
     @Nullable
     Object uniqueKey(Row row) {
         return unique ? kind.uniqueKey(row) : null;
     }
 
-    /** Whether the index was not public in a version, so that it need not show all rows. */
+    /** Returns whether the index is still being built in {@code version} and may therefore lack entries. */
     boolean wasBuilding(@Nullable ModelVersion version) {
         return version != null && version.index == ModelVersion.IndexState.BUILDING;
     }
 
-    /** The tip, on which the writer depends from now on. */
+    /** Returns the tip and records the transaction's dependency on it. */
     ModelVersion tip() {
         newestOrdinal = Math.max(newestOrdinal, order.tip().ordinal);
         return order.tip();
     }
 
-    /** Takes the snapshot of a REPEATABLE READ transaction. */
+    /** Returns the version for the next statement, taking the {@code REPEATABLE READ} snapshot on first use. */
     ModelVersion versionToRead() {
         if (!repeatableRead) {
             return newestToRead();
@@ -117,17 +117,17 @@ final class ModelWriter {
     }
 
     private ModelVersion newestToRead() {
-        ModelVersion prepared = foundation;
+        ModelVersion prepared = baseVersion;
         return prepared != null && prepared.ordinal > order.confirmed().ordinal ? prepared : order.confirmed();
     }
 
     void buildOn(ModelVersion version) {
         if (!repeatableRead && version.ordinal > newestToRead().ordinal) {
-            foundation = version;
+            baseVersion = version;
         }
     }
 
-    /** Whether it is in progress and has locked the table. */
+    /** Returns whether the transaction is in progress and holds a lock on the table. */
     boolean isWriting() {
         return state == State.IN_STATEMENT || (state == State.IDLE && newestOrdinal >= 0);
     }
@@ -144,7 +144,7 @@ final class ModelWriter {
         proceed();
     }
 
-    /** Goes on as far as it can. */
+    /** Runs the current statement or commit until it blocks or ends. */
     void proceed() {
         if (state == State.IN_STATEMENT) {
             try {
@@ -168,7 +168,7 @@ final class ModelWriter {
             if (!awaited.isOpen()) {
                 error = awaited.confirmed
                         ? null
-                        : readsOnly ? ErrorCode.DEPENDENCY_ROLLED_BACK : ErrorCode.COMMIT_ROLLED_BACK;
+                        : readOnly ? ErrorCode.DEPENDENCY_ROLLED_BACK : ErrorCode.COMMIT_ROLLED_BACK;
                 state = State.OVER;
             }
         }
@@ -179,7 +179,7 @@ final class ModelWriter {
         state = State.IDLE;
     }
 
-    /** The statement that waits is canceled. */
+    /** Cancels the blocked statement and undoes its changes. */
     void cancelStatement() {
         ModelStatement running = Objects.requireNonNull(statement);
         running.giveUp();
@@ -217,7 +217,7 @@ final class ModelWriter {
         if (doomed) {
             error = ErrorCode.DEPENDENCY_ROLLED_BACK;
         } else if (delta.isEmpty()) {
-            readsOnly = true;
+            readOnly = true;
             commit = last;
         } else if (isDuplicate()) {
             error = ErrorCode.UNIQUE_VIOLATION;
@@ -231,18 +231,18 @@ final class ModelWriter {
         }
     }
 
-    /** What a transaction without changes has to wait for. */
+    /** Returns the newest prepared version that the transaction depends on. A read-only commit waits for it. */
     private @Nullable ModelVersion lastRead() {
         ModelVersion last = null;
-        for (ModelVersion each : order.limbo()) {
-            if (each.ordinal <= newestOrdinal) {
-                last = each;
+        for (ModelVersion version : order.limbo()) {
+            if (version.ordinal <= newestOrdinal) {
+                last = version;
             }
         }
         return last;
     }
 
-    /** R6: against the tip's index, and against the rows of those who are prepared. */
+    /** Checks uniqueness at prepare time against the tip's index and the rows of prepared transactions. */
     private boolean isDuplicate() {
         ModelVersion tip = order.tip();
         if (!tip.hasIndex()) {
@@ -264,7 +264,7 @@ final class ModelWriter {
         return false;
     }
 
-    /** The row of a prepared transaction that has the key in the tip, when the index does not show it yet. */
+    /** Returns another prepared row with this key, which an incomplete index may not contain yet, or null. */
     @Nullable
     Row preparedHolder(ModelVersion tip, Object key, long a) {
         if (!tip.hasIndex() || tip.cursor.isEnd()) {
@@ -284,7 +284,7 @@ final class ModelWriter {
         return null;
     }
 
-    /** A version and all after it have been taken back. */
+    /** Aborts the transaction if it depends on {@code first} or a later version, which were rolled back. */
     void noteCut(ModelVersion first) {
         doomed |= (state == State.IDLE || state == State.IN_STATEMENT) && newestOrdinal >= first.ordinal;
     }

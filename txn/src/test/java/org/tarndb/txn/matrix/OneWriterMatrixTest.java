@@ -11,16 +11,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.txn.indexbuild.BuildPhase;
 
 /**
- * Table 3.1 of docs/online-index.md: one writer without a duplicate, every kind of change and every fate, in every order of
- * its events with those of the build. So the row is left of the cursor, in the step being made and right of it, and the
- * fate comes before the visit, during the step, after it, after the scan and after the publication is prepared.
+ * Interleaves a build with one writer that creates no duplicates, for every kind of change and outcome. The
+ * interleavings put the changed row before, inside and after the current step, and end the writer at every stage of the
+ * build.
  */
 class OneWriterMatrixTest {
     static Stream<Arguments> fates() {
         return Stream.of(Fate.values()).flatMap(fate -> Stream.of(Arguments.of(fate, true), Arguments.of(fate, false)));
     }
 
-    /** Of the orders that are very many, a plain build takes every so manieth. */
+    /** Returns the sampling interval for the default test budget. Longer scripts have more interleavings. */
     private static int stride(Fate fate, boolean unique) {
         int stride = switch (fate) {
             case QUORUM_CONFIRMED -> 283;
@@ -34,7 +34,7 @@ class OneWriterMatrixTest {
 
     @ParameterizedTest
     @MethodSource("fates")
-    void everyOrderOfOneWriterAndABuild(Fate fate, boolean unique) {
+    void buildSucceedsInEveryInterleaving(Fate fate, boolean unique) {
         for (Change change : Change.values()) {
             Setting setting = new Setting(Change.ROWS, KeyKind.PLAIN, unique, 2);
             Script writer = fate.of("T", change, 4, 100L);
@@ -52,7 +52,7 @@ class OneWriterMatrixTest {
                                 assertEquals(
                                         scene.isConfirmed("T") ? after : before,
                                         scene.rows(),
-                                        "the rows as table 3.1 has them");
+                                        "rows must match the writer's outcome");
                             });
         }
     }

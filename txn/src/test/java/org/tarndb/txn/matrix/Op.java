@@ -2,7 +2,7 @@ package org.tarndb.txn.matrix;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a statement does to one row. The second number is B. */
+/** An operation on one row, where {@code a} is the primary key and {@code b} is the indexed value. */
 sealed interface Op {
     record Insert(long a, @Nullable Long b) implements Op {
         @Override
@@ -33,7 +33,7 @@ sealed interface Op {
         }
     }
 
-    /** An update of the primary key: the row's B goes with it. */
+    /** An update of the primary key that keeps the indexed value. */
     record Move(long a, long to) implements Op {
         @Override
         public String toString() {

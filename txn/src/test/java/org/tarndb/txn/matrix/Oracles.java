@@ -24,8 +24,9 @@ import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 
 /**
- * The oracles O1 to O3: each open version has the model's rows, its index the entries that these rows say, up to the
- * cursor; a scan of a public index finds what a scan of the table finds; and a snapshot never changes.
+ * Checks that compare the database with the model. Every confirmed or prepared version must have the model's rows and
+ * the matching index entries up to the build cursor. Index scans must agree with table scans, and read snapshots must
+ * never change.
  */
 final class Oracles {
     private static final long MAX_KEY = 20;
@@ -45,7 +46,7 @@ final class Oracles {
         this.setting = setting;
     }
 
-    /** Whether two confirmed rows had one key at some time. */
+    /** Returns whether two confirmed rows ever had the same key. */
     boolean duplicateSeen() {
         return duplicateSeen;
     }
@@ -57,7 +58,7 @@ final class Oracles {
         List<DatabaseVersion> versions = db.pipeline().openVersions();
         assertEquals(order.open().size(), versions.size(), () -> "open versions; the model has " + order.open());
         for (int i = 0; i < versions.size(); i++) {
-            // A version never changes, so it is looked at once, and the snapshots once more at the end.
+            // Versions are immutable, so each is checked once. checkSnapshots() verifies that assumption.
             if (checked.put(order.open().get(i), versions.get(i)) != versions.get(i)) {
                 check(order.open().get(i), versions.get(i));
             }
@@ -104,7 +105,7 @@ final class Oracles {
         assertEquals(
                 Entries.expected(expected.rows.values(), row -> expected.cursor.covers(row.a), setting.kind()),
                 Entries.found(table, index, version),
-                "O1: the entries are what the rows say, up to " + expected.cursor);
+                "entries must match the rows up to " + expected.cursor);
     }
 
     private void takeSnapshot() {
@@ -124,12 +125,12 @@ final class Oracles {
         }
     }
 
-    /** O2: a snapshot never changes. */
+    /** Checks that every read snapshot still returns its original rows. */
     void checkSnapshots() {
         for (Snapshot snapshot : snapshots) {
             TableDef table = snapshot.view.catalog().table(TestDatabase.T);
             List<String> rows = table == null ? List.of() : scan(snapshot.view.table(table), null);
-            assertEquals(snapshot.rows, rows, "O2: a snapshot never changes");
+            assertEquals(snapshot.rows, rows, "a read snapshot must not change");
             check(snapshot.view);
         }
     }
@@ -145,7 +146,7 @@ final class Oracles {
                 .sorted(setting.kind().order())
                 .map(Row::toString)
                 .toList();
-        assertEquals(expected, scan(table, index), "O2: a scan of the index finds what a scan of the table finds");
+        assertEquals(expected, scan(table, index), "index scan must match table scan");
     }
 
     private static List<String> scan(TableView table, @Nullable IndexDef index) {

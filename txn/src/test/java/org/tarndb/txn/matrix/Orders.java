@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** The orders in which sequences can be merged, each keeping its own. */
+/** Generators of interleavings: merges of sequences that preserve the order within each sequence. */
 final class Orders {
     private Orders() {}
 
-    /** Every order of two sequences: C(n + m, n) of them. */
+    /** Visits all C(n + m, n) interleavings of two sequences. */
     static <T> void forEach(List<T> first, List<T> second, Consumer<List<T>> action) {
         merge(first, 0, second, 0, new ArrayList<>(), action);
     }
@@ -32,14 +32,14 @@ final class Orders {
     }
 
     /**
-     * A sequence that is put into another.
+     * The position of a sequence within a main sequence.
      *
-     * @param begin all but its last events come before the event with this number
-     * @param end its last event comes before the event with this number, or at the end
+     * @param begin the index before which all events except the last are inserted
+     * @param end the index before which the last event is inserted
      */
     record Placed<T>(List<T> events, int begin, int end) {}
 
-    /** One order: each sequence but its last event at one place of the main sequence, and its last event at another. */
+    /** Inserts {@code others} into {@code main}. Positions past the end append. */
     static <T> List<T> at(List<T> main, List<Placed<T>> others) {
         List<T> merged = new ArrayList<>();
         for (int i = 0; i <= main.size(); i++) {
@@ -59,19 +59,19 @@ final class Orders {
         return merged;
     }
 
-    /** One order of several sequences; each is as likely as the others. */
+    /** Returns a uniformly random interleaving. */
     static <T> List<T> draw(Random random, List<List<T>> sequences) {
         List<T> merged = new ArrayList<>();
         int[] taken = new int[sequences.size()];
-        int left = sequences.stream().mapToInt(List::size).sum();
-        for (; left > 0; left--) {
-            int choice = random.nextInt(left);
-            int which = 0;
-            while (choice >= sequences.get(which).size() - taken[which]) {
-                choice -= sequences.get(which).size() - taken[which];
-                which++;
+        int remaining = sequences.stream().mapToInt(List::size).sum();
+        for (; remaining > 0; remaining--) {
+            int choice = random.nextInt(remaining);
+            int source = 0;
+            while (choice >= sequences.get(source).size() - taken[source]) {
+                choice -= sequences.get(source).size() - taken[source];
+                source++;
             }
-            merged.add(sequences.get(which).get(taken[which]++));
+            merged.add(sequences.get(source).get(taken[source]++));
         }
         return merged;
     }

@@ -3,8 +3,8 @@ package org.tarndb.txn.matrix;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of T (A, B, C, D): B is indexed, C is not, D is the same for all. One object is one writing of the row, so two
- * versions have the same row unchanged only if they have the same object.
+ * A row of table T, with primary key A, indexed column B, payload C and constant D. Rows are compared by identity:
+ * every write creates a new object, as it does in the engine.
  */
 final class Row {
     static final long D = 1;

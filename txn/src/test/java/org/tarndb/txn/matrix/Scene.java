@@ -23,10 +23,7 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.quorum.LocalQuorum;
 
-/**
- * Plays a schedule on a database and on the model, and compares the two after every event. The events of the build, of the
- * journal and of a drop are in classes of their own.
- */
+/** A harness that runs a schedule against a real database and the reference model, comparing them after each event. */
 final class Scene implements AutoCloseable {
     static final TableName INDEX = new TableName("PUBLIC", "I");
     static final Duration LIMBO_TIMEOUT = Duration.ofSeconds(5);
@@ -97,9 +94,9 @@ final class Scene implements AutoCloseable {
         return oracles;
     }
 
-    // --- writers
+    // Writers
 
-    /** A transaction that begins now. */
+    /** Begins a transaction in both the database and the model. */
     SceneWriter begin(String name, boolean repeatableRead, boolean synchronous) {
         SceneWriter writer = new SceneWriter(
                 db, new ModelWriter(name, order, locks, setting.kind(), setting.unique(), repeatableRead, synchronous));
@@ -128,7 +125,7 @@ final class Scene implements AutoCloseable {
         }
     }
 
-    // --- the schedule
+    // Running the schedule
 
     void play(List<Event> schedule) {
         events = new ArrayDeque<>(schedule);
@@ -154,7 +151,7 @@ final class Scene implements AutoCloseable {
         settle();
     }
 
-    /** Plays what comes before an event and takes that out; does nothing when it does not come any more. */
+    /** Runs the events before the marker {@code end} and consumes it. Does nothing if the marker is absent. */
     void playUntil(Event end) {
         if (events.contains(end)) {
             while (events.peek() != end) {
@@ -165,12 +162,12 @@ final class Scene implements AutoCloseable {
         }
     }
 
-    /** Adds to what a failure prints. */
-    void note(String what) {
-        trace.add("  " + what);
+    /** Adds a line to the trace that is printed on failure. */
+    void note(String message) {
+        trace.add("  " + message);
     }
 
-    /** Lets all that can go on do so, in one order in the database and in the model; then compares them. */
+    /** Runs all participants until they block, in the same order in the database and the model, then compares them. */
     void settle() {
         for (int round = 0; round < 2 + writers.size(); round++) {
             build.proceed();
@@ -186,18 +183,18 @@ final class Scene implements AutoCloseable {
         drop.check();
     }
 
-    /** Everybody comes to an end: commits are decided, what is in progress is rolled back, the build goes on. */
+    /** Confirms pending commits, rolls back open transactions, finishes the build and checks for leaks. */
     void finish() {
-        playLast("B is resumed", build::resume);
+        playLast("build is resumed", build::resume);
         for (int i = 0; i < 20 && !isQuiet(); i++) {
-            playLast("the quorum and the journal have all", () -> {
+            playLast("quorum and journal acknowledge all records", () -> {
                 journal.acknowledge();
                 journal.logAll();
             });
             writers.values().stream().filter(SceneWriter::isIdle).forEach(SceneWriter::rollback);
-            playLast("B goes on", build::run);
+            playLast("build continues", build::run);
         }
-        assertTrue(isQuiet(), () -> "all come to an end (O6): " + build + " " + writers.values());
+        assertTrue(isQuiet(), () -> "all participants must finish: " + build + " " + writers.values());
         oracles.checkSnapshots();
         db.checkNothingHeld();
     }
@@ -213,13 +210,13 @@ final class Scene implements AutoCloseable {
                 && writers.values().stream().allMatch(writer -> writer.model.state() == ModelWriter.State.OVER);
     }
 
-    /** Whether a writer's changes were confirmed, as its caller was told. */
+    /** Returns whether the writer committed changes successfully. */
     boolean isConfirmed(String name) {
         SceneWriter writer = Objects.requireNonNull(writers.get(name));
         return writer.model.isCommitted() && writer.call().failure() == null;
     }
 
-    /** B by A, as it is confirmed. */
+    /** Returns the confirmed rows as a map from column A to column B. */
     Map<Long, @Nullable Long> rows() {
         Map<Long, @Nullable Long> rows = new TreeMap<>();
         order.confirmed().rows.forEach((a, row) -> rows.put(a, row.b));

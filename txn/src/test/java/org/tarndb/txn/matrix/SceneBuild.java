@@ -16,8 +16,8 @@ import org.tarndb.txn.indexbuild.TestBuild;
 import org.tarndb.txn.indexbuild.TestBuild.Outcome;
 
 /**
- * The build of a scene beside what the model says of it. Its moves are made one at a time until it publishes, fails or is
- * canceled; from then on its own thread makes them.
+ * A driver that applies build events to the database and the model. The test runs the steps itself, then hands over to
+ * the build's own thread for activation, failure or cancellation.
  */
 final class SceneBuild {
     private final Scene scene;
@@ -49,12 +49,12 @@ final class SceneBuild {
         model.register();
     }
 
-    /** What comes before {@link Event#STEP_PREPARED} in the schedule happens while the step is made. */
+    /** Runs a step. The schedule's events up to {@link Event#STEP_PREPARED} run during its scan. */
     void step() {
         if (model.isRunning() || !model.isBegun()) {
             return;
         }
-        ModelBuild.Begun begun = model.beginStep();
+        ModelBuild.Begun step = model.beginStep();
         boolean[] isDone = {false};
         Outcome outcome = moves.step(() -> {
             if (!isDone[0]) {
@@ -62,17 +62,17 @@ final class SceneBuild {
                 scene.playUntil(Event.STEP_PREPARED);
             }
         });
-        Set<Outcome> expected = model.outcomesOf(begun);
+        Set<Outcome> expected = model.outcomesOf(step);
         scene.note(outcome.toString());
-        assertTrue(expected.contains(outcome), () -> "the step is to be " + expected + " but is " + outcome);
-        if (outcome == Outcome.PREPARED && begun != null) {
-            model.install(begun);
+        assertTrue(expected.contains(outcome), () -> "expected step outcome " + expected + " but is " + outcome);
+        if (outcome == Outcome.PREPARED && step != null) {
+            model.install(step);
         } else if (outcome == Outcome.DUPLICATE) {
             run();
         }
     }
 
-    /** By its own thread when the build is at its end; else it is an attempt, which must be refused (R8). */
+    /** Lets the build thread activate a complete index, or checks the result of a premature activation attempt. */
     void publish() {
         if (model.isRunning() || !model.isBegun()) {
             return;
@@ -93,35 +93,35 @@ final class SceneBuild {
     }
 
     void pause() {
-        whenGoingOn(build -> {
+        ifActive(build -> {
             build.pause();
             model.pause();
         });
     }
 
     void resume() {
-        whenGoingOn(build -> {
+        ifActive(build -> {
             build.resume();
             model.resumeAfterPause();
         });
     }
 
     void cancel() {
-        whenGoingOn(build -> {
-            build.cancel("by the schedule");
+        ifActive(build -> {
+            build.cancel("scheduled event");
             model.cancel();
             scene.settle();
         });
     }
 
-    private void whenGoingOn(Consumer<IndexBuild> action) {
+    private void ifActive(Consumer<IndexBuild> action) {
         Call<IndexBuild> started = registering;
         if (started != null && started.isDone() && model.ended() == null) {
             action.accept(started.result());
         }
     }
 
-    /** Lets it go on as far as it can, in the database and in the model. */
+    /** Runs the build until it blocks, in both the database and the model. */
     void proceed() {
         if (registrar != null) {
             registrar.proceed();
@@ -146,11 +146,12 @@ final class SceneBuild {
             }
             boolean failed = real.status().phase() == BuildPhase.FAILED;
             assertTrue(
-                    !failed || scene.oracles().duplicateSeen(), () -> "O5: failed without two rows: " + real.status());
+                    !failed || scene.oracles().duplicateSeen(),
+                    () -> "build failed without a confirmed duplicate: " + real.status());
         }
     }
 
-    /** Whether nothing more will come of it. */
+    /** Returns whether the build never started or has ended. */
     boolean isQuiet() {
         return !model.isBegun() || model.ended() != null;
     }

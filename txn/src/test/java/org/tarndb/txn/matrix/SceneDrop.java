@@ -15,14 +15,14 @@ import org.tarndb.txn.matrix.ModelVersion.Cursor;
 import org.tarndb.txn.matrix.ModelVersion.IndexState;
 import org.tarndb.txn.matrix.ModelVersion.Kind;
 
-/** A drop of the index, or of the table, which waits for the writer in progress; then it is prepared. */
+/** A driver that drops the index or the table in both the database and the model. */
 final class SceneDrop {
     private final Scene scene;
     private final TestDatabase db;
     private final ModelOrder order;
     private @Nullable Actor actor;
-    /** What it does in the model; null when that is done. */
-    private @Nullable Supplier<ModelVersion> waiting;
+    /** The model action of a drop that is not prepared yet, otherwise null. */
+    private @Nullable Supplier<ModelVersion> pendingDrop;
 
     private @Nullable ModelVersion dropped;
 
@@ -39,7 +39,7 @@ final class SceneDrop {
         }
     }
 
-    /** One that is confirmed to be public. It waits for no writer. */
+    /** Drops the index if it is confirmed as public. This does not wait for writers. */
     void dropIndex() {
         if (canDrop() && order.limbo().isEmpty() && order.tip().index == IndexState.PUBLIC) {
             begin(
@@ -49,12 +49,12 @@ final class SceneDrop {
         }
     }
 
-    /** With several writers, one in progress would make the others wait for the drop, which the model does not tell. */
+    /** Excludes drops that other writers could queue behind, because the model has no table lock queue. */
     private boolean canDrop() {
-        return actor == null && order.tip().hasTable && (scene.writers().size() == 1 || !isWrittenTo());
+        return actor == null && order.tip().hasTable && (scene.writers().size() == 1 || !hasActiveWriter());
     }
 
-    private boolean isWrittenTo() {
+    private boolean hasActiveWriter() {
         return scene.writers().stream().anyMatch(writer -> writer.model.isWriting());
     }
 
@@ -71,20 +71,20 @@ final class SceneDrop {
         });
         assertTrue(dropper.isBlocked(), () -> "the drop waits for a writer or for the journal: " + dropper.failure());
         actor = dropper;
-        waiting = inModel;
+        pendingDrop = inModel;
     }
 
     private void proceedInModel() {
-        if (!isWrittenTo()) {
+        if (!hasActiveWriter()) {
             prepareInModel();
         }
     }
 
     private void prepareInModel() {
-        Supplier<ModelVersion> next = waiting;
+        Supplier<ModelVersion> next = pendingDrop;
         if (next != null) {
             dropped = next.get();
-            waiting = null;
+            pendingDrop = null;
         }
     }
 
@@ -110,9 +110,9 @@ final class SceneDrop {
         }
     }
 
-    /** Whether a writer in progress keeps it from being prepared. */
+    /** Returns whether an in-progress writer is blocking the drop. */
     boolean isWaiting() {
-        return waiting != null;
+        return pendingDrop != null;
     }
 
     void check() {

@@ -5,7 +5,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.TestDatabase;
 import org.tarndb.txn.quorum.LocalQuorum;
 
-/** What becomes of the records of a scene's commits: written, refused, acknowledged by a quorum or not. */
+/** A driver that applies journal and quorum events to both the database and the model. */
 final class SceneJournal {
     private final Scene scene;
     private final TestDatabase db;
@@ -33,12 +33,12 @@ final class SceneJournal {
         }
     }
 
-    /** The newest record of the build, and all before it. */
+    /** Makes the journal durable up to the build's newest record. */
     void logBuild() {
         ModelVersion last = null;
-        for (ModelVersion each : order.limbo()) {
-            if (each.journaled && !each.durable && each.isOfBuild()) {
-                last = each;
+        for (ModelVersion version : order.limbo()) {
+            if (version.journaled && !version.durable && version.isOfBuild()) {
+                last = version;
             }
         }
         if (last != null) {
@@ -80,7 +80,7 @@ final class SceneJournal {
         order.allDurable();
     }
 
-    /** The first who notices takes all back that waits for the quorum. */
+    /** Advances time past the quorum timeout, which rolls back the oldest undecided commit and all later ones. */
     void timeOut() {
         ModelVersion first = order.firstUndecided();
         db.scheduler.advance(Scene.LIMBO_TIMEOUT.toNanos());

@@ -21,7 +21,7 @@ import org.tarndb.txn.Transaction;
 import org.tarndb.txn.TransactionInfo;
 import org.tarndb.txn.commit.CommitMode;
 
-/** A transaction of the database beside what the model says of it. */
+/** A driver that runs one transaction in both the database and the model. */
 final class SceneWriter {
     private final TestDatabase db;
     final ModelWriter model;
@@ -50,13 +50,13 @@ final class SceneWriter {
         model.versionToRead();
     }
 
-    /** @param statements each with what it does to which rows; they stop at the first that fails */
+    /** Runs statements, each a list of row operations, until one fails. */
     void execute(List<List<Op>> statements) {
         cancellation = new Cancellation();
-        Cancellation ending = cancellation;
+        Cancellation token = cancellation;
         call = actor.call(() -> {
             for (List<Op> ops : statements) {
-                transaction.execute(ops.toString(), ending, scope -> {
+                transaction.execute(ops.toString(), token, scope -> {
                     ops.forEach(op -> run(db, scope, op));
                     return 0;
                 });
@@ -128,7 +128,7 @@ final class SceneWriter {
     }
 
     void cancelStatement() {
-        cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "by the schedule"));
+        cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "scheduled event"));
         actor.proceed();
         model.cancelStatement();
     }
@@ -137,7 +137,7 @@ final class SceneWriter {
         actor.proceed();
     }
 
-    /** The model's verdict on the writer is the database's (O5). */
+    /** Checks that the transaction blocks, fails or succeeds as the model predicts. */
     void check() {
         Call<?> last = call;
         if (last == null) {
@@ -145,7 +145,7 @@ final class SceneWriter {
         }
         boolean waits = model.state() == ModelWriter.State.IN_STATEMENT || model.state() == ModelWriter.State.PREPARED;
         if (waits) {
-            assertTrue(last.isBlocked(), () -> model + " is to wait, but: " + outcome(last));
+            assertTrue(last.isBlocked(), () -> model + " should be blocked, but got: " + outcome(last));
             if (model.state() == ModelWriter.State.IN_STATEMENT) {
                 checkVisible();
             }
@@ -166,7 +166,7 @@ final class SceneWriter {
         return e.code();
     }
 
-    /** O6: who waits is seen to wait, for a lock or for a prepared transaction. */
+    /** Checks that monitoring shows the lock or prepared commit that the transaction is waiting for. */
     private void checkVisible() {
         TransactionInfo seen = db.database.transactions().stream()
                 .filter(info -> info.id().equals(transaction.id()))
@@ -174,10 +174,10 @@ final class SceneWriter {
                 .orElseThrow();
         boolean forLock =
                 db.database.lockStatuses().stream().anyMatch(lock -> !lock.granted() && lock.owner() == seen.owner());
-        assertTrue(forLock || seen.awaitedCsn() != null, () -> model + " waits and nobody sees for what");
+        assertTrue(forLock || seen.awaitedCsn() != null, () -> model + " is blocked, but monitoring shows no wait");
     }
 
-    /** The call that is under way or was the last. */
+    /** Returns the current or most recent call. */
     Call<?> call() {
         Call<?> last = call;
         assertNotNull(last);

@@ -5,53 +5,58 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Runs the schedules of a group. Each has a name of its own: {@code -Dtarn.test.schedule=} takes those whose names a
- * pattern finds, and {@code -Dtarn.test.budget=} runs all where a plain build runs a part.
+ * A runner for a group of named schedules. Use {@code -Dtarn.test.schedule=REGEX} to select schedules by name, and
+ * {@code -Dtarn.test.budget=2} or higher to run all interleavings instead of a sample.
  */
 final class Schedules {
     static final int BUDGET = Integer.getInteger("tarn.test.budget", 1);
-    private static final Pattern WANTED = Pattern.compile(System.getProperty("tarn.test.schedule", ""));
+    private static final Pattern NAME_FILTER = Pattern.compile(System.getProperty("tarn.test.schedule", ""));
 
     private final String group;
-    private int number;
-    private int run;
+    private int sampleOffset;
 
     Schedules(String group) {
         this.group = group;
     }
 
-    /** Every order of the two, or every {@code stride}-th of them in a plain build. */
+    /** Runs the interleavings of a writer and a build, or every {@code stride}-th one with the default budget. */
     void everyOrder(
-            Setting setting, Script writer, Script build, int stride, Consumer<Scene> cast, Consumer<Scene> atEnd) {
-        int[] order = {0};
+            Setting setting,
+            Script writer,
+            Script build,
+            int stride,
+            Consumer<Scene> beginWriters,
+            Consumer<Scene> finalCheck) {
+        int[] index = {0};
         Orders.forEach(writer.events(), build.events(), schedule -> {
-            if (BUDGET > 1 || (order[0] + number) % stride == 0) {
-                play(setting, schedule, " #" + order[0], cast, atEnd);
+            if (BUDGET > 1 || (index[0] + sampleOffset) % stride == 0) {
+                play(setting, schedule, " #" + index[0], beginWriters, finalCheck);
             }
-            order[0]++;
+            index[0]++;
         });
-        number++;
+        sampleOffset++;
     }
 
-    /** One schedule. */
-    void play(Setting setting, List<Event> schedule, String name, Consumer<Scene> cast, Consumer<Scene> atEnd) {
+    /** Runs one schedule unless the name filter excludes it. */
+    void play(
+            Setting setting,
+            List<Event> schedule,
+            String name,
+            Consumer<Scene> beginWriters,
+            Consumer<Scene> finalCheck) {
         String fullName = group + name;
-        if (!WANTED.matcher(fullName).find()) {
+        if (!NAME_FILTER.matcher(fullName).find()) {
             return;
         }
-        run++;
+
         try (Scene scene = new Scene(setting)) {
-            cast.accept(scene);
+            beginWriters.accept(scene);
             scene.play(schedule);
             scene.finish();
-            atEnd.accept(scene);
+            finalCheck.accept(scene);
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
                     "replay with -Dtarn.test.schedule='" + Pattern.quote(fullName) + "$': " + e.getMessage(), e);
         }
-    }
-
-    int run() {
-        return run;
     }
 }

@@ -3,28 +3,23 @@ package org.tarndb.txn.matrix;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The events of one participant, in their order; several scripts are merged to schedules. */
+/** The ordered events of one participant. A schedule is an interleaving of several scripts. */
 record Script(String name, List<Event> events) {
     Script {
         events = List.copyOf(events);
     }
 
-    /** Begins the script of a writer. */
+    /** Returns a builder for the script of the named writer. */
     static Draft of(String writer) {
         return new Draft(writer, new ArrayList<>());
     }
 
-    /**
-     * A script that is written down.
-     *
-     * @param writer its name
-     */
     record Draft(String writer, List<Event> events) {
-        private Draft add(String what, java.util.function.BiConsumer<Scene, SceneWriter> action) {
-            events.add(new Event(writer + ": " + what, scene -> {
-                SceneWriter one = scene.writer(writer);
-                if (one != null) {
-                    action.accept(scene, one);
+        private Draft add(String description, java.util.function.BiConsumer<Scene, SceneWriter> action) {
+            events.add(new Event(writer + ": " + description, scene -> {
+                SceneWriter driver = scene.writer(writer);
+                if (driver != null) {
+                    action.accept(scene, driver);
                 }
             }));
             return this;
@@ -33,55 +28,56 @@ record Script(String name, List<Event> events) {
         Draft statement(Op... ops) {
             return add(
                     List.of(ops).toString(),
-                    (scene, one) -> scene.whenIdle(one, () -> one.execute(List.of(List.of(ops)))));
+                    (scene, driver) -> scene.whenIdle(driver, () -> driver.execute(List.of(List.of(ops)))));
         }
 
-        /** One statement for each, one after the other. */
+        /** Adds one event that runs each operation as a separate statement. */
         Draft statements(List<Op> ops) {
             return add(
-                    "one after the other " + ops,
-                    (scene, one) -> scene.whenIdle(
-                            one, () -> one.execute(ops.stream().map(List::of).toList())));
+                    "separate statements " + ops,
+                    (scene, driver) -> scene.whenIdle(
+                            driver,
+                            () -> driver.execute(ops.stream().map(List::of).toList())));
         }
 
         Draft savepoint() {
-            return add("savepoint", (scene, one) -> scene.whenIdle(one, one::setSavepoint));
+            return add("savepoint", (scene, driver) -> scene.whenIdle(driver, driver::setSavepoint));
         }
 
         Draft rollbackToSavepoint() {
-            return add("rollback to savepoint", (scene, one) -> scene.whenIdle(one, one::rollbackToSavepoint));
+            return add("rollback to savepoint", (scene, driver) -> scene.whenIdle(driver, driver::rollbackToSavepoint));
         }
 
         Draft snapshot() {
-            return add("takes its snapshot", (scene, one) -> scene.whenIdle(one, one::takeSnapshot));
+            return add("takes its snapshot", (scene, driver) -> scene.whenIdle(driver, driver::takeSnapshot));
         }
 
         Draft rollback() {
-            return add("rollback", (scene, one) -> scene.whenIdle(one, one::rollback));
+            return add("rollback", (scene, driver) -> scene.whenIdle(driver, driver::rollback));
         }
 
         Draft prepare() {
-            return add("prepare", (scene, one) -> scene.whenIdle(one, one::prepare));
+            return add("prepare", (scene, driver) -> scene.whenIdle(driver, driver::prepare));
         }
 
         Draft logWritten() {
-            return add("log written", (scene, one) -> scene.journal().logWritten(one));
+            return add("log written", (scene, driver) -> scene.journal().logWritten(driver));
         }
 
         Draft logFailed() {
-            return add("log failed", (scene, one) -> scene.journal().logFailed(one));
+            return add("log failed", (scene, driver) -> scene.journal().logFailed(driver));
         }
 
         Draft acknowledged() {
-            return add("quorum acknowledges", (scene, one) -> scene.journal().acknowledge());
+            return add("quorum acknowledges", (scene, driver) -> scene.journal().acknowledge());
         }
 
         Draft decisionWritten() {
-            return add("decision written", (scene, one) -> scene.journal().logAll());
+            return add("decision written", (scene, driver) -> scene.journal().logAll());
         }
 
         Draft timeOut() {
-            return add("quorum takes too long", (scene, one) -> scene.journal().timeOut());
+            return add("quorum times out", (scene, driver) -> scene.journal().timeOut());
         }
 
         Draft cancelStatement() {
@@ -93,7 +89,7 @@ record Script(String name, List<Event> events) {
         }
     }
 
-    /** A script with another after it. */
+    /** Returns this script followed by {@code next}. */
     Script then(Script next) {
         List<Event> both = new ArrayList<>(events);
         both.addAll(next.events);

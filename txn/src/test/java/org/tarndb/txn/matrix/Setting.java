@@ -3,17 +3,13 @@ package org.tarndb.txn.matrix;
 import java.util.List;
 
 /**
- * What a schedule starts from.
+ * The initial table contents and the index definition for a schedule.
  *
- * @param rows a, b, a, b and so on; B is NULL where it is negative
- * @param stepRows rows of one step
+ * @param rows alternating values of columns A and B; a negative B means null
+ * @param stepRows the number of rows per build step
  */
 record Setting(List<Long> rows, KeyKind kind, boolean unique, long stepRows) {
     static final long WHOLE_TABLE = Long.MAX_VALUE;
-
-    Setting withKind(KeyKind newKind) {
-        return new Setting(rows, newKind, unique, stepRows);
-    }
 
     @Override
     public String toString() {

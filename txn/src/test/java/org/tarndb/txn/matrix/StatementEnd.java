@@ -2,7 +2,7 @@ package org.tarndb.txn.matrix;
 
 import org.tarndb.storage.error.ErrorCode;
 
-/** What ends a run of a {@link ModelStatement} before its end. */
+/** Control-flow exceptions that interrupt a {@link ModelStatement}. */
 abstract sealed class StatementEnd extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -25,7 +25,7 @@ abstract sealed class StatementEnd extends RuntimeException {
         }
     }
 
-    /** It has to wait; what is done stays done. */
+    /** The statement blocks and will resume at the same point. */
     static final class Waits extends StatementEnd {
         private static final long serialVersionUID = 1L;
         static final Waits INSTANCE = new Waits();
@@ -35,13 +35,13 @@ abstract sealed class StatementEnd extends RuntimeException {
         }
     }
 
-    /** It met a row that had changed since it began, and is run again on the tip. */
+    /** The statement found a concurrently changed row and must restart on the tip. */
     static final class Restart extends StatementEnd {
         private static final long serialVersionUID = 1L;
         static final Restart INSTANCE = new Restart();
 
         private Restart() {
-            super("is run again");
+            super("restart");
         }
     }
 }

@@ -36,9 +36,9 @@ import org.tarndb.txn.indexbuild.IndexBuild;
 import org.tarndb.txn.indexbuild.TestBuild;
 
 /**
- * Two builds of one table at once, of every pair of kinds of keys, beside writers; all is drawn from a seed. After every
- * event each index has the entries that the rows of each open version say, up to its own cursor; and each build ends as
- * if it were alone: well, unless it was canceled or had to have one key for two rows.
+ * Runs two concurrent builds on one table with random writers, for every pair of index definitions. After each event,
+ * each index must match the rows up to its own cursor. Each build must succeed unless it was canceled or found a
+ * duplicate.
  */
 class TwoBuildsModelTest {
     private static final int SEEDS = Schedules.BUDGET;
@@ -57,7 +57,7 @@ class TwoBuildsModelTest {
 
     @ParameterizedTest
     @EnumSource
-    void eachIsExact(KeyKind first) {
+    void concurrentBuildsStayConsistent(KeyKind first) {
         for (KeyKind second : KeyKind.values()) {
             for (long seed = 0; seed < SEEDS; seed++) {
                 Run run = new Run(first, second, seed);
@@ -78,7 +78,7 @@ class TwoBuildsModelTest {
         private final List<Build> builds;
         private final List<Session> sessions = new ArrayList<>();
         private final List<String> trace = new ArrayList<>();
-        /** A version never changes: each is looked at once. */
+        /** The versions already verified. They are immutable, so one check is enough. */
         private final Set<DatabaseVersion> checked = new HashSet<>();
 
         Run(KeyKind first, KeyKind second, long seed) {
@@ -114,7 +114,7 @@ class TwoBuildsModelTest {
                 builds.forEach(Build::run);
                 settle();
             }
-            assertTrue(isQuiet(), "all come to an end (O6)");
+            assertTrue(isQuiet(), "all participants must finish");
             builds.forEach(Build::checkEnd);
             db.checkNothingHeld();
         }
@@ -129,7 +129,7 @@ class TwoBuildsModelTest {
             List<Long> pending = db.journal.pendingCsns();
             if (kind == 0 && !pending.isEmpty()) {
                 long csn = pending.get(random.nextInt(pending.size()));
-                trace.add("refused from " + csn);
+                trace.add("journal rejects from " + csn);
                 db.journal.reject(csn);
             } else if (kind <= 3 && !pending.isEmpty()) {
                 confirm(pending.get(0));
@@ -171,14 +171,14 @@ class TwoBuildsModelTest {
             builds.forEach(Build::noteDuplicates);
         }
 
-        /** One build and the index that it makes. */
+        /** A build that receives random events. */
         private final class Build {
             private final TableName name;
             private final KeyKind kind;
             private final boolean unique = random.nextInt(3) > 0;
             private final TestBuild moves;
             private @Nullable Call<IndexBuild> start;
-            private boolean runs;
+            private boolean threadRunning;
             private boolean isInStep;
             private boolean canceled;
             private boolean duplicateSeen;
@@ -193,27 +193,27 @@ class TwoBuildsModelTest {
                 return start != null && start.isDone();
             }
 
-            private IndexBuild real() {
+            private IndexBuild handle() {
                 return Objects.requireNonNull(start).result();
             }
 
             boolean isEnded() {
-                return isRegistered() && real().isEnded();
+                return isRegistered() && handle().isEnded();
             }
 
             void event(int choice) {
                 if (start == null) {
                     register();
-                } else if (isRegistered() && !real().isEnded()) {
+                } else if (isRegistered() && !handle().isEnded()) {
                     switch (choice) {
-                        case 0 -> real().pause();
+                        case 0 -> handle().pause();
                         case 1, 2 -> resume();
                         case 3, 4 -> run();
-                        case 5 -> cancelNowAndThen();
+                        case 5 -> maybeCancel();
                         default -> step();
                     }
-                    trace.add(
-                            name.name() + " " + choice + ": " + real().status().phase());
+                    trace.add(name.name() + " " + choice + ": "
+                            + handle().status().phase());
                 }
             }
 
@@ -226,28 +226,28 @@ class TwoBuildsModelTest {
                 }
             }
 
-            /** A registration whose own record was refused fails; it is asked for again. */
+            /** Allows the registration to be retried if the journal rejected its record. */
             void collect() {
-                Call<IndexBuild> asked = start;
-                if (asked != null && asked.isFailed()) {
+                Call<IndexBuild> registration = start;
+                if (registration != null && registration.isFailed()) {
                     assertEquals(
                             ErrorCode.COMMIT_ROLLED_BACK,
-                            asked.failure(TarnException.class).code());
+                            registration.failure(TarnException.class).code());
                     start = null;
                 }
             }
 
-            private void cancelNowAndThen() {
+            private void maybeCancel() {
                 if (random.nextInt(4) == 0) {
                     canceled = true;
-                    real().cancel("by the schedule");
+                    handle().cancel("scheduled event");
                     run();
                 }
             }
 
-            /** A step by the test, in the midst of which something else happens. */
+            /** Runs a step on the test thread, with one random event during its scan. */
             private void step() {
-                if (runs || isInStep) {
+                if (threadRunning || isInStep) {
                     run();
                     return;
                 }
@@ -265,14 +265,14 @@ class TwoBuildsModelTest {
 
             void resume() {
                 if (isRegistered()) {
-                    real().resume();
+                    handle().resume();
                 }
             }
 
-            /** Its own thread makes its moves from now on. */
+            /** Hands the build over to its background thread. */
             void run() {
                 if (isRegistered() && !isInStep) {
-                    runs = true;
+                    threadRunning = true;
                     db.scheduler.background("tarn-build-" + name.name()).proceed();
                 }
             }
@@ -298,22 +298,22 @@ class TwoBuildsModelTest {
                                     row -> entries.cursor().covers(db.key(row.a)),
                                     kind),
                             Entries.found(table, index, entries),
-                            () -> "O1: index " + name + " in version " + version.csn());
+                            () -> "entries of index " + name + " in version " + version.csn());
                 }
             }
 
             void checkEnd() {
-                BuildPhase end = real().status().phase();
+                BuildPhase end = handle().status().phase();
                 assertTrue(
                         end == BuildPhase.DONE
                                 || (end == BuildPhase.FAILED && unique && duplicateSeen)
                                 || (end == BuildPhase.CANCELED && canceled),
-                        () -> name + " ends " + real().status());
+                        () -> name + " ends " + handle().status());
                 assertEquals(end == BuildPhase.DONE, db.indexExists(name.name()));
             }
         }
 
-        /** One thread and the transaction it is in. */
+        /** A client thread that runs random transactions. */
         private final class Session {
             private final Actor actor;
             private @Nullable Transaction transaction;
@@ -329,7 +329,7 @@ class TwoBuildsModelTest {
 
             void act() {
                 if (call != null) {
-                    return; // it waits
+                    return; // The previous call is still blocked.
                 }
                 if (isOver()) {
                     transaction = db.database.begin(
@@ -345,7 +345,7 @@ class TwoBuildsModelTest {
                     trace.add(actor.name() + " rolls back");
                     call = actor.call(running::rollback);
                 } else {
-                    List<Op> ops = Stream.generate(this::draw)
+                    List<Op> ops = Stream.generate(this::randomOp)
                             .limit(1 + random.nextInt(2))
                             .toList();
                     trace.add(actor.name() + " " + ops);
@@ -356,7 +356,7 @@ class TwoBuildsModelTest {
                 }
             }
 
-            private Op draw() {
+            private Op randomOp() {
                 long a = random.nextInt(KEYS);
                 Long b = key(random.nextInt(2 * KEYS));
                 return switch (random.nextInt(6)) {

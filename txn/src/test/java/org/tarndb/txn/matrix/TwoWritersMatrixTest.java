@@ -10,8 +10,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.txn.indexbuild.BuildPhase;
 
 /**
- * Two writers and a build: any two values of any two axes of docs/online-index.md are in one of the casts. Each cast is
- * played as its moments say, and then in orders drawn from a seed.
+ * Runs pairwise combinations of two writers and a build. Each {@link Cast} runs in its specified order and in seeded
+ * random orders.
  */
 class TwoWritersMatrixTest {
     private static final int PARTS = 8;
@@ -23,11 +23,11 @@ class TwoWritersMatrixTest {
 
     @ParameterizedTest
     @MethodSource("parts")
-    void everyPairOfAxes(int part) {
+    void pairwiseScenariosMatchModel(int part) {
         List<Cast> casts = Cast.allPairs();
         for (int i = part; i < casts.size(); i += PARTS) {
             Cast cast = casts.get(i);
-            Schedules schedules = new Schedules("cast " + i);
+            Schedules schedules = new Schedules("scenario " + i);
             play(schedules, cast, cast.schedule(), "");
             for (int seed = 0; seed < DRAWN; seed++) {
                 List<List<Event>> scripts = List.of(
@@ -51,7 +51,7 @@ class TwoWritersMatrixTest {
                 scene -> checkEnd(scene, cast));
     }
 
-    /** O5: only what was done to the build ends it otherwise than well. */
+    /** Checks that the build failed or was canceled only if the scenario allows it. */
     private static void checkEnd(Scene scene, Cast cast) {
         BuildPhase end = scene.buildEnded();
         boolean canFail = cast.unique();
@@ -61,6 +61,6 @@ class TwoWritersMatrixTest {
                         || end == BuildPhase.DONE
                         || (end == BuildPhase.FAILED && canFail)
                         || (end == BuildPhase.CANCELED && canBeCanceled),
-                () -> "the build ends " + end);
+                () -> "unexpected final phase: " + end);
     }
 }

@@ -1,6 +1,7 @@
 /**
- * The scenarios of an online index build as a matrix: generators of schedules, a plain model that says what must come of
- * each event, and the driver that compares the two after every event. What is to be proven is in docs/online-index.md.
+ * Model-based tests of online index builds. They generate schedules of writer, build and journal events, run them
+ * against the engine and a reference model, and compare the two after each event. The rules are specified in
+ * {@code docs/internals/online-index-build.md}.
  */
 @NullMarked
 package org.tarndb.txn.matrix;

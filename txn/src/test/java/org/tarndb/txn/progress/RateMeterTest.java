@@ -8,7 +8,7 @@ class RateMeterTest {
     private static final long SECOND = 1_000_000_000;
 
     @Test
-    void theSpeedIsThatOfTheLastSeconds() {
+    void averagesOverRecentSamples() {
         RateMeter meter = new RateMeter();
         assertEquals(0, meter.noted(0, 0));
         assertEquals(100, meter.noted(200, 2 * SECOND));
@@ -16,7 +16,7 @@ class RateMeterTest {
             meter.noted(200 + i * 1000L, (2 + i) * SECOND);
         }
         assertEquals(1000, meter.noted(21_200, 23 * SECOND));
-        assertEquals(0, meter.noted(0, 24 * SECOND), "a step that is taken again");
+        assertEquals(0, meter.noted(0, 24 * SECOND), "a lower count resets the meter");
         assertEquals(10, meter.noted(10, 25 * SECOND));
     }
 }
