@@ -8,21 +8,29 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.error.TarnException;
 
-/** The default expressions of columns. */
+/** Binder for column default expressions, which the catalog stores as SQL text. */
 public final class DefaultBinder {
     private DefaultBinder() {}
 
-    /** The default of a column; the catalog holds none that is not simple. */
+    /**
+     * Binds a column's default. Binding cannot fail, because DDL accepts only defaults that {@link SimpleBinder}
+     * supports.
+     */
     public static Expr require(ColumnDef column) {
         Expr value = bind(column);
         if (value == null) {
             throw TarnException.internal(
-                    "the default of column " + column.name() + ", " + column.defaultSql() + ", can't be bound");
+                    "could not bind default of column \"" + column.name() + "\": " + column.defaultSql());
         }
         return value;
     }
 
-    /** The default; NULL where the column has none; null when the expression is not simple. */
+    /**
+     * Binds a column's default.
+     *
+     * @return a NULL literal if the column has no default, or null if {@link SimpleBinder} does not support the
+     *     expression
+     */
     public static @Nullable Expr bind(ColumnDef column) {
         String sql = column.defaultSql();
         return sql == null

@@ -12,20 +12,20 @@ import org.tarndb.storage.error.TarnException;
 public final class DoubledOptions {
     private DoubledOptions() {}
 
-    /** Throws SYNTAX_ERROR. */
-    public static void refuse(List<Option> written) {
+    /** Throws SYNTAX_ERROR if an option occurs twice, even with the same value. */
+    public static void refuse(List<Option> options) {
         Set<String> names = new HashSet<>();
-        for (Option option : written) {
+        for (Option option : options) {
             String name = option.name().text().toLowerCase(Locale.ROOT);
             if (!names.add(name)) {
-                throw twice(name, " (at " + option.position() + ")");
+                throw twice(name)
+                        .withPosition(
+                                option.position().line(), option.position().column());
             }
         }
     }
 
-    /** @param where the second one stands */
-    static TarnException twice(String name, String where) {
-        return new TarnException(
-                ErrorCode.SYNTAX_ERROR, "the option " + name + " is given twice" + where + "; give it once");
+    static TarnException twice(String name) {
+        return new TarnException(ErrorCode.SYNTAX_ERROR, "option \"" + name + "\" specified more than once");
     }
 }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.analyzer;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -12,7 +14,10 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** The text of interval literals (ISO/IEC 9075-2, subclause 5.3), and unit-by-unit texts such as {@code '1 day 2 hours'}. */
+/**
+ * Parser for interval literals, in the standard form (ISO/IEC 9075-2, subclause 5.3) or with named units, as in
+ * {@code '1 day 2 hours'}.
+ */
 public final class IntervalText {
     private static final Pattern NUMBERS = Pattern.compile("\\d+(?:\\.\\d*)?|\\.\\d+");
     private static final Pattern AMOUNT_AND_UNIT = Pattern.compile("([+-]?\\d+(?:\\.\\d+)?)\\s*([A-Za-z]+)");
@@ -21,9 +26,9 @@ public final class IntervalText {
     private IntervalText() {}
 
     /**
-     * The interval, of months or of microseconds.
+     * Converts a literal to months (year-month intervals) or microseconds (day-time intervals).
      *
-     * @throws TarnException INVALID_DATETIME for a text that is none
+     * @throws TarnException INVALID_DATETIME if the text is not a valid interval
      */
     public static Literal bind(IntervalLiteral literal) {
         IntervalQualifier qualifier = literal.qualifier();
@@ -36,7 +41,7 @@ public final class IntervalText {
         return qualifier.start() == IntervalField.YEAR || qualifier.start() == IntervalField.MONTH;
     }
 
-    /** Months, or microseconds, as the qualifier says. */
+    /** Parses the standard form, which has one number for each field of the qualifier. */
     private static long parse(IntervalLiteral literal, IntervalQualifier qualifier) {
         String text = literal.text().trim();
         boolean negative = literal.negative() ^ text.startsWith("-");
@@ -52,16 +57,16 @@ public final class IntervalText {
         if (numbers.find()) {
             throw invalid(literal);
         }
-        return exact(literal, negative ? total.negate() : total);
+        return toLongExact(literal, negative ? total.negate() : total);
     }
 
-    /** Whether a text without a qualifier counts in years and months. */
+    /** Returns whether the first named unit is years or months. */
     private static boolean isYearMonth(String text) {
         Matcher parts = AMOUNT_AND_UNIT.matcher(text);
         return parts.find() && fieldOf(parts.group(2)) <= IntervalField.MONTH.ordinal();
     }
 
-    /** Months, or microseconds, of a text that names its units. */
+    /** Parses the form with named units. Year-month and day-time units cannot be mixed. */
     private static long parseUnits(IntervalLiteral literal) {
         Matcher parts = AMOUNT_AND_UNIT.matcher(literal.text());
         boolean yearMonth = isYearMonth(literal.text());
@@ -78,7 +83,7 @@ public final class IntervalText {
         if (end == 0 || !literal.text().substring(end).isBlank()) {
             throw invalid(literal);
         }
-        return exact(literal, literal.negative() ? total.negate() : total);
+        return toLongExact(literal, literal.negative() ? total.negate() : total);
     }
 
     private static int fieldOf(String unit) {
@@ -97,7 +102,7 @@ public final class IntervalText {
                 : field == IntervalField.MONTH.ordinal() ? 1 : MICROS_PER_FIELD[field];
     }
 
-    private static long exact(IntervalLiteral literal, BigDecimal total) {
+    private static long toLongExact(IntervalLiteral literal, BigDecimal total) {
         try {
             return total.longValueExact();
         } catch (ArithmeticException e) {
@@ -106,11 +111,10 @@ public final class IntervalText {
     }
 
     private static TarnException invalid(IntervalLiteral literal) {
-        return new TarnException(
-                ErrorCode.INVALID_DATETIME,
-                "'" + literal.text()
-                        + "' is not an interval; write for example INTERVAL '3' DAY or INTERVAL '1-06' YEAR TO"
-                        + " MONTH (line " + literal.position().line() + ", column "
-                        + literal.position().column() + ")");
+        return errorAt(
+                        literal,
+                        ErrorCode.INVALID_DATETIME,
+                        "invalid input syntax for type interval: \"" + literal.text() + "\"")
+                .withHint("Use a form such as INTERVAL '3' DAY or INTERVAL '1-06' YEAR TO MONTH.");
     }
 }

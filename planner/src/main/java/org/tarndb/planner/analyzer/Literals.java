@@ -9,14 +9,20 @@ import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** Constants as SQL writes them, typed. */
+/** Conversion of syntax-tree literals to typed constants. */
 public final class Literals {
-    /** Of a literal, which has as many digits as are written. */
+    /** The type of TIME literals. It has the maximum precision so that no digits are lost. */
     public static final SqlType TIME = new SqlType(TypeKind.TIME, SqlType.MAX_TIME_PRECISION, 0);
+
+    private static final Pattern PLAIN_TIMESTAMP =
+            Pattern.compile("\\d{4}-\\d{2}-\\d{2} \\d{2}:\\d{2}:\\d{2}(\\.\\d{1,6})?");
 
     private Literals() {}
 
-    /** The constant; null for an interval, and for text that is no date or time: the query planner says what is wrong. */
+    /**
+     * Returns the typed constant, or null if the Calcite planner must handle the literal. That applies to intervals,
+     * values with a time zone and invalid values.
+     */
     public static @Nullable Literal bind(org.tarndb.parser.ast.Literal node) {
         if (node instanceof org.tarndb.parser.ast.Literal.NullLiteral) {
             return Literal.ofNull(SqlType.NULL);
@@ -42,7 +48,7 @@ public final class Literals {
         return null;
     }
 
-    /** The constant with a minus sign before it; null for what is no number. */
+    /** Returns the negated constant, or null if the literal is not a number. */
     static @Nullable Literal negated(org.tarndb.parser.ast.Literal node) {
         if (node instanceof org.tarndb.parser.ast.Literal.ExactNumber literal) {
             return exact(literal.value().negate());
@@ -53,7 +59,9 @@ public final class Literals {
         return null;
     }
 
-    /** INTEGER or BIGINT where it fits, else a DECIMAL of just as many digits; null when no DECIMAL has so many. */
+    /**
+     * Chooses the narrowest of INTEGER, BIGINT and DECIMAL. Returns null if the value exceeds the maximum precision.
+     */
     private static @Nullable Literal exact(BigDecimal value) {
         int scale = Math.max(0, value.scale());
         if (scale == 0 && value.precision() - value.scale() <= 19) {
@@ -61,7 +69,7 @@ public final class Literals {
                 long number = value.longValueExact();
                 return new Literal(number == (int) number ? SqlType.INTEGER : SqlType.BIGINT, number);
             } catch (ArithmeticException e) {
-                // Beyond BIGINT: a DECIMAL, below.
+                // Too large for BIGINT.
                 return decimal(value, scale);
             }
         }
@@ -81,7 +89,7 @@ public final class Literals {
             case TIME -> TIME;
             case TIMESTAMP -> SqlType.TIMESTAMP;
         };
-        // A zone may be written in the text, which changes the type.
+        // A time zone inside the string would change the type, so accept only the plain format.
         if (node.withTimeZone()
                 || (type == SqlType.TIMESTAMP
                         && !PLAIN_TIMESTAMP.matcher(node.text()).matches())) {
@@ -93,7 +101,4 @@ public final class Literals {
             return null;
         }
     }
-
-    private static final Pattern PLAIN_TIMESTAMP =
-            Pattern.compile("\\d{4}-\\d{2}-\\d{2} \\d{2}:\\d{2}:\\d{2}(\\.\\d{1,6})?");
 }

@@ -6,41 +6,39 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import org.tarndb.parser.ast.ColumnReference;
 import org.tarndb.parser.ast.Option;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 
 /**
- * Locations as statements write them. Options stand in WITH, or behind a question mark in the location itself, {@code
- * 's3://bucket/t?region=eu-west-1&path_style=true'}, percent-encoded as in a URL: the one way where a statement has no
- * place for WITH. Stateless, thread-safe.
+ * Parser for table snapshot locations and their options. Stateless and thread-safe.
+ *
+ * <p>Options come from a WITH clause or from a percent-encoded query string, as in
+ * {@code 's3://bucket/t?region=eu-west-1'}. The {@code snapshot()} table function supports only the query string.
  */
 public final class Locations {
     private Locations() {}
 
     /**
-     * The location, without its options in {@link SnapshotLocation#uri}.
+     * Parses a location. The query string is moved from the URI to the options.
      *
-     * @param written the text of the statement
-     * @throws TarnException INVALID_PARAMETER_VALUE for a text that is no location; SYNTAX_ERROR for an option given twice
+     * @throws TarnException INVALID_PARAMETER_VALUE if the location is malformed; SYNTAX_ERROR for a duplicate option
      */
-    public static SnapshotLocation of(String written, List<Option> with) {
-        int mark = written.indexOf('?');
-        String uri = mark < 0 ? written : written.substring(0, mark);
+    public static SnapshotLocation of(String location, List<Option> withClause) {
+        int queryStart = location.indexOf('?');
+        String uri = queryStart < 0 ? location : location.substring(0, queryStart);
         if (uri.isBlank()) {
-            throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    "a published table has a location, such as 's3://bucket/t' or 'file:///data/t'; this one is empty");
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "snapshot location must not be empty")
+                    .withHint("Specify a location such as 's3://bucket/t' or 'file:///data/t'.");
         }
         Map<String, String> options = new TreeMap<>();
-        if (mark >= 0) {
-            addQuery(written.substring(mark + 1), uri, options);
+        if (queryStart >= 0) {
+            addQuery(location.substring(queryStart + 1), uri, options);
         }
-        DoubledOptions.refuse(with);
-        for (Option option : with) {
-            addWritten(option, options);
+        DoubledOptions.refuse(withClause);
+        for (Option option : withClause) {
+            addOption(option, options);
         }
         return new SnapshotLocation(uri, options);
     }
@@ -50,43 +48,38 @@ public final class Locations {
             int equals = part.indexOf('=');
             if (equals <= 0) {
                 throw new TarnException(
-                        ErrorCode.INVALID_PARAMETER_VALUE,
-                        "behind the question mark of the location " + uri + " stand options, name=value, with & between"
-                                + " them; one of them has no name or no value");
+                                ErrorCode.INVALID_PARAMETER_VALUE, "invalid query string in location \"" + uri + "\"")
+                        .withHint("Write options as name=value, separated by \"&\".");
             }
-            add(decoded(part.substring(0, equals), uri), decoded(part.substring(equals + 1), uri), options);
+            add(decode(part.substring(0, equals), uri), decode(part.substring(equals + 1), uri), options);
         }
     }
 
-    /** What is not understood is not shown: it may be part of a secret. */
-    private static String decoded(String text, String uri) {
+    /** Percent-decodes a string. The error message omits the string because it may contain a secret. */
+    private static String decode(String text, String uri) {
         try {
             return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
             throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    "an option behind the question mark of the location " + uri
-                            + " is not percent-encoded; write %25 for a percent sign, %26 for an ampersand",
-                    e);
+                            ErrorCode.INVALID_PARAMETER_VALUE,
+                            "invalid percent-encoding in query string of location \"" + uri + "\"",
+                            e)
+                    .withHint("Write %25 for a percent sign and %26 for an ampersand.");
         }
     }
 
-    /** Bare words are names of choices, and so in lower case as the options' own names; DEFAULT leaves the option out. */
-    private static void addWritten(Option option, Map<String, String> options) {
+    private static void addOption(Option option, Map<String, String> options) {
         String name = option.name().text();
         String value = SettingText.of(name, option.value());
-        if (value == null) {
-            return;
+        if (value != null) { // DEFAULT omits the option.
+            add(name, value, options);
         }
-        boolean bare = option.value() instanceof ColumnReference word
-                && word.name().parts().stream().noneMatch(part -> part.quoted());
-        add(name, bare ? value.toLowerCase(Locale.ROOT) : value, options);
     }
 
     private static void add(String name, String value, Map<String, String> options) {
         String lower = name.toLowerCase(Locale.ROOT);
         if (options.putIfAbsent(lower, value) != null) {
-            throw DoubledOptions.twice(lower, " for the location");
+            throw DoubledOptions.twice(lower);
         }
     }
 }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.analyzer;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
@@ -9,100 +11,99 @@ import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Names of tables and indexes as statements write them. */
+/** Resolution of schema, table, index and column names against the catalog. */
 public final class ObjectNames {
     private ObjectNames() {}
 
     /**
-     * The full name.
+     * Returns the schema-qualified name without checking that the object exists.
      *
-     * @param schema where a name without a schema is looked up
-     * @throws TarnException INVALID_NAME for more than two parts
+     * @param schema the schema for unqualified names
+     * @throws TarnException INVALID_NAME if the name has more than two parts
      */
     public static TableName resolve(QualifiedName name, String schema) {
         if (name.isSimple()) {
             return new TableName(schema, name.last().text());
         }
         if (name.parts().size() != 2) {
-            throw new TarnException(
-                    ErrorCode.INVALID_NAME,
-                    name + " (at " + name.position() + ") has too many parts; write the name, or schema.name");
+            throw errorAt(name, ErrorCode.INVALID_NAME, "improper qualified name (too many dotted names): " + name);
         }
         return new TableName(name.parts().get(0).text(), name.last().text());
     }
 
-    /** The table of that name; null for a view of the system. Throws UNDEFINED_TABLE, UNDEFINED_SCHEMA. */
+    /** Looks up a table like {@link #require}, but returns null for a name in {@code information_schema}. */
     public static @Nullable TableDef find(QualifiedName name, String schema, Catalog catalog) {
         return resolve(name, schema).schema().equals(Catalog.INFORMATION_SCHEMA)
                 ? null
                 : require(name, schema, catalog);
     }
 
-    /** The column's ordinal; throws UNDEFINED_COLUMN. */
+    /**
+     * Returns the zero-based ordinal of a column.
+     *
+     * @throws TarnException UNDEFINED_COLUMN if the column does not exist
+     */
     public static int requireColumn(TableDef table, Identifier column) {
         int ordinal = table.ordinalOf(column.text());
         if (ordinal < 0) {
-            throw new TarnException(
+            throw errorAt(
+                    column,
                     ErrorCode.UNDEFINED_COLUMN,
-                    "the table " + table.name() + " has no column " + column + " (at " + column.position() + ")");
+                    "column \"" + column + "\" of table \"" + table.name() + "\" does not exist");
         }
         return ordinal;
     }
 
-    /** Throws UNDEFINED_TABLE, or UNDEFINED_SCHEMA when that is why. */
+    /**
+     * Looks up a table.
+     *
+     * @throws TarnException UNDEFINED_SCHEMA or UNDEFINED_TABLE if the schema or the table does not exist
+     */
     public static TableDef require(QualifiedName name, String schema, Catalog catalog) {
-        TableName full = resolve(name, schema);
-        TableDef table = catalog.table(full);
+        TableName qualified = resolve(name, schema);
+        TableDef table = catalog.table(qualified);
         if (table == null) {
-            requireSchema(full.schema(), catalog);
-            throw new TarnException(
-                    ErrorCode.UNDEFINED_TABLE, "there is no table " + full + " (at " + name.position() + ")");
+            requireSchema(qualified.schema(), catalog);
+            throw errorAt(name, ErrorCode.UNDEFINED_TABLE, "table \"" + name + "\" does not exist");
         }
         return table;
     }
 
     /**
-     * As {@link #require}, of a table whose indexes are to be changed.
+     * Looks up the target table of an index command like {@link #require}.
      *
-     * @throws TarnException also WRONG_OBJECT_TYPE for a view of the system
+     * @throws TarnException WRONG_OBJECT_TYPE if the name refers to a system view
      */
     public static TableDef requireIndexable(QualifiedName name, String schema, Catalog catalog) {
-        TableName full = resolve(name, schema);
-        if (full.schema().equals(Catalog.INFORMATION_SCHEMA)) {
-            throw new TarnException(
-                    ErrorCode.WRONG_OBJECT_TYPE,
-                    full + " (at " + name.position() + ") is in " + Catalog.INFORMATION_SCHEMA
-                            + ", whose views are made when they are read: they can't have indexes");
+        TableName qualified = resolve(name, schema);
+        if (qualified.schema().equals(Catalog.INFORMATION_SCHEMA)) {
+            throw errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "cannot index system view \"" + qualified + "\"");
         }
         return require(name, schema, catalog);
     }
 
-    /** What to say of a name that is none of an index. */
+    /** Creates the error for a name that does not refer to a secondary index. */
     public static TarnException noIndex(QualifiedName name, String schema, Catalog catalog) {
-        TableName full = resolve(name, schema);
-        String at = " (at " + name.position() + ")";
-        TableDef table = catalog.tableOfConstraint(full);
-        if (full.schema().equals(Catalog.INFORMATION_SCHEMA)) {
-            return new TarnException(
-                    ErrorCode.WRONG_OBJECT_TYPE,
-                    full + at + " is no index: what is in " + Catalog.INFORMATION_SCHEMA
-                            + " is made when it is read, and has none");
+        TableName qualified = resolve(name, schema);
+
+        TableDef table = catalog.tableOfConstraint(qualified);
+        if (qualified.schema().equals(Catalog.INFORMATION_SCHEMA)) {
+            return errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "\"" + qualified + "\" is not an index")
+                    .withDetail("System views have no indexes.");
         }
-        if (table != null && table.hasPrimaryKey() && table.primaryKeyName().equals(full.name())) {
-            return new TarnException(
-                    ErrorCode.WRONG_OBJECT_TYPE,
-                    full + at + " is the primary key of table " + table.name()
-                            + ", which has no entries beside the rows: they are kept in its order");
+        if (table != null && table.hasPrimaryKey() && table.primaryKeyName().equals(qualified.name())) {
+            return errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "\"" + qualified + "\" is not a secondary index")
+                    .withDetail("It is the primary key of table \"" + table.name()
+                            + "\", whose rows are stored in key order.");
         }
-        return new TarnException(ErrorCode.UNDEFINED_OBJECT, "there is no index " + full + at);
+        return errorAt(name, ErrorCode.UNDEFINED_OBJECT, "index \"" + name + "\" does not exist");
     }
 
-    /** Throws UNDEFINED_SCHEMA. */
+    /** Throws UNDEFINED_SCHEMA if the schema does not exist. */
     public static void requireSchema(String schema, Catalog catalog) {
         if (!catalog.schemas().contains(schema)) {
-            throw new TarnException(
-                    ErrorCode.UNDEFINED_SCHEMA,
-                    "there is no schema " + schema + "; the schemas are " + String.join(", ", catalog.schemas()));
+            throw new TarnException(ErrorCode.UNDEFINED_SCHEMA, "schema \"" + schema + "\" does not exist")
+                    .withHint("Available schemas: " + String.join(", ", catalog.schemas()) + ".");
         }
     }
 }

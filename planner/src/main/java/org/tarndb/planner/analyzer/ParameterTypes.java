@@ -6,19 +6,19 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** The types of a statement's parameters, as they are found one by one. Not thread-safe. */
+/** The parameter types that {@link SimpleBinder} infers for one statement. Not thread-safe. */
 public final class ParameterTypes {
-    private final List<@Nullable SqlType> known;
+    private final List<@Nullable SqlType> declared;
     private final List<@Nullable SqlType> types = new ArrayList<>();
 
-    /** @param known those that are known; null for one that is not, and the list may be short */
-    public ParameterTypes(List<@Nullable SqlType> known) {
-        this.known = known;
+    /** @param declared the types supplied by the caller, by parameter index; null or missing entries are inferred */
+    public ParameterTypes(List<@Nullable SqlType> declared) {
+        this.declared = declared;
     }
 
-    /** The type of a parameter: as known, else as where it stands says. */
+    /** Records and returns a parameter's type: the declared type if there is one, otherwise {@code expected}. */
     SqlType resolve(int index, SqlType expected) {
-        SqlType type = index < known.size() ? known.get(index) : null;
+        SqlType type = index < declared.size() ? declared.get(index) : null;
         type = type == null ? expected : type;
         set(index, type);
         return type;
@@ -32,8 +32,8 @@ public final class ParameterTypes {
     }
 
     /**
-     * The type of a parameter that stands where a value of a type is expected: the limits of that type do not bind it, so
-     * that what does not fit is seen, not cut.
+     * Returns the type for a parameter used where {@code type} is expected. Length and range limits are removed so that
+     * an oversized value is compared or rejected rather than silently truncated.
      */
     public static SqlType widened(SqlType type) {
         return switch (type.kind()) {
@@ -48,7 +48,7 @@ public final class ParameterTypes {
         };
     }
 
-    /** The type of each parameter. */
+    /** Returns the types by parameter index. A parameter without an inferred type is VARCHAR. */
     public List<SqlType> toList() {
         return types.stream().map(type -> type == null ? SqlType.VARCHAR : type).toList();
     }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.analyzer;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.ColumnReference;
 import org.tarndb.parser.ast.DefaultValue;
@@ -11,15 +13,15 @@ import org.tarndb.parser.ast.UnaryExpression;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** The value of a setting (of a session, a database or a table) as text. */
+/** Conversion of the value in a SET statement or an option list to a string. */
 public final class SettingText {
     private SettingText() {}
 
     /**
-     * The value as text; null for DEFAULT.
+     * Returns the value as a string, or null for DEFAULT.
      *
-     * @param name the setting's, for the message
-     * @throws TarnException INVALID_PARAMETER_VALUE when it is neither a word nor a literal
+     * @param name the setting's name for error messages
+     * @throws TarnException INVALID_PARAMETER_VALUE if the value is not an identifier or a literal
      */
     public static @Nullable String of(String name, Expression value) {
         if (value instanceof DefaultValue) {
@@ -43,13 +45,14 @@ public final class SettingText {
         if (value instanceof UnaryExpression unary && unary.operand() instanceof Literal.ExactNumber literal) {
             return unary.operator().symbol() + literal.value().toPlainString();
         }
-        throw new TarnException(
-                ErrorCode.INVALID_PARAMETER_VALUE,
-                "the value of " + name + " (at " + value.position() + ") must be a word, a number, a text, an"
-                        + " interval or DEFAULT");
+        throw errorAt(value, ErrorCode.INVALID_PARAMETER_VALUE, "invalid value for parameter \"" + name + "\"")
+                .withHint("Use an identifier, a number, a string, an interval or DEFAULT.");
     }
 
-    /** The text with the unit's name, where it does not say by its form what it counts. */
+    /**
+     * Rewrites an interval literal so that it can be parsed without its qualifier, such as {@code '1' HOUR} to {@code 1
+     * HOUR}.
+     */
     private static String interval(Literal.IntervalLiteral literal) {
         IntervalQualifier qualifier = literal.qualifier();
         String text = literal.text();

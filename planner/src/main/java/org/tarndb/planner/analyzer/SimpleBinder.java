@@ -27,20 +27,22 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
- * Binds the expressions of one statement over the columns of at most one table. Every method gives null for what is not
- * simple enough, wrong expressions included: the query planner then binds it, or says what is wrong. Not thread-safe.
+ * A binder that resolves names and types in simple expressions over at most one table, without using Calcite.
+ *
+ * <p>The methods return null for unsupported or invalid expressions. The caller then falls back to the Calcite planner,
+ * which either binds the expression or reports the error. Not thread-safe.
  */
 public final class SimpleBinder {
     private final @Nullable TableScope scope;
     private final ParameterTypes parameters;
 
-    /** @param scope null where no columns may be used */
+    /** @param scope the table whose columns are visible, or null if column references are not allowed */
     public SimpleBinder(@Nullable TableScope scope, ParameterTypes parameters) {
         this.scope = scope;
         this.parameters = parameters;
     }
 
-    /** The expression, which may be no bare parameter: nothing says its type. */
+    /** Binds an expression. Returns null for a bare parameter, because its type cannot be inferred. */
     public @Nullable Expr bind(Expression node) {
         if (node instanceof ColumnReference reference) {
             return scope == null ? null : scope.column(reference.name());
@@ -67,8 +69,8 @@ public final class SimpleBinder {
     }
 
     /**
-     * The value to be assigned to a column; a bare parameter takes the column's type, without its length, so that what is
-     * too long is found when it is assigned.
+     * Binds a value that is assigned to a column. A bare parameter gets the column's type without its limits, so the
+     * assignment can reject an oversized value.
      */
     public @Nullable Expr bindAssigned(Expression node, SqlType column) {
         return node instanceof Parameter parameter ? parameter(parameter, ParameterTypes.widened(column)) : bind(node);
@@ -77,8 +79,6 @@ public final class SimpleBinder {
     private Expr parameter(Parameter node, SqlType type) {
         return new ParameterRef(node.index(), parameters.resolve(node.index(), type));
     }
-
-    // --- values
 
     private @Nullable Expr arithmetic(BinaryExpression node) {
         Expr left = bind(node.left());
@@ -95,7 +95,10 @@ public final class SimpleBinder {
         return type == null ? null : Call.of(functionOf(node.operator()), type, left, right);
     }
 
-    /** Integers and doubles alone: the digits of a DECIMAL result are the query planner's affair. */
+    /**
+     * Returns the result type of integer or double arithmetic, or null for other types. Calcite derives DECIMAL
+     * precision.
+     */
     private static @Nullable SqlType arithmeticType(BinaryOperator operator, SqlType left, SqlType right) {
         TypeKind a = left.kind();
         TypeKind b = right.kind();
@@ -131,11 +134,11 @@ public final class SimpleBinder {
                 Expr operand = bind(node.operand());
                 yield operand != null && operand.type().kind().isNumeric() ? operand : null;
             }
-            case MINUS -> negated(node.operand());
+            case MINUS -> negate(node.operand());
         };
     }
 
-    private @Nullable Expr negated(Expression operand) {
+    private @Nullable Expr negate(Expression operand) {
         if (operand instanceof org.tarndb.parser.ast.Literal literal) {
             return Literals.negated(literal);
         }
@@ -170,9 +173,7 @@ public final class SimpleBinder {
         return operand == null ? null : new CastExpr(operand, type);
     }
 
-    // --- conditions
-
-    /** A BOOLEAN expression. */
+    /** Binds a BOOLEAN expression. */
     public @Nullable Expr condition(Expression node) {
         if (node instanceof Comparison comparison) {
             return comparison(functionOf(comparison), comparison.left(), comparison.right());
@@ -231,7 +232,7 @@ public final class SimpleBinder {
         return Call.of(function, SqlType.BOOLEAN, left, right);
     }
 
-    /** Types that can be compared as they are. */
+    /** Returns whether two types can be compared without a cast. */
     private static boolean areComparable(SqlType left, SqlType right) {
         TypeKind a = left.kind();
         TypeKind b = right.kind();

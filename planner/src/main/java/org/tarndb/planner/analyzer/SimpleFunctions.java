@@ -16,9 +16,11 @@ import org.tarndb.storage.type.SqlType;
 final class SimpleFunctions {
     private SimpleFunctions() {}
 
-    /** The call, or null when it is not one of them. */
+    /**
+     * Binds a call to one of the functions that are common in defaults and simple updates. Returns null for all others.
+     */
     static @Nullable Expr bind(FunctionCall node, SimpleBinder binder) {
-        if (!isPlain(node)) {
+        if (!isScalarCall(node)) {
             return null;
         }
         List<Expr> arguments = new ArrayList<>();
@@ -34,14 +36,14 @@ final class SimpleFunctions {
                 arguments.isEmpty() ? Call.of(Function.RANDOM_UUID, SqlType.UUID) : null;
             case "tarn_transaction_id" ->
                 arguments.isEmpty() ? Call.of(Function.TARN_TRANSACTION_ID, SqlType.VARCHAR) : null;
-            case "upper" -> ofText(Function.UPPER, arguments);
-            case "lower" -> ofText(Function.LOWER, arguments);
+            case "upper" -> textFunction(Function.UPPER, arguments);
+            case "lower" -> textFunction(Function.LOWER, arguments);
             case "coalesce" -> coalesce(arguments);
             default -> null;
         };
     }
 
-    private static boolean isPlain(FunctionCall node) {
+    private static boolean isScalarCall(FunctionCall node) {
         return node.name().isSimple()
                 && !node.star()
                 && !node.distinct()
@@ -51,18 +53,19 @@ final class SimpleFunctions {
                 && node.over() == null;
     }
 
-    private static @Nullable Expr ofText(Function function, List<Expr> arguments) {
+    private static @Nullable Expr textFunction(Function function, List<Expr> arguments) {
         boolean text = arguments.size() == 1 && arguments.get(0).type().kind().isCharacter();
         return text ? Call.of(function, SqlType.VARCHAR, arguments) : null;
     }
 
-    /** Of one type, so that nothing is to be decided about the type of the result. */
+    /** Binds COALESCE only if all arguments have the same type, so that no coercion is needed. */
     private static @Nullable Expr coalesce(List<Expr> arguments) {
         if (arguments.isEmpty()) {
             return null;
         }
         SqlType type = arguments.get(0).type();
-        boolean alike = arguments.stream().allMatch(argument -> argument.type().equals(type));
-        return alike ? new Coalesce(arguments, type) : null;
+        boolean sameType =
+                arguments.stream().allMatch(argument -> argument.type().equals(type));
+        return sameType ? new Coalesce(arguments, type) : null;
     }
 }

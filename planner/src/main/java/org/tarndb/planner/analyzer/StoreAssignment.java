@@ -5,16 +5,19 @@ import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** Which types may be assigned to a column of which (ISO/IEC 9075-2, subclause 9.2). */
+/** The type rules for assigning a value to a column (ISO/IEC 9075-2, subclause 9.2). */
 public final class StoreAssignment {
     private StoreAssignment() {}
 
-    /** Whether the value may be tried; it may still not fit. A parameter is converted from what it is given as. */
+    /**
+     * Returns whether an expression is assignable to a type. Parameters always are, because they are converted at
+     * execution.
+     */
     public static boolean isAllowed(Expr value, SqlType to) {
         return value instanceof ParameterRef || isAllowed(value.type(), to);
     }
 
-    /** Whether values of the type may be tried. */
+    /** Returns whether one type is assignable to another. An individual value may still be out of range. */
     public static boolean isAllowed(SqlType from, SqlType to) {
         TypeKind a = from.kind();
         TypeKind b = to.kind();

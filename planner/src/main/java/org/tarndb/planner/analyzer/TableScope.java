@@ -11,15 +11,15 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 
 /**
- * The columns of one table by name, and which of them a statement uses: a scan gives those alone, in the order of their
- * first use. Not thread-safe.
+ * The name scope of a single table. It also tracks the referenced columns, so that the scan produces only those, in
+ * order of first use. Not thread-safe.
  */
 public final class TableScope {
     private final TableDef table;
     private final @Nullable Identifier alias;
     private final List<Integer> used = new ArrayList<>();
 
-    /** @param alias the name the table goes by; its own when null */
+    /** @param alias the table's alias in the statement, or null if it has none */
     public TableScope(TableDef table, @Nullable Identifier alias) {
         this.table = table;
         this.alias = alias;
@@ -29,33 +29,36 @@ public final class TableScope {
         return table;
     }
 
-    /** Ordinals of the columns that the scan gives, in the order of its output. */
+    /** Returns the ordinals of the referenced columns in scan output order. */
     public List<Integer> used() {
         return used;
     }
 
-    /** Puts a column in the scan's output, if need be. */
+    /**
+     * Adds a column to the scan output if it is absent, and returns a reference to it. Negative ordinals denote the
+     * pseudo-columns for the row key and the encoded row.
+     */
     public ColumnRef use(int ordinal) {
-        int place = used.indexOf(ordinal);
-        if (place < 0) {
-            place = used.size();
+        int outputIndex = used.indexOf(ordinal);
+        if (outputIndex < 0) {
+            outputIndex = used.size();
             used.add(ordinal);
         }
         if (ordinal < 0) {
-            return new ColumnRef(place, org.tarndb.storage.type.SqlType.VARBINARY, false);
+            return new ColumnRef(outputIndex, org.tarndb.storage.type.SqlType.VARBINARY, false);
         }
         ColumnDef column = table.columns().get(ordinal);
-        return new ColumnRef(place, column.type(), column.nullable());
+        return new ColumnRef(outputIndex, column.type(), column.nullable());
     }
 
-    /** The column of that name; null when there is none, or it is not certain to be meant. */
+    /** Returns a reference to the named column, or null if the name does not resolve to this table. */
     @Nullable
     Expr column(QualifiedName name) {
         int ordinal = ordinal(name);
         return ordinal < 0 ? null : use(ordinal);
     }
 
-    /** The ordinal of the column of that name, or -1. */
+    /** Returns the ordinal of the named column, or -1 if the name does not resolve to this table. */
     public int ordinal(QualifiedName name) {
         QualifiedName qualifier = name.qualifier();
         if (qualifier != null && !isThisTable(qualifier)) {
@@ -64,7 +67,7 @@ public final class TableScope {
         return table.ordinalOf(name.last().text());
     }
 
-    /** Whether a qualifier names this table. */
+    /** Returns whether a column qualifier refers to this table. An alias hides the table's own name. */
     public boolean isThisTable(QualifiedName qualifier) {
         if (alias != null) {
             return qualifier.isSimple() && qualifier.last().text().equals(alias.text());

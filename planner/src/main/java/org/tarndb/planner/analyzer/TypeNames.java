@@ -1,23 +1,25 @@
 package org.tarndb.planner.analyzer;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.IntervalField;
 import org.tarndb.parser.ast.IntervalQualifier;
-import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.TypeName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** Types as SQL writes them (ISO/IEC 9075-2, subclause 6.1), with their limits checked. */
+/** Conversion of syntax-tree type names to SQL types (ISO/IEC 9075-2, subclause 6.1). */
 public final class TypeNames {
     private TypeNames() {}
 
     /**
-     * The type of this name.
+     * Returns the named type, applying the default length, precision and scale.
      *
-     * @throws TarnException INVALID_DEFINITION for parameters out of range, FEATURE_NOT_SUPPORTED
+     * @throws TarnException INVALID_DEFINITION if a type argument is out of range; FEATURE_NOT_SUPPORTED for TIME WITH
+     *     TIME ZONE
      */
     public static SqlType toSqlType(TypeName name) {
         return switch (name.kind()) {
@@ -42,59 +44,51 @@ public final class TypeNames {
     }
 
     private static SqlType decimal(TypeName name) {
-        Integer given = name.precision();
-        int precision = given == null ? SqlType.DEFAULT_DECIMAL_PRECISION : given;
+        Integer declared = name.precision();
+        int precision = declared == null ? SqlType.DEFAULT_DECIMAL_PRECISION : declared;
         int scale = name.scale() == null ? 0 : name.scale();
         if (precision < 1 || precision > SqlType.MAX_DECIMAL_PRECISION) {
             throw invalid(
-                    "the precision of DECIMAL is 1 to " + SqlType.MAX_DECIMAL_PRECISION + ", not " + precision,
-                    name.position());
+                    "DECIMAL precision " + precision + " must be between 1 and " + SqlType.MAX_DECIMAL_PRECISION, name);
         }
         if (scale < 0 || scale > precision) {
-            throw invalid(
-                    "the scale of DECIMAL(" + precision + ", " + scale + ") is not between 0 and its precision",
-                    name.position());
+            throw invalid("DECIMAL scale " + scale + " must be between 0 and precision " + precision, name);
         }
         return SqlType.decimal(precision, scale);
     }
 
-    private static int length(TypeName name, int otherwise) {
+    private static int length(TypeName name, int defaultValue) {
         Integer length = name.precision();
         if (length == null) {
-            return otherwise;
+            return defaultValue;
         }
         if (length < 1 || length > SqlType.MAX_LENGTH) {
-            throw invalid(
-                    "the length of " + name.kind() + " is 1 to " + SqlType.MAX_LENGTH + ", not " + length,
-                    name.position());
+            throw invalid(name.kind() + " length " + length + " must be between 1 and " + SqlType.MAX_LENGTH, name);
         }
         return length;
     }
 
     private static SqlType time(TypeName name) {
         if (name.withTimeZone()) {
-            throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED,
-                    "TIME WITH TIME ZONE (at " + name.position()
-                            + ") is not supported; use TIME, or TIMESTAMP WITH TIME ZONE");
+            throw errorAt(name, ErrorCode.FEATURE_NOT_SUPPORTED, "TIME WITH TIME ZONE is not supported")
+                    .withHint("Use TIME or TIMESTAMP WITH TIME ZONE.");
         }
-        return new SqlType(TypeKind.TIME, fraction(name, 0, SqlType.MAX_TIME_PRECISION), 0);
+        return new SqlType(TypeKind.TIME, fractionalPrecision(name, 0, SqlType.MAX_TIME_PRECISION), 0);
     }
 
     private static SqlType timestamp(TypeName name) {
         TypeKind kind = name.withTimeZone() ? TypeKind.TIMESTAMP_WITH_TIME_ZONE : TypeKind.TIMESTAMP;
-        return new SqlType(kind, fraction(name, SqlType.TIMESTAMP.precision(), SqlType.MAX_TIMESTAMP_PRECISION), 0);
+        return new SqlType(
+                kind, fractionalPrecision(name, SqlType.TIMESTAMP.precision(), SqlType.MAX_TIMESTAMP_PRECISION), 0);
     }
 
-    private static int fraction(TypeName name, int otherwise, int max) {
+    private static int fractionalPrecision(TypeName name, int defaultValue, int max) {
         Integer digits = name.precision();
         if (digits == null) {
-            return otherwise;
+            return defaultValue;
         }
         if (digits < 0 || digits > max) {
-            throw invalid(
-                    "the precision of " + name.kind() + " is 0 to " + max + " digits of a second, not " + digits,
-                    name.position());
+            throw invalid(name.kind() + " precision " + digits + " must be between 0 and " + max, name);
         }
         return digits;
     }
@@ -107,7 +101,7 @@ public final class TypeNames {
         return yearMonth ? SqlType.INTERVAL_YEAR_MONTH : SqlType.INTERVAL_DAY_TIME;
     }
 
-    private static TarnException invalid(String problem, Position position) {
-        return new TarnException(ErrorCode.INVALID_DEFINITION, problem + " (at " + position + ")");
+    private static TarnException invalid(String message, TypeName name) {
+        return errorAt(name, ErrorCode.INVALID_DEFINITION, message);
     }
 }

@@ -4,15 +4,18 @@ import org.tarndb.parser.ast.Node;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Errors for what the grammar knows and this release does not do. */
+/** Factories for errors that point to a position in the statement text. */
 public final class Unsupported {
     private Unsupported() {}
 
-    /** @param feature as SQL writes it */
-    public static TarnException feature(String feature, Node where) {
-        return new TarnException(
-                ErrorCode.FEATURE_NOT_SUPPORTED,
-                feature + " is not supported (line " + where.position().line() + ", column "
-                        + where.position().column() + ")");
+    /** Creates an error at the position of a syntax-tree node. */
+    public static TarnException errorAt(Node node, ErrorCode code, String message) {
+        return new TarnException(code, message)
+                .withPosition(node.position().line(), node.position().column());
+    }
+
+    /** Creates the error for syntax that the parser accepts but the engine does not implement. */
+    public static TarnException feature(String feature, Node node) {
+        return errorAt(node, ErrorCode.FEATURE_NOT_SUPPORTED, feature + " is not supported");
     }
 }

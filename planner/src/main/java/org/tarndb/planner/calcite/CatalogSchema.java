@@ -16,14 +16,14 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 
-/** The schemas of a catalog as Calcite sees them. Immutable. */
+/** An adapter that exposes a catalog as a tree of Calcite schemas. Immutable. */
 public final class CatalogSchema {
-    /** The schema whose sub-schemas hold the tables as targets of UPDATE and DELETE: see {@link CatalogTable}. */
+    /** The hidden schema that exposes tables as targets of UPDATE and DELETE. See {@link CatalogTable}. */
     private static final String TARGETS = "\u0000targets";
-    /** With its number, the schema whose sub-schemas hold the tables of an earlier version. */
+    /** The name prefix of the hidden schemas that expose historical versions. */
     private static final String AS_OF = "\u0000asof";
 
-    /** The schema of the published tables of one statement, which are numbered. */
+    /** The hidden schema that exposes the table snapshots of one statement, named by their list index. */
     private static final String SNAPSHOTS = "\u0000snapshots";
 
     private final Catalog catalog;
@@ -46,7 +46,7 @@ public final class CatalogSchema {
         schemas.put(Catalog.INFORMATION_SCHEMA, new Tables(new LinkedHashMap<>(informationSchema.byName())));
         schemas.put(TARGETS, new Schemas(schemas(catalog, true, null)));
         for (int i = 0; i < versions.size(); i++) {
-            schemas.put(AS_OF + i, earlier(versions.get(i)));
+            schemas.put(AS_OF + i, historicalSchema(versions.get(i)));
         }
         Map<String, Table> published = new LinkedHashMap<>();
         for (int i = 0; i < snapshots.size(); i++) {
@@ -56,7 +56,7 @@ public final class CatalogSchema {
         this.root = CalciteSchema.createRootSchema(false, false, "", new Schemas(schemas));
     }
 
-    private Schema earlier(AsOfVersion version) {
+    private Schema historicalSchema(AsOfVersion version) {
         Map<String, Schema> schemas = schemas(version.view().catalog(), false, version);
         Map<String, Table> views = new LinkedHashMap<>();
         informationSchema.byName().forEach((name, table) -> views.put(name, table.asOf(version)));
@@ -64,7 +64,10 @@ public final class CatalogSchema {
         return new Schemas(schemas);
     }
 
-    /** This schema, the tables of earlier versions under {@link #asOfPath}, and published tables under {@link #snapshotPath}. */
+    /**
+     * Returns a schema that also contains historical versions under {@link #asOfPath} and table snapshots under
+     * {@link #snapshotPath}.
+     */
     public CatalogSchema with(List<AsOfVersion> versions, List<SnapshotRelation> snapshots) {
         return versions.isEmpty() && snapshots.isEmpty()
                 ? this
@@ -72,26 +75,26 @@ public final class CatalogSchema {
     }
 
     /**
-     * The path under which a published table is found.
+     * Returns the Calcite path of a table snapshot.
      *
-     * @param place in the list given to {@link #with}
+     * @param index the snapshot's index in the list passed to {@link #with}
      */
-    public static List<String> snapshotPath(int place) {
-        return List.of(SNAPSHOTS, Integer.toString(place));
+    public static List<String> snapshotPath(int index) {
+        return List.of(SNAPSHOTS, Integer.toString(index));
     }
 
-    /** Whether a schema is that of published tables: they have no name. */
+    /** Returns whether a name is that of the hidden schema for table snapshots. */
     public static boolean isOfSnapshots(String schema) {
         return schema.equals(SNAPSHOTS);
     }
 
     /**
-     * The path under which a table of an earlier version is found.
+     * Returns the Calcite path of a table in a historical version.
      *
-     * @param place of the version in the list given to {@link #with}
+     * @param index the version's index in the list passed to {@link #with}
      */
-    public static List<String> asOfPath(int place, TableName table) {
-        return List.of(AS_OF + place, table.schema(), table.name());
+    public static List<String> asOfPath(int index, TableName table) {
+        return List.of(AS_OF + index, table.schema(), table.name());
     }
 
     private static Map<String, Schema> schemas(Catalog catalog, boolean targets, @Nullable AsOfVersion asOf) {
@@ -114,7 +117,7 @@ public final class CatalogSchema {
         return root;
     }
 
-    /** The path under which a table is the target of an UPDATE or DELETE. */
+    /** Returns the Calcite path of a table as the target of UPDATE or DELETE. */
     public static List<String> targetPath(TableDef table) {
         return List.of(TARGETS, table.name().schema(), table.name().name());
     }

@@ -16,7 +16,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.recovery.BackupResult;
 
-/** BACKUP TO: copies the newest confirmed version to a directory; a row that says where and what. */
+/** Copies the latest confirmed version to a directory and returns one summary row. */
 record BackupPlan(Backup node) implements CommandPlan {
     private static final List<ResultColumn> COLUMNS =
             List.of(ListRows.text("directory"), ListRows.number("csn"), ListRows.number("bytes"));
@@ -41,14 +41,14 @@ record BackupPlan(Backup node) implements CommandPlan {
 
     private Path directory() {
         if (node.directory().isBlank()) {
-            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "BACKUP TO names no directory");
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "backup directory must not be empty");
         }
         try {
             return UserPath.of(node.directory());
         } catch (InvalidPathException e) {
             throw new TarnException(
                     ErrorCode.INVALID_PARAMETER_VALUE,
-                    "the path '" + node.directory() + "' of BACKUP TO is not valid: " + e.getReason(),
+                    "invalid backup directory \"" + node.directory() + "\": " + e.getReason(),
                     e);
         }
     }

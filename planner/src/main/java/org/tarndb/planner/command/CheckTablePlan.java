@@ -24,8 +24,8 @@ import org.tarndb.txn.view.TableView;
 import org.tarndb.txn.view.VersionReadView;
 
 /**
- * CHECK TABLE: verifies the newest confirmed version; a row for the table's rows, for each of its indexes, its foreign keys
- * and its CHECK constraints.
+ * Verifies the latest confirmed version of a table. Returns one row for the table data and one for each index, foreign
+ * key and check constraint.
  */
 record CheckTablePlan(CheckTable node, String schema) implements CommandPlan {
     private static final List<ResultColumn> COLUMNS = List.of(
@@ -50,30 +50,32 @@ record CheckTablePlan(CheckTable node, String schema) implements CommandPlan {
             rows.add(new @Nullable Object[] {result.status(), result.object(), result.entries(), result.detail()});
         }
         for (CheckDef check : table.checks()) {
-            rows.add(checked(version, table, check, session.cancellation()));
+            rows.add(verifyCheckConstraint(version, table, check, session.cancellation()));
         }
         return new ListRows(COLUMNS, rows);
     }
 
-    private static @Nullable Object[] checked(
+    private static @Nullable Object[] verifyCheckConstraint(
             DatabaseVersion version, TableDef table, CheckDef check, Cancellation cancellation) {
         CheckCondition condition = CheckCondition.compile(new SqlParser().parseExpression(check.sql()), table);
         TableView view = VersionReadView.of(version).table(table);
         RowCursor rows = view.scan(KeyRange.all(), false);
-        String first = null;
-        long faults = 0;
+        String firstViolation = null;
+        long violations = 0;
         while (rows.next()) {
             cancellation.throwIfCancelled();
             if (!condition.holdsFor(table.layout(), rows.row())) {
-                faults++;
-                first = first == null ? "it is false for the row " + table.describeKey(rows.key()) : first;
+                violations++;
+                firstViolation = firstViolation == null
+                        ? "constraint is violated by row " + table.describeKey(rows.key())
+                        : firstViolation;
             }
         }
         return new @Nullable Object[] {
-            first == null ? CheckResult.OK : first,
+            firstViolation == null ? CheckResult.OK : firstViolation,
             check.name(),
             view.count(),
-            "check" + (faults == 0 ? "" : "; " + faults + " faults")
+            "check" + (violations == 0 ? "" : "; " + violations + " violations")
         };
     }
 }

@@ -20,15 +20,15 @@ import org.tarndb.parser.ast.Statement;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 
-/** Turns the statements of this package into plans. Stateless, thread-safe. */
+/** Planner for transaction control, session and maintenance statements. Stateless and thread-safe. */
 public final class CommandPlanner {
     private CommandPlanner() {}
 
     /**
-     * The plan of a command, EXPLAIN excepted.
+     * Plans a utility statement other than EXPLAIN.
      *
-     * @param schema where unqualified names are looked up
-     * @return null for other statements
+     * @param schema the schema for unqualified names
+     * @return the plan, or null for any other kind of statement
      */
     public static @Nullable CommandPlan plan(Statement statement, String schema) {
         if (statement instanceof CheckTable node) {
@@ -56,10 +56,10 @@ public final class CommandPlanner {
             return Action.of(
                     "SET SCHEMA", session -> session.setSchema(node.name().text()));
         }
-        return transaction(statement);
+        return planTransactionControl(statement);
     }
 
-    private static @Nullable CommandPlan transaction(Statement statement) {
+    private static @Nullable CommandPlan planTransactionControl(Statement statement) {
         if (statement instanceof StartTransaction node) {
             return Action.of("START TRANSACTION", session -> session.begin(node.modes()));
         }

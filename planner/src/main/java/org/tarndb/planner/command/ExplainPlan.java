@@ -15,13 +15,13 @@ import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * EXPLAIN: shows a statement's plan, a row for each line. It has the statement's parameters, so that the plan can be seen
- * for values of the types they have; it does not read them.
+ * The plan for EXPLAIN, which returns one row per line of plan text. It accepts the parameters of the explained
+ * statement because their types affect the plan, but it does not require values for them.
  */
 public record ExplainPlan(StatementPlan explained) implements CommandPlan {
     private static final List<ResultColumn> COLUMNS = List.of(ListRows.text("plan"));
 
-    /** Throws FEATURE_NOT_SUPPORTED. */
+    /** Throws FEATURE_NOT_SUPPORTED for EXPLAIN ANALYZE. */
     public static void requireSupported(Explain node) {
         if (node.analyze()) {
             throw Unsupported.feature("EXPLAIN ANALYZE", node);

@@ -1,5 +1,7 @@
 package org.tarndb.planner.command;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +16,8 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 
-/** SET CONSTRAINTS: for the rest of the transaction. */
+/** Sets when deferrable constraints are checked for the rest of the transaction. */
 record SetConstraintsPlan(SetConstraints node, String schema) implements CommandPlan {
     @Override
     public String command() {
@@ -40,20 +41,19 @@ record SetConstraintsPlan(SetConstraints node, String schema) implements Command
         return keys;
     }
 
-    private ForeignKeyDef key(TableName name, QualifiedName written, Catalog catalog) {
+    private ForeignKeyDef key(TableName name, QualifiedName nameNode, Catalog catalog) {
         TableDef table = catalog.tableOfConstraint(name);
         if (table == null) {
-            throw new TarnException(
-                    ErrorCode.UNDEFINED_OBJECT, "there is no constraint " + name + " (at " + written.position() + ")");
+            throw errorAt(nameNode, ErrorCode.UNDEFINED_OBJECT, "constraint \"" + nameNode + "\" does not exist");
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (key.name().equals(name.name()) && key.deferrable()) {
                 return key;
             }
         }
-        throw new TarnException(
+        throw errorAt(
+                nameNode,
                 ErrorCode.WRONG_OBJECT_TYPE,
-                "constraint " + name + " of table " + table.name() + " is not DEFERRABLE (at " + written.position()
-                        + ")");
+                "constraint \"" + name.name() + "\" of table \"" + table.name() + "\" is not deferrable");
     }
 }

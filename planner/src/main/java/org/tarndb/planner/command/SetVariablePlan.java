@@ -7,7 +7,6 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 
-/** SET of a session variable. */
 record SetVariablePlan(SetVariable node) implements CommandPlan {
     @Override
     public String command() {

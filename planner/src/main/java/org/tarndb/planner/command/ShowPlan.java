@@ -1,5 +1,7 @@
 package org.tarndb.planner.command;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,9 +12,8 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 
-/** SHOW: one session variable, or ALL of them. */
+/** Returns the value of one session variable, or the names and values of all variables. */
 record ShowPlan(ShowVariable node) implements CommandPlan {
     @Override
     public List<ResultColumn> columns() {
@@ -37,10 +38,8 @@ record ShowPlan(ShowVariable node) implements CommandPlan {
         }
         String value = session.variable(name);
         if (value == null) {
-            throw new TarnException(
-                    ErrorCode.UNDEFINED_OBJECT,
-                    "there is no session variable " + name + " (at " + node.position() + "); there are "
-                            + String.join(", ", session.variables()));
+            throw errorAt(node, ErrorCode.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"")
+                    .withHint("Available parameters: " + String.join(", ", session.variables()) + ".");
         }
         rows.add(new @Nullable Object[] {value});
         return new ListRows(columns(), rows);

@@ -12,20 +12,19 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * A CHECK condition, compiled over the columns that it uses. Immutable, thread-safe.
+ * A compiled CHECK condition. Immutable and thread-safe.
  *
- * @param holds TRUE where the condition is not FALSE
+ * @param holds evaluates {@code condition IS NOT FALSE}
  */
 public record CheckCondition(CompiledRow holds) {
     /**
-     * Compiles a condition. A simple one is bound by hand, so that it loads no class of the query planner.
+     * Compiles a condition over the columns of a table. Simple conditions are compiled without loading Calcite.
      *
-     * @param table whose columns it may use
-     * @throws TarnException INVALID_DEFINITION for a sub-query, an aggregate, a parameter, or a function that does not always
-     *     give the same; the errors of a wrong expression
+     * @throws TarnException if the expression is invalid; INVALID_DEFINITION if it contains a subquery, an aggregate, a
+     *     parameter or a nondeterministic function
      */
     public static CheckCondition compile(Expression node, TableDef table) {
-        RowBinder binder = new RowBinder(table, "the CHECK condition");
+        RowBinder binder = new RowBinder(table, "check constraint");
         RowBound simple = binder.simpleCondition(node);
         RowBound holds = simple != null
                 ? new RowBound(Call.of(Function.IS_NOT_FALSE, SqlType.BOOLEAN, simple.expr()), simple.columns())
@@ -33,12 +32,12 @@ public record CheckCondition(CompiledRow holds) {
         return new CheckCondition(holds.compile());
     }
 
-    /** Ordinals of the columns that it reads. */
+    /** Returns the ordinals of the referenced columns. */
     public List<Integer> columns() {
         return holds.columns();
     }
 
-    /** Whether the row satisfies the condition, or it is unknown. */
+    /** Returns whether the condition is true or unknown for a row. */
     public boolean holdsFor(RowLayout layout, byte[] row) {
         return Boolean.TRUE.equals(holds.evaluate(layout, row));
     }

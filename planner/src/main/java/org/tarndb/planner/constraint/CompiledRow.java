@@ -16,14 +16,13 @@ import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowReader;
 import org.tarndb.storage.type.SqlType;
 
-/** An expression over the columns of one row, compiled: evaluated on vectors of one position. Immutable, thread-safe. */
+/** A compiled expression over one table row, evaluated as a batch of size one. Immutable and thread-safe. */
 public final class CompiledRow implements RowExpression {
     private final RowBound bound;
     private final CompiledExpr compiled;
     private final int[] columns;
     private final boolean isColumn;
 
-    /** @param compiled from the bound expression */
     CompiledRow(RowBound bound, CompiledExpr compiled) {
         this.bound = bound;
         this.compiled = compiled;
@@ -31,12 +30,12 @@ public final class CompiledRow implements RowExpression {
         this.isColumn = bound.expr() instanceof ColumnRef;
     }
 
-    /** The expression over the table's columns by their ordinals, all of them nullable. */
+    /** Returns the expression with its column references expressed as table ordinals. */
     public Expr expr() {
         return bound.overTable();
     }
 
-    /** The same for a table that has the columns at other ordinals. */
+    /** Returns a copy that reads its input columns from other ordinals and shares the compiled code. */
     CompiledRow at(List<Integer> ordinals) {
         return new CompiledRow(new RowBound(bound.expr(), ordinals), compiled);
     }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.constraint;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Expression;
@@ -34,53 +36,59 @@ import org.tarndb.txn.view.DeltaIndexes;
 import org.tarndb.txn.view.VersionReadView;
 
 /**
- * Binds an expression that may use the columns of one row and nothing else, so that it always gives the same for a row. A
- * simple one is bound by hand, so that it loads no class of the query planner. Used by one thread.
+ * A binder for deterministic expressions over a single row: check constraints, index keys and index predicates. Simple
+ * expressions are bound without loading Calcite. Not thread-safe.
  */
 public final class RowBinder {
-    private static final String MORE_THAN_A_ROW =
-            "uses more than the columns of its row: no sub-query, aggregate or parameter may stand there";
+    private static final String UNSUPPORTED_CONSTRUCT = "cannot contain subqueries, aggregates or parameters";
 
     private final TableDef table;
-    private final String what;
+    private final String description;
 
     /**
-     * A binder.
-     *
-     * @param table whose columns may be used
-     * @param what is bound, for messages: "the CHECK condition"
+     * @param table the table whose columns are visible
+     * @param description the role of the expression in error messages, such as "check constraint"
      */
-    public RowBinder(TableDef table, String what) {
+    public RowBinder(TableDef table, String description) {
         this.table = table;
-        this.what = what;
+        this.description = description;
     }
 
     /**
-     * An expression.
+     * Binds an expression.
      *
-     * @throws TarnException INVALID_DEFINITION for a sub-query, an aggregate, a parameter, or a function that does not always
-     *     give the same; DATATYPE_MISMATCH for a bare NULL; the errors of a wrong expression
+     * @throws TarnException if the expression is invalid; INVALID_DEFINITION if it contains a subquery, an aggregate, a
+     *     parameter or a nondeterministic function; DATATYPE_MISMATCH for an untyped NULL
      */
     public RowBound bind(Expression node) {
         RowBound simple = simple(node, false);
         RowBound bound = simple != null ? simple : planned(node);
         if (bound.expr().type().kind() == TypeKind.NULL) {
-            throw wrongType(node, "has no type; write CAST(... AS type)");
+            throw wrongType(node, "has no data type").withHint("Add an explicit cast.");
         }
         return bound;
     }
 
-    /** A condition, as {@link #bind}. Throws DATATYPE_MISMATCH for an expression of another type than BOOLEAN. */
+    /**
+     * Binds a condition like {@link #bind}.
+     *
+     * @throws TarnException DATATYPE_MISMATCH if the expression is not BOOLEAN
+     */
     public RowBound bindCondition(Expression node) {
         RowBound simple = simple(node, true);
         RowBound bound = simple != null ? simple : planned(node);
         if (bound.expr().type().kind() != TypeKind.BOOLEAN) {
-            throw wrongType(node, "is of type " + bound.expr().type() + "; a condition is BOOLEAN");
+            throw wrongType(
+                    node, "must be type BOOLEAN, not type " + bound.expr().type());
         }
         return bound;
     }
 
-    /** The condition if it is a simple one, else null; throws INVALID_DEFINITION. */
+    /**
+     * Binds a condition without Calcite, or returns null if that is not possible.
+     *
+     * @throws TarnException INVALID_DEFINITION if the condition is not deterministic
+     */
     public @Nullable RowBound simpleCondition(Expression node) {
         return simple(node, true);
     }
@@ -97,7 +105,10 @@ public final class RowBinder {
         return new RowBound(expr, scope.used());
     }
 
-    /** Binds an expression by the query planner; throws as {@link #bind}. */
+    /**
+     * Binds an expression by planning {@code SELECT expression FROM table} with Calcite. Reports errors like
+     * {@link #bind}.
+     */
     public RowBound planned(Expression node) {
         PlannedQuery query = query(node, context());
         RowBound bound = null;
@@ -110,49 +121,52 @@ public final class RowBinder {
             }
         }
         if (bound == null) {
-            throw invalid(MORE_THAN_A_ROW, node, null);
+            throw invalid(UNSUPPORTED_CONSTRUCT, node, null);
         }
         requireDeterministic(bound.expr(), node);
         return bound;
     }
 
-    /** The one table that can be named without a sub-query is there. */
+    /** Plans the query. The catalog contains only this table, so an undefined table or schema implies a subquery. */
     private PlannedQuery query(Expression node, PlanContext context) {
         try {
             return new QueryPlanner(null).planQuery(query(node), context);
         } catch (TarnException e) {
             throw e.code() == ErrorCode.UNDEFINED_TABLE || e.code() == ErrorCode.UNDEFINED_SCHEMA
-                    ? invalid(MORE_THAN_A_ROW, node, e)
+                    ? invalid(UNSUPPORTED_CONSTRUCT, node, e)
                     : e;
         }
     }
 
-    /** {@code SELECT expression FROM table}. */
+    /** Builds {@code SELECT expression FROM table}. */
     private Select query(Expression node) {
-        Position at = node.position();
+        Position position = node.position();
         QualifiedName name = new QualifiedName(
                 List.of(
-                        new Identifier(table.name().schema(), true, at),
-                        new Identifier(table.name().name(), true, at)),
-                at);
+                        new Identifier(table.name().schema(), true, position),
+                        new Identifier(table.name().name(), true, position)),
+                position);
         return new Select(
                 false,
-                List.of(new SelectItem.SelectExpression(node, null, at)),
-                List.of(new NamedTable(name, null, null, at)),
+                List.of(new SelectItem.SelectExpression(node, null, position)),
+                List.of(new NamedTable(name, null, null, position)),
                 null,
                 null,
                 null,
                 List.of(),
                 null,
-                at);
+                position);
     }
 
-    /** A catalog of this one table, without keys and indexes: it can be read in one way only. */
+    /**
+     * Creates a catalog that contains only this table, without keys or indexes, so that the plan is always a table
+     * scan.
+     */
     private PlanContext context() {
-        TableDef bare = TableDef.builder(table.id(), table.name())
+        TableDef unindexed = TableDef.builder(table.id(), table.name())
                 .columns(table.columns())
                 .build();
-        Catalog catalog = Catalog.empty().withSchema(table.name().schema()).withTable(bare);
+        Catalog catalog = Catalog.empty().withSchema(table.name().schema()).withTable(unindexed);
         return PlanContext.of(
                 new VersionReadView(DatabaseVersion.empty(), catalog, Delta.EMPTY, new DeltaIndexes()),
                 table.name().schema());
@@ -160,17 +174,18 @@ public final class RowBinder {
 
     private void requireDeterministic(Expr expr, Expression node) {
         if (expr instanceof Call call && call.function().stability() != Function.Stability.FOREVER) {
-            throw invalid("uses " + call.function() + ", which does not always give the same for a row", node, null);
+            throw invalid("is not deterministic", node, null)
+                    .withDetail("Function " + call.function() + " can return different results for the same row.");
         }
         Exprs.children(expr).forEach(child -> requireDeterministic(child, node));
     }
 
     private TarnException invalid(String problem, Expression node, @Nullable TarnException cause) {
-        return new TarnException(
-                ErrorCode.INVALID_DEFINITION, what + " (at " + node.position() + ") " + problem, cause);
+        return new TarnException(ErrorCode.INVALID_DEFINITION, description + " " + problem, cause)
+                .withPosition(node.position().line(), node.position().column());
     }
 
     private TarnException wrongType(Expression node, String problem) {
-        return new TarnException(ErrorCode.DATATYPE_MISMATCH, what + " (at " + node.position() + ") " + problem);
+        return errorAt(node, ErrorCode.DATATYPE_MISMATCH, description + " " + problem);
     }
 }

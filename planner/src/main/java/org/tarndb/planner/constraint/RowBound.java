@@ -6,10 +6,10 @@ import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 
 /**
- * An expression over the columns of one row. Immutable.
+ * A bound expression over one table row. Immutable.
  *
- * @param expr its columns are places in {@code columns}
- * @param columns ordinals of the columns that it may read
+ * @param expr the expression, whose column references are indexes into {@code columns}
+ * @param columns the table ordinals of the input columns
  */
 public record RowBound(Expr expr, List<Integer> columns) {
     public RowBound {
@@ -20,7 +20,7 @@ public record RowBound(Expr expr, List<Integer> columns) {
         return new CompiledRow(this, ExprCompiler.compile(expr));
     }
 
-    /** The expression over the table's columns by their ordinals. */
+    /** Returns the expression with its column references expressed as table ordinals. */
     public Expr overTable() {
         return Exprs.shiftColumns(expr, columns::get);
     }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.constraint;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,24 +16,28 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Compiles the SQL of index keys and predicates, once for each text and types of the columns in it: each change of a catalog
- * makes new definitions of tables, and asks again under the commit latch. All columns count as nullable, so that nothing is
- * compiled anew when that changes. Thread-safe.
+ * The compiler for index expressions and predicates, which the storage module loads as a service. Thread-safe.
+ *
+ * <p>Results are cached by SQL text and column types, because each catalog change creates new table definitions that
+ * request their expressions again under the commit latch. All columns are treated as nullable, so changing nullability
+ * does not cause a recompilation.
  */
 public final class RowExpressionService implements RowExpressionCompiler {
-    /** Far more than the indexes of a database. */
+    /** The maximum number of entries per cache, far above the number of indexes in a typical database. */
     private static final int CAPACITY = 4096;
 
-    /** @param names what may be columns, each once */
+    /** A parsed expression and the distinct names in it that may refer to columns. */
     private record Parsed(Expression node, List<String> names) {}
 
-    /** @param names of columns of a table among those in the text, and {@code types} theirs */
+    /** A cache key: the SQL text, and the names and types of the table columns that it references. */
     private record Key(String sql, List<String> names, List<SqlType> types) {}
 
-    private static final RecentlyUsed<String, Parsed> PARSED = new RecentlyUsed<>(CAPACITY);
-    private static final RecentlyUsed<Key, CompiledRow> COMPILED = new RecentlyUsed<>(CAPACITY);
+    private static final Cache<String, Parsed> PARSED =
+            Caffeine.newBuilder().maximumSize(CAPACITY).executor(Runnable::run).build();
+    private static final Cache<Key, CompiledRow> COMPILED =
+            Caffeine.newBuilder().maximumSize(CAPACITY).executor(Runnable::run).build();
 
-    /** For {@link java.util.ServiceLoader}. */
+    /** Creates the compiler. Called by {@link java.util.ServiceLoader}. */
     public RowExpressionService() {}
 
     @Override
@@ -39,7 +45,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
         List<String> names = new ArrayList<>();
         List<SqlType> types = new ArrayList<>();
         List<Integer> ordinals = new ArrayList<>();
-        for (String name : parsed(sql).names) {
+        for (String name : parseCached(sql).names) {
             int ordinal = table.ordinalOf(name);
             if (ordinal >= 0) {
                 names.add(name);
@@ -47,18 +53,18 @@ public final class RowExpressionService implements RowExpressionCompiler {
                 ordinals.add(ordinal);
             }
         }
-        CompiledRow compiled = compiled(table, new Key(sql, names, types));
+        CompiledRow compiled = compileCached(table, new Key(sql, names, types));
         return compiled.at(compiled.columns().stream().map(ordinals::get).toList());
     }
 
-    private static Parsed parsed(String sql) {
-        Parsed known = PARSED.get(sql);
-        if (known == null) {
+    private static Parsed parseCached(String sql) {
+        Parsed cached = PARSED.getIfPresent(sql);
+        if (cached == null) {
             Expression node = new SqlParser().parseExpression(sql);
-            known = new Parsed(node, names(node));
-            PARSED.put(sql, known);
+            cached = new Parsed(node, names(node));
+            PARSED.put(sql, cached);
         }
-        return known;
+        return cached;
     }
 
     private static List<String> names(Expression node) {
@@ -70,26 +76,29 @@ public final class RowExpressionService implements RowExpressionCompiler {
         return List.copyOf(names);
     }
 
-    /** Over the columns of the key. */
-    private static CompiledRow compiled(TableDef table, Key key) {
-        CompiledRow known = COMPILED.get(key);
-        if (known == null) {
-            known = new RowBinder(tableOf(table, key), "an expression of an index")
-                    .bind(parsed(key.sql).node)
+    /**
+     * Compiles an expression over the key's columns. Compilation happens outside the cache's locks, so that it never
+     * blocks a thread that holds the commit latch.
+     */
+    private static CompiledRow compileCached(TableDef table, Key key) {
+        CompiledRow cached = COMPILED.getIfPresent(key);
+        if (cached == null) {
+            cached = new RowBinder(tableOf(table, key), "index expression")
+                    .bind(parseCached(key.sql).node)
                     .compile();
-            COMPILED.put(key, known);
+            COMPILED.put(key, cached);
         }
-        return known;
+        return cached;
     }
 
-    /** A table of the key's columns alone. */
+    /** Creates a table definition that contains only the key's columns. */
     private static TableDef tableOf(TableDef table, Key key) {
         List<ColumnDef> columns = new ArrayList<>();
         for (int i = 0; i < key.names.size(); i++) {
             columns.add(new ColumnDef(key.names.get(i), key.types.get(i), true, null));
         }
         if (columns.isEmpty()) {
-            columns.add(new ColumnDef("no column", SqlType.BOOLEAN, true, null));
+            columns.add(new ColumnDef("placeholder", SqlType.BOOLEAN, true, null));
         }
         return TableDef.builder(table.id(), table.name()).columns(columns).build();
     }

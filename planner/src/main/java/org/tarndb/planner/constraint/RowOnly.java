@@ -12,8 +12,8 @@ import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Where CHECK conditions and the expressions of indexes are evaluated: they depend on the row alone. Datetimes are converted in UTC whatever the session's
- * time zone, so that all sessions mean the same.
+ * The evaluation context for check constraints and index expressions, which may depend only on the row. Datetime
+ * conversions use UTC so that all sessions compute the same result.
  */
 public enum RowOnly implements EvaluationContext {
     INSTANCE;
@@ -23,12 +23,12 @@ public enum RowOnly implements EvaluationContext {
 
     @Override
     public Parameters parameters() {
-        throw outside();
+        throw unavailable();
     }
 
     @Override
     public Instant statementTime() {
-        throw outside();
+        throw unavailable();
     }
 
     @Override
@@ -38,15 +38,15 @@ public enum RowOnly implements EvaluationContext {
 
     @Override
     public Entropy entropy() {
-        throw outside();
+        throw unavailable();
     }
 
     @Override
     public @Nullable Object correlation(int correlationId, int index) {
-        throw outside();
+        throw unavailable();
     }
 
-    private static TarnException outside() {
-        return TarnException.internal("an expression over a row asks for more than its row");
+    private static TarnException unavailable() {
+        return TarnException.internal("row expression accessed statement state");
     }
 }

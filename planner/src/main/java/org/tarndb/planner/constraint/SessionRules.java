@@ -12,12 +12,15 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.constraint.RowCheck;
 import org.tarndb.txn.constraint.RowRules;
 
-/** The rules of rows in one session. Used by its thread. */
+/**
+ * The evaluator of check constraints and column defaults for one session's transactions. Confined to the session's
+ * thread.
+ */
 public final class SessionRules implements RowRules {
     private final TableChecks.Cache checks;
     private final Supplier<? extends EvaluationContext> context;
 
-    /** @param context what defaults are evaluated in */
+    /** @param context supplies the context in which defaults are evaluated */
     public SessionRules(TableChecks.Cache checks, Supplier<? extends EvaluationContext> context) {
         this.checks = checks;
         this.context = context;

@@ -1,10 +1,9 @@
 package org.tarndb.planner.constraint;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.WeakHashMap;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -13,7 +12,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Values;
 import org.tarndb.txn.constraint.RowCheck;
 
-/** The CHECK constraints of a table, compiled. Immutable, thread-safe. */
+/** The compiled check constraints of a table. Immutable and thread-safe. */
 public final class TableChecks {
     private record Check(CheckDef def, CheckCondition condition) {}
 
@@ -26,7 +25,7 @@ public final class TableChecks {
         }
     }
 
-    /** @param table the one they were compiled for */
+    /** Returns the row validator. The table is passed in rather than stored because it is the weak key of the cache. */
     RowCheck of(TableDef table) {
         return (key, row) -> {
             for (Check check : checks) {
@@ -39,9 +38,11 @@ public final class TableChecks {
 
     private static TarnException violation(TableDef table, Check check, byte[] key, byte[] row) {
         return new TarnException(
-                ErrorCode.CHECK_VIOLATION,
-                "check constraint " + check.def.name() + " of table " + table.name() + ", " + check.def.sql()
-                        + ", is false for the row " + table.describeKey(key) + describe(table, check.condition, row));
+                        ErrorCode.CHECK_VIOLATION,
+                        "new row for table \"" + table.name() + "\" violates check constraint \"" + check.def.name()
+                                + "\"")
+                .withDetail("Condition " + check.def.sql() + " is false for row " + table.describeKey(key)
+                        + describe(table, check.condition, row) + ".");
     }
 
     private static String describe(TableDef table, CheckCondition condition, byte[] row) {
@@ -53,13 +54,14 @@ public final class TableChecks {
         return values.isEmpty() ? "" : " with " + String.join(", ", values);
     }
 
-    /** Those of the tables that were asked for; forgotten with the tables. Thread-safe. */
+    /** A cache of compiled constraints. An entry lives as long as its table definition. Thread-safe. */
     public static final class Cache {
-        private final Map<TableDef, TableChecks> compiled = Collections.synchronizedMap(new WeakHashMap<>());
+        private final LoadingCache<TableDef, TableChecks> compiled =
+                Caffeine.newBuilder().weakKeys().executor(Runnable::run).build(TableChecks::new);
 
-        /** The checks of a table: this object, not its name. */
+        /** Returns the row validator for a table definition, which is looked up by identity. */
         public RowCheck of(TableDef table) {
-            return compiled.computeIfAbsent(table, TableChecks::new).of(table);
+            return compiled.get(table).of(table);
         }
     }
 }

@@ -16,9 +16,9 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** The views of constraints: ISO/IEC 9075-11, subclauses 6.20, 6.41, 6.47 and 6.58. */
+/** The standard views that describe constraints (ISO/IEC 9075-11, subclauses 6.20, 6.41, 6.47 and 6.58). */
 final class ConstraintViews {
-    /** Takes a table, its database's name and the catalog, and gives its rows to the list. */
+    /** A function that appends the view rows for one table. */
     private interface TableRows {
         void add(TableDef table, ExecutionContext context, List<@Nullable Object[]> rows);
     }
@@ -63,10 +63,10 @@ final class ConstraintViews {
         return new Column(name, SqlType.INTEGER);
     }
 
-    private static VirtualTable view(String name, TableRows source, Column... more) {
+    private static VirtualTable view(String name, TableRows source, Column... rest) {
         List<Column> columns = new ArrayList<>(
                 List.of(text("constraint_catalog"), text("constraint_schema"), text("constraint_name")));
-        columns.addAll(List.of(more));
+        columns.addAll(List.of(rest));
         return new VirtualTable(name, columns, context -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
             for (TableDef table : context.view().catalog().tables()) {
@@ -76,14 +76,14 @@ final class ConstraintViews {
         });
     }
 
-    /** A row that starts with the constraint's full name. */
+    /** Creates a row that starts with the constraint's catalog, schema and name. */
     private static @Nullable Object[] row(
-            ExecutionContext context, TableDef table, String constraint, @Nullable Object... more) {
-        @Nullable Object[] row = new @Nullable Object[more.length + 3];
+            ExecutionContext context, TableDef table, String constraint, @Nullable Object... rest) {
+        @Nullable Object[] row = new @Nullable Object[rest.length + 3];
         row[0] = context.session().catalog();
         row[1] = table.name().schema();
         row[2] = constraint;
-        System.arraycopy(more, 0, row, 3, more.length);
+        System.arraycopy(rest, 0, row, 3, rest.length);
         return row;
     }
 
@@ -101,7 +101,7 @@ final class ConstraintViews {
         for (CheckDef check : table.checks()) {
             add.accept(check.name(), "CHECK");
         }
-        for (ForeignKeyDef key : publicKeys(table)) {
+        for (ForeignKeyDef key : activeForeignKeys(table)) {
             rows.add(row(
                     context,
                     table,
@@ -121,13 +121,13 @@ final class ConstraintViews {
                 keyColumns(context, table, index.name(), ordinals(index), false, rows);
             }
         }
-        for (ForeignKeyDef key : publicKeys(table)) {
+        for (ForeignKeyDef key : activeForeignKeys(table)) {
             keyColumns(context, table, key.name(), key.columns(), true, rows);
         }
     }
 
-    /** A key that is being added ONLINE is there when it is public. */
-    private static List<ForeignKeyDef> publicKeys(TableDef table) {
+    /** Returns a table's foreign keys, excluding those that are still being added online. */
+    private static List<ForeignKeyDef> activeForeignKeys(TableDef table) {
         return table.foreignKeys().stream().filter(ForeignKeyDef::isPublic).toList();
     }
 
@@ -135,13 +135,16 @@ final class ConstraintViews {
         return index.columns().stream().map(IndexColumn::ordinal).toList();
     }
 
-    /** @param refers whether each column refers to the one of the other key in the same place */
+    /**
+     * Appends one row per key column. A foreign key column references the column at the same position of the referenced
+     * key.
+     */
     private static void keyColumns(
             ExecutionContext context,
             TableDef table,
             String constraint,
             List<Integer> ordinals,
-            boolean refers,
+            boolean isForeignKey,
             List<@Nullable Object[]> rows) {
         for (int i = 0; i < ordinals.size(); i++) {
             rows.add(row(
@@ -152,17 +155,17 @@ final class ConstraintViews {
                     table.name().name(),
                     table.columns().get(ordinals.get(i)).name(),
                     (long) i + 1,
-                    refers ? Long.valueOf((long) i + 1) : null));
+                    isForeignKey ? Long.valueOf((long) i + 1) : null));
         }
     }
 
     private static void referentialConstraints(
             TableDef table, ExecutionContext context, List<@Nullable Object[]> rows) {
         Catalog catalog = context.view().catalog();
-        for (ForeignKeyDef key : publicKeys(table)) {
+        for (ForeignKeyDef key : activeForeignKeys(table)) {
             TableDef referenced = catalog.table(key.referencedTableId());
             if (referenced == null) {
-                throw TarnException.internal("foreign key " + key.name() + " refers to a table that is not there");
+                throw TarnException.internal("foreign key \"" + key.name() + "\" references a missing table");
             }
             IndexDef index = referenced.index(key.referencedIndexId());
             rows.add(row(

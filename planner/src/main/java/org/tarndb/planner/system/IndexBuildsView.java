@@ -53,7 +53,7 @@ final class IndexBuildsView {
 
     private IndexBuildsView() {}
 
-    /** @param database null: there is nothing to show */
+    /** Creates the view of running and recently finished online builds. */
     static VirtualTable of(@Nullable Database database) {
         return new VirtualTable(NAME, COLUMNS, context -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
@@ -66,7 +66,7 @@ final class IndexBuildsView {
     }
 
     private static @Nullable Object[] row(BuildStatus status, ZoneId zone) {
-        BuildStatus.Pace pace = status.pace();
+        BuildStatus.Pace progress = status.pace();
         BuildSettings settings = status.settings();
         TarnException failure = status.failure();
         return new @Nullable Object[] {
@@ -77,30 +77,30 @@ final class IndexBuildsView {
             words(status.kind()),
             status.unique() ? "YES" : "NO",
             words(status.phase()),
-            pace.rowsDone(),
-            pace.rowsTotal(),
-            unlessZero(pace.rowsPerSecond()),
-            unlessZero(settings.maxRowsPerSecond()),
-            unlessZero(settings.memoryBytes()),
-            time(pace.started(), zone),
-            time(pace.estimatedEnd(), zone),
-            time(pace.ended(), zone),
+            progress.rowsDone(),
+            progress.rowsTotal(),
+            nullIfZero(progress.rowsPerSecond()),
+            nullIfZero(settings.maxRowsPerSecond()),
+            nullIfZero(settings.memoryBytes()),
+            time(progress.started(), zone),
+            time(progress.estimatedEnd(), zone),
+            time(progress.ended(), zone),
             status.waitsFor() == null ? null : words(status.waitsFor()),
             status.waitsOn().isEmpty() ? null : String.join(", ", status.waitsOn()),
-            (long) pace.restarts(),
-            pace.spilledBytes(),
-            (long) pace.rounds(),
-            (long) pace.latchSharePercent(),
-            pace.latchHolds(),
-            pace.latchP99Nanos() / 1000,
-            pace.longestLatchNanos() / 1000,
+            (long) progress.restarts(),
+            progress.spilledBytes(),
+            (long) progress.rounds(),
+            (long) progress.latchSharePercent(),
+            progress.latchHolds(),
+            progress.latchP99Nanos() / 1000,
+            progress.longestLatchNanos() / 1000,
             failure == null ? null : (long) failure.code().number(),
             failure == null ? null : failure.code().sqlState(),
             failure == null ? null : failure.getMessage()
         };
     }
 
-    private static @Nullable Long unlessZero(long value) {
+    private static @Nullable Long nullIfZero(long value) {
         return value == 0 ? null : value;
     }
 

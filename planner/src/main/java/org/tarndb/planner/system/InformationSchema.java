@@ -29,9 +29,8 @@ import org.tarndb.txn.DatabaseStatus;
 import org.tarndb.txn.history.HistoryStatus;
 
 /**
- * The tables of INFORMATION_SCHEMA (ISO/IEC 9075-11), as far as there is something to show in them, and some of our own:
- * INDEXES with INDEX_COLUMNS, TARN_INDEX_BUILDS, TARN_PUBLICATIONS with their runs, and TARN_DATABASE. They show the
- * catalog that the statement reads; {@link LiveViews} are there as well.
+ * The views of {@code information_schema}: a subset of ISO/IEC 9075-11, plus Tarn's index and monitoring views. The
+ * catalog views describe the catalog version that the statement reads.
  */
 public final class InformationSchema {
     private static final String YES = "YES";
@@ -39,7 +38,7 @@ public final class InformationSchema {
 
     private final Map<String, VirtualTable> tables = new LinkedHashMap<>();
 
-    /** @param database whose index builds are shown; null: none */
+    /** @param database the source for the monitoring views, or null to leave them empty */
     public InformationSchema(@Nullable Database database) {
         schemata();
         tables();
@@ -58,7 +57,7 @@ public final class InformationSchema {
         return tables;
     }
 
-    /** @param rows takes the context and gives its rows to the list */
+    /** Registers a view. The {@code rows} function appends the view's rows to a list. */
     private void add(String name, List<Column> columns, BiConsumer<ExecutionContext, List<@Nullable Object[]>> rows) {
         tables.put(name, new VirtualTable(name, columns, context -> {
             List<@Nullable Object[]> list = new ArrayList<>();
@@ -159,9 +158,7 @@ public final class InformationSchema {
                 (long) ordinal + 1,
                 column.defaultSql(),
                 yesNo(column.nullable()),
-                new SqlType(kind, decimal ? type.precision() : SqlType.UNSPECIFIED, type.scale())
-                        .kind()
-                        .sqlName(),
+                kind.sqlName(),
                 sized ? precision : null,
                 decimal ? precision : null,
                 decimal ? 10L : null,
@@ -186,7 +183,7 @@ public final class InformationSchema {
                     rows.add(index(
                             context, table, table.primaryKeyName(), new IndexShape(List.of(), true), true, "PUBLIC"));
                 }
-                for (IndexDef index : named(table)) {
+                for (IndexDef index : visibleIndexes(table)) {
                     rows.add(index(
                             context,
                             table,
@@ -199,8 +196,8 @@ public final class InformationSchema {
         });
     }
 
-    /** Without those that are being built to replace the entries of others: they have no name of their own. */
-    private static List<IndexDef> named(TableDef table) {
+    /** Returns a table's indexes, excluding the unnamed replacements that REINDEX ONLINE is building. */
+    private static List<IndexDef> visibleIndexes(TableDef table) {
         return table.indexes().stream().filter(index -> !index.isReplacement()).toList();
     }
 
@@ -236,7 +233,7 @@ public final class InformationSchema {
                         .map(ordinal -> new IndexColumn(ordinal, false, false))
                         .toList();
                 indexColumns(context, table, table.primaryKeyName(), new IndexShape(key, true), rows);
-                named(table).forEach(index -> indexColumns(context, table, index.name(), index.shape(), rows));
+                visibleIndexes(table).forEach(index -> indexColumns(context, table, index.name(), index.shape(), rows));
             }
         });
     }
@@ -261,7 +258,7 @@ public final class InformationSchema {
         }
     }
 
-    /** @param part of the key; null for an included column */
+    /** Creates a row of {@code index_columns}. For an included column, {@code part} is null. */
     private static @Nullable Object[] indexColumn(
             ExecutionContext context,
             TableDef table,

@@ -19,15 +19,17 @@ import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.status.TransactionId;
 
 /**
- * Views of what goes on now: TARN_TRANSACTIONS, TARN_LOCKS and TARN_LIMBO. They show no version: each reads the live state
- * once, and two of them need not fit together to the moment.
+ * The system views that show current activity: transactions, locks, unconfirmed commits, index builds and publications.
+ *
+ * <p>These views are not versioned. Each scan samples the live state once, so two views may be inconsistent with each
+ * other.
  */
 final class LiveViews {
     private static final long NANOS_PER_MICRO = 1000;
 
     private final @Nullable Database database;
 
-    /** @param database null: there is nothing to show */
+    /** @param database the database to monitor, or null to leave the views empty */
     LiveViews(@Nullable Database database) {
         this.database = database;
     }

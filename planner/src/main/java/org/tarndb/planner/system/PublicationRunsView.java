@@ -45,7 +45,7 @@ final class PublicationRunsView {
 
     private PublicationRunsView() {}
 
-    /** @param database null: there is nothing to show */
+    /** Creates the view of running and recently finished publication runs, with one row per table. */
     static VirtualTable of(@Nullable Database database) {
         return new VirtualTable(NAME, COLUMNS, context -> {
             List<@Nullable Object[]> rows = new ArrayList<>();

@@ -48,7 +48,7 @@ final class PublicationsView {
 
     private PublicationsView() {}
 
-    /** @param database null: there is nothing to show */
+    /** Creates the view of scheduled publications and their latest results. */
     static VirtualTable of(@Nullable Database database) {
         return new VirtualTable(NAME, COLUMNS, context -> {
             List<@Nullable Object[]> rows = new ArrayList<>();

@@ -20,16 +20,16 @@ import org.tarndb.storage.type.SqlType;
 class SimpleBinderTest {
     private static final TableDef TABLE = new TableDef(
             1,
-            new TableName("PUBLIC", "T"),
+            new TableName("public", "t"),
             List.of(
-                    new ColumnDef("ID", SqlType.INTEGER, false, null),
-                    new ColumnDef("B", SqlType.BIGINT, true, null),
-                    new ColumnDef("S", SqlType.varchar(10), true, null),
-                    new ColumnDef("D", SqlType.decimal(10, 2), true, null),
-                    new ColumnDef("X", SqlType.DOUBLE, true, null),
-                    new ColumnDef("OK", SqlType.BOOLEAN, true, null)),
+                    new ColumnDef("id", SqlType.INTEGER, false, null),
+                    new ColumnDef("b", SqlType.BIGINT, true, null),
+                    new ColumnDef("s", SqlType.varchar(10), true, null),
+                    new ColumnDef("d", SqlType.decimal(10, 2), true, null),
+                    new ColumnDef("x", SqlType.DOUBLE, true, null),
+                    new ColumnDef("ok", SqlType.BOOLEAN, true, null)),
             List.of(0),
-            "T_PKEY",
+            "t_pkey",
             List.of());
 
     private final ParameterTypes parameters = new ParameterTypes(List.of());
@@ -68,7 +68,7 @@ class SimpleBinderTest {
                 "UPPER(s); CHARACTER VARYING",
                 "RANDOM_UUID(); UUID"
             })
-    void givesTypes(String sql, @Nullable String type) {
+    void derivesExpressionType(String sql, @Nullable String type) {
         Expr bound = bind(sql);
         assertEquals(
                 type == null || type.isBlank() ? null : type,
@@ -95,12 +95,12 @@ class SimpleBinderTest {
                 "COALESCE(id, b)",
                 "-s"
             })
-    void leavesTheRestToTheQueryPlanner(String sql) {
+    void returnsNullForUnsupportedExpression(String sql) {
         assertNull(bind(sql));
     }
 
     @Test
-    void parametersTakeTheTypeOfTheOtherSideWithoutItsLimits() {
+    void infersWidenedParameterTypes() {
         assertNotNull(bind("id = ? AND s > ? AND d <= ?"));
         assertEquals(List.of(SqlType.BIGINT, SqlType.VARCHAR, SqlType.decimal(10, 2)), parameters.toList());
     }

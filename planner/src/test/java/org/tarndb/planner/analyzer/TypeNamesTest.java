@@ -16,7 +16,7 @@ class TypeNamesTest {
         return TypeNames.toSqlType(((Cast) new SqlParser().parseExpression("CAST(NULL AS " + name + ")")).type());
     }
 
-    /** Defaults are those of ISO/IEC 9075-2, subclause 6.1: CHARACTER(1), TIME(0), TIMESTAMP(6). */
+    /** The defaults follow ISO/IEC 9075-2, subclause 6.1: CHARACTER(1), TIME(0) and TIMESTAMP(6). */
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
@@ -36,7 +36,7 @@ class TypeNamesTest {
                 "INTERVAL YEAR TO MONTH; INTERVAL YEAR TO MONTH",
                 "INTERVAL HOUR; INTERVAL DAY TO SECOND"
             })
-    void mapsNames(String name, String type) {
+    void resolvesTypeName(String name, String type) {
         assertEquals(type, typeOf(name).toString());
     }
 
@@ -52,7 +52,7 @@ class TypeNamesTest {
                 "TIMESTAMP(7)",
                 "TIME(10)"
             })
-    void refusesParametersOutOfRange(String name) {
+    void rejectsOutOfRangeTypeArguments(String name) {
         TarnException e = assertThrows(TarnException.class, () -> typeOf(name));
         assertEquals(ErrorCode.INVALID_DEFINITION, e.code());
     }

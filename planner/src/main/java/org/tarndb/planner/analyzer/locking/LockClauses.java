@@ -1,5 +1,7 @@
 package org.tarndb.planner.analyzer.locking;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +10,6 @@ import org.tarndb.parser.ast.Join;
 import org.tarndb.parser.ast.LockClause;
 import org.tarndb.parser.ast.LockClause.Strength;
 import org.tarndb.parser.ast.NamedTable;
-import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.QueryExpression;
 import org.tarndb.parser.ast.Select;
@@ -23,8 +24,8 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.lock.LockMode;
 
 /**
- * The locking clauses of one query. They need result rows that each come from one row of each locked table, and tables
- * that have rows of their own.
+ * Resolver for the FOR UPDATE and FOR SHARE clauses of a query. Only base tables can be locked, and each result row
+ * must correspond to a single row of each locked table.
  */
 public final class LockClauses {
     private final QueryExpression query;
@@ -39,36 +40,37 @@ public final class LockClauses {
     }
 
     /**
-     * The tables that are locked, in the order of the clauses and of FROM.
+     * Returns the tables to lock, in clause order and then in FROM order.
      *
-     * @param query has at least one locking clause
-     * @param schema where unqualified names are looked up
-     * @throws TarnException FEATURE_NOT_SUPPORTED, UNDEFINED_TABLE, UNDEFINED_SCHEMA, WRONG_OBJECT_TYPE
+     * @param query a query with at least one locking clause
+     * @param schema the schema for unqualified names
+     * @throws TarnException FEATURE_NOT_SUPPORTED if the query cannot lock rows; UNDEFINED_TABLE, UNDEFINED_SCHEMA or
+     *     WRONG_OBJECT_TYPE if a name does not refer to a base table
      */
     public static List<LockedTable> resolve(QueryExpression query, String schema, Catalog catalog) {
         LockClauses clauses = new LockClauses(query, schema, catalog);
-        clauses.add(clauses.lockable());
+        clauses.add(clauses.requireLockableSelect());
         return List.copyOf(clauses.tables);
     }
 
-    /** The error for a query whose rows are not rows of tables. */
-    public static TarnException refused(QueryExpression query, String with) {
+    /** Creates the error for a SQL construct that cannot be combined with a locking clause. */
+    public static TarnException refused(QueryExpression query, String construct) {
         LockClause first = query.locks().get(0);
-        return Unsupported.feature("FOR " + first.strength() + " with " + with, first);
+        return Unsupported.feature("FOR " + first.strength() + " with " + construct, first);
     }
 
-    private Select lockable() {
+    private Select requireLockableSelect() {
         if (!(query.body() instanceof Select select)) {
             throw refused(query, "UNION, INTERSECT, EXCEPT, VALUES or TABLE");
         }
-        String obstacle = obstacle(select);
-        if (obstacle != null) {
-            throw refused(query, obstacle);
+        String unsupportedConstruct = unsupportedConstruct(select);
+        if (unsupportedConstruct != null) {
+            throw refused(query, unsupportedConstruct);
         }
         return select;
     }
 
-    private @Nullable String obstacle(Select select) {
+    private @Nullable String unsupportedConstruct(Select select) {
         if (select.distinct()) {
             return "DISTINCT";
         }
@@ -112,10 +114,11 @@ public final class LockClauses {
                 return leaf;
             }
         }
-        throw new TarnException(
-                ErrorCode.UNDEFINED_TABLE,
-                "the locking clause names " + name + " (at " + name.position()
-                        + "), which is not in FROM; write the name or the alias that the table has there");
+        throw errorAt(
+                        name,
+                        ErrorCode.UNDEFINED_TABLE,
+                        "table \"" + name + "\" in locking clause not found in FROM clause")
+                .withHint("Use the unqualified name or alias that the table has in FROM.");
     }
 
     private static @Nullable String aliasOf(TableReference leaf) {
@@ -148,9 +151,8 @@ public final class LockClauses {
             }
         }
         if (!(leaf instanceof NamedTable named) || isCommonTable(query, named)) {
-            throw Unsupported.feature(
-                    "FOR " + clause.strength() + " of a sub-query, a view or a function in FROM (name tables with OF)",
-                    leaf);
+            throw Unsupported.feature("FOR " + clause.strength() + " of a subquery, view or function", leaf)
+                    .withHint("Use OF to list the tables to lock.");
         }
         if (named.asOf() != null) {
             throw Unsupported.feature("FOR " + clause.strength() + " of a table AS OF an earlier time", named);
@@ -158,7 +160,7 @@ public final class LockClauses {
         tables.add(new LockedTable(named, table(named), mode, wait));
     }
 
-    /** Whether the name is one that WITH gives. */
+    /** Returns whether the table name refers to a common table expression of the query. */
     public static boolean isCommonTable(QueryExpression query, NamedTable table) {
         return query.with() != null
                 && table.name().isSimple()
@@ -169,14 +171,9 @@ public final class LockClauses {
     private TableDef table(NamedTable named) {
         TableDef table = ObjectNames.find(named.name(), schema, catalog);
         if (table == null) {
-            throw notRows(named);
+            throw errorAt(
+                    named, ErrorCode.WRONG_OBJECT_TYPE, "cannot lock rows in system view \"" + named.name() + "\"");
         }
         return table;
-    }
-
-    private static TarnException notRows(Node named) {
-        return new TarnException(
-                ErrorCode.WRONG_OBJECT_TYPE,
-                "the tables of INFORMATION_SCHEMA have no rows to lock (at " + named.position() + ")");
     }
 }

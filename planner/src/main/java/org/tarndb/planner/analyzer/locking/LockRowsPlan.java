@@ -12,7 +12,12 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.LockWait;
 import org.tarndb.txn.StatementScope;
 
-/** A query that locks the rows it gives. */
+/**
+ * The plan for a query with FOR UPDATE or FOR SHARE.
+ *
+ * <p>Rows are locked one at a time, before they count toward the row limit. A query with LIMIT 1 therefore locks one
+ * row, and concurrent queries with SKIP LOCKED get different rows.
+ */
 public record LockRowsPlan(
         LockRows rows, List<LockedTable> tables, List<ResultColumn> columns, List<SqlType> parameterTypes)
         implements LockingPlan {
@@ -23,11 +28,11 @@ public record LockRowsPlan(
     }
 
     /**
-     * The plan.
+     * Creates the plan.
      *
-     * @param input gives the columns of the result, then the row's key and the row's bytes of each locked table
-     * @param columns of the result
-     * @param parameterTypes as far as {@code input} has parameters
+     * @param input produces the result columns, followed by the key and the encoded row of each locked table
+     * @param columns the result columns
+     * @param parameterTypes the parameter types of {@code input}; parameters of WAIT clauses are added to them
      */
     public static LockRowsPlan of(
             Plan input, List<LockedTable> tables, List<ResultColumn> columns, List<SqlType> parameterTypes) {

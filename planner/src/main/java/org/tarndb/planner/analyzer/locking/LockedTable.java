@@ -5,13 +5,13 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.lock.LockMode;
 
 /**
- * A table of FROM whose rows are locked.
+ * A table whose rows a query locks.
  *
- * @param reference where it stands in FROM
+ * @param reference the table's occurrence in FROM
  * @param mode SHARED or EXCLUSIVE
  */
 public record LockedTable(NamedTable reference, TableDef table, LockMode mode, RowWait waiting) {
-    /** The name it goes by in the query. */
+    /** Returns the table's alias, or its name if it has no alias. */
     public String alias() {
         return LockClauses.nameOf(reference);
     }
@@ -20,7 +20,7 @@ public record LockedTable(NamedTable reference, TableDef table, LockMode mode, R
         return alias() + (mode == LockMode.SHARED ? " for share" : " for update") + waiting.describe();
     }
 
-    /** With what a second clause asks for as well: the stronger mode, and the shorter wait. */
+    /** Merges a second locking clause for the same table, keeping the stronger mode and the stricter wait policy. */
     LockedTable and(LockMode otherMode, RowWait otherWait) {
         return new LockedTable(
                 reference, table, mode.and(otherMode), waiting.isShorterThan(otherWait) ? waiting : otherWait);

@@ -17,13 +17,13 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.LockWait;
 
 /**
- * What a locking clause says about locked rows.
+ * The policy of a locking clause for rows that another transaction has locked.
  *
- * @param seconds of WAIT, where they are a number
- * @param parameter of WAIT, where the seconds are one: its index; else -1
+ * @param seconds the timeout if WAIT has a literal argument, otherwise null
+ * @param parameter the parameter index if WAIT has a parameter argument, otherwise -1
  */
 public record RowWait(WaitPolicy policy, @Nullable BigDecimal seconds, int parameter) {
-    private static final double LONGEST_SECONDS = TimeUnit.DAYS.toSeconds(365);
+    private static final double MAX_SECONDS = TimeUnit.DAYS.toSeconds(365);
     private static final double NANOS_PER_SECOND = 1e9;
 
     static RowWait of(LockClause clause) {
@@ -31,16 +31,19 @@ public record RowWait(WaitPolicy policy, @Nullable BigDecimal seconds, int param
         if (seconds == null) {
             return new RowWait(clause.policy(), null, -1);
         }
-        if (seconds instanceof Parameter given) {
-            return new RowWait(clause.policy(), null, given.index());
+        if (seconds instanceof Parameter placeholder) {
+            return new RowWait(clause.policy(), null, placeholder.index());
         }
         if (seconds instanceof Literal.ExactNumber number) {
             return new RowWait(clause.policy(), number.value(), -1);
         }
-        throw Unsupported.feature("WAIT with what is neither a number nor a parameter", seconds);
+        throw Unsupported.feature("WAIT with an expression other than a number or a parameter", seconds);
     }
 
-    /** NOWAIT before SKIP LOCKED before WAIT before nothing, as in PostgreSQL. */
+    /**
+     * Compares policies in the order NOWAIT, SKIP LOCKED, WAIT, unspecified. PostgreSQL also prefers NOWAIT to SKIP
+     * LOCKED.
+     */
     boolean isShorterThan(RowWait other) {
         return rank() < other.rank();
     }
@@ -54,7 +57,11 @@ public record RowWait(WaitPolicy policy, @Nullable BigDecimal seconds, int param
         };
     }
 
-    /** How long to wait in one execution; throws INVALID_PARAMETER_VALUE. */
+    /**
+     * Returns the lock wait for one execution.
+     *
+     * @throws TarnException INVALID_PARAMETER_VALUE if the timeout is null or negative
+     */
     LockWait in(Parameters parameters) {
         return switch (policy) {
             case UNSPECIFIED -> LockWait.DEFAULT;
@@ -77,9 +84,10 @@ public record RowWait(WaitPolicy policy, @Nullable BigDecimal seconds, int param
         if (!(seconds instanceof Double number) || !(number >= 0)) {
             throw new TarnException(
                     ErrorCode.INVALID_PARAMETER_VALUE,
-                    "WAIT takes a number of seconds that is not negative, not " + (seconds == null ? "NULL" : seconds));
+                    "WAIT timeout must be a non-negative number of seconds, not "
+                            + (seconds == null ? "NULL" : seconds));
         }
-        return (long) (Math.min(number, LONGEST_SECONDS) * NANOS_PER_SECOND);
+        return (long) (Math.min(number, MAX_SECONDS) * NANOS_PER_SECOND);
     }
 
     String describe() {

@@ -15,9 +15,9 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** One value of a row to be inserted. Immutable, thread-safe. */
+/** The source of one column value in an inserted row. Immutable and thread-safe. */
 sealed interface Cell {
-    /** The value as its column holds it. */
+    /** Returns the value, converted to the column's type. */
     @Nullable
     Object value(StatementContext context);
 
@@ -29,14 +29,14 @@ sealed interface Cell {
             try {
                 return new Constant(assembler.assign(ordinal, literal.value(), literal.type(), ZoneOffset.UTC));
             } catch (TarnException e) {
-                // The error belongs to the execution, which meets it again.
+                // Defer the conversion error until the statement is executed.
                 return new Computed(ExprCompiler.compile(expr), ordinal, assembler);
             }
         }
         return new Computed(ExprCompiler.compile(expr), ordinal, assembler);
     }
 
-    /** A value that was assigned when the statement was planned. */
+    /** A value that was converted at planning time. */
     record Constant(@Nullable Object constant) implements Cell {
         @Override
         public @Nullable Object value(StatementContext context) {
@@ -44,7 +44,7 @@ sealed interface Cell {
         }
     }
 
-    /** A parameter, assigned from the type it was given with. */
+    /** A parameter, converted directly from the type of its bound value. */
     record OfParameter(int index, int ordinal, RowAssembler assembler) implements Cell {
         @Override
         public @Nullable Object value(StatementContext context) {
@@ -58,9 +58,8 @@ sealed interface Cell {
         }
     }
 
-    /** An expression. */
+    /** An expression that is evaluated on each execution. */
     record Computed(CompiledExpr expression, int ordinal, RowAssembler assembler) implements Cell {
-        /** A row without columns. */
         private static final Batch ONE_ROW = Batch.of(new ColumnVector[0], 1);
 
         @Override

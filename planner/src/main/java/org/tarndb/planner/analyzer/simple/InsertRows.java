@@ -11,11 +11,11 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 
-/** INSERT ... VALUES without operators: each value goes from where it is to its place in the row. */
+/** The plan for {@code INSERT ... VALUES}, which assembles rows directly instead of running operators. */
 final class InsertRows implements DmlPlan {
     private static final Batch ONE_ROW = Batch.of(new ColumnVector[0], 1);
-    /** How often a long list of rows looks whether it is cancelled. */
-    private static final int ROWS_PER_CHECK = 1024;
+    /** The number of rows between cancellation checks. */
+    private static final int CANCELLATION_CHECK_INTERVAL = 1024;
 
     private final RowAssembler assembler;
     private final List<Cell[]> rows;
@@ -44,7 +44,7 @@ final class InsertRows implements DmlPlan {
     @Override
     public long run(StatementScope scope, StatementContext context) {
         for (int i = 0; i < rows.size(); i++) {
-            if (i % ROWS_PER_CHECK == ROWS_PER_CHECK - 1) {
+            if (i % CANCELLATION_CHECK_INTERVAL == CANCELLATION_CHECK_INTERVAL - 1) {
                 context.cancellation().throwIfCancelled();
             }
             scope.insert(assembler.table(), assembler.encode(values(rows.get(i), context)));

@@ -28,26 +28,26 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 
 /**
- * A condition that selects at most one row: every column of the primary key, or of a unique index, is equal to a constant
- * or a parameter. What else the condition demands is a filter on that row.
+ * A WHERE clause that matches at most one row, because it equates every column of the primary key or of a unique index
+ * with a constant or a parameter. The remaining conjuncts become a residual filter.
  */
 final class KeyCondition {
     private final TableDef table;
-    /** The unique index; null for the primary key. */
+    /** The unique index, or null for the primary key. */
     private final @Nullable IndexDef index;
-    /** One value per column of the key. */
+    /** The lookup value of each key column. */
     private final List<Expr> values;
 
-    private final List<Expr> rest;
+    private final List<Expr> residual;
 
-    private KeyCondition(TableDef table, @Nullable IndexDef index, List<Expr> values, List<Expr> rest) {
+    private KeyCondition(TableDef table, @Nullable IndexDef index, List<Expr> values, List<Expr> residual) {
         this.table = table;
         this.index = index;
         this.values = values;
-        this.rest = rest;
+        this.residual = residual;
     }
 
-    /** @return null when the condition is not of this kind */
+    /** Analyzes a WHERE clause. Returns null if it is not a unique key lookup. */
     static @Nullable KeyCondition of(@Nullable Expression where, TableScope scope, SimpleBinder binder) {
         if (where == null) {
             return null;
@@ -77,17 +77,17 @@ final class KeyCondition {
             List<Integer> columns,
             Map<Integer, Call> equalities,
             List<Expr> conjuncts) {
-        List<Expr> rest = new ArrayList<>(conjuncts);
+        List<Expr> residual = new ArrayList<>(conjuncts);
         List<Expr> values = new ArrayList<>();
         for (int column : columns) {
             Call equality = Objects.requireNonNull(equalities.get(column));
-            rest.remove(equality);
+            residual.remove(equality);
             values.add(valueOf(equality));
         }
-        return new KeyCondition(table, index, values, rest);
+        return new KeyCondition(table, index, values, residual);
     }
 
-    /** What AND connects; null when a part is not simple. */
+    /** Binds the top-level conjuncts. Returns null if the binder does not support one of them. */
     static @Nullable List<Expr> conjuncts(Expression where, SimpleBinder binder) {
         List<Expression> nodes = where instanceof LogicalExpression logical && logical.operator() == LogicalOperator.AND
                 ? logical.operands()
@@ -120,7 +120,7 @@ final class KeyCondition {
         return equalities;
     }
 
-    /** The column that is compared with a constant or parameter, as the scan numbers it; -1 when it is not so. */
+    /** Returns the scan output index of the column that is compared with a constant or a parameter, or -1. */
     private static int columnOf(Call comparison) {
         Expr left = comparison.arguments().get(0);
         Expr right = comparison.arguments().get(1);
@@ -139,22 +139,24 @@ final class KeyCondition {
         return left instanceof ColumnRef ? comparison.arguments().get(1) : left;
     }
 
-    /** Whether the key is the primary key and nothing else is demanded. */
+    /** Returns whether this is a primary key lookup without a residual filter. */
     boolean isPrimaryKeyAlone() {
-        return index == null && rest.isEmpty();
+        return index == null && residual.isEmpty();
     }
 
     List<Expr> values() {
         return values;
     }
 
-    /** The plan that gives the row's columns as the scope numbers them. Call it when the scope knows all it needs. */
+    /**
+     * Creates the lookup plan. Call this after all expressions have been bound, so that {@code columns} is complete.
+     */
     Plan plan(List<Integer> columns) {
         if (index != null) {
-            Expr filter = rest.isEmpty() ? null : Logical.and(rest);
+            Expr filter = residual.isEmpty() ? null : Logical.and(residual);
             return IndexScan.of(table, index, columns, KeyBounds.equalTo(values), false, filter, 1);
         }
         Plan lookup = KeyLookup.of(table, values, columns);
-        return rest.isEmpty() ? lookup : Filter.of(lookup, Logical.and(rest), 1);
+        return residual.isEmpty() ? lookup : Filter.of(lookup, Logical.and(residual), 1);
     }
 }

@@ -12,7 +12,10 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Logical;
 
-/** A condition that is nothing but an interval of a primary key of one column, of which no index can make more. */
+/**
+ * A matcher for WHERE clauses that consist only of a range on a single-column primary key. No secondary index can
+ * improve on the resulting scan.
+ */
 final class KeyInterval {
     private @Nullable Expr lower;
     private boolean lowerInclusive;
@@ -21,7 +24,7 @@ final class KeyInterval {
 
     private KeyInterval() {}
 
-    /** @return null when the condition is not of this kind */
+    /** Returns the key bounds, or null if the clause is not such a range. */
     static @Nullable KeyBounds of(Expression where, TableScope scope, SimpleBinder binder) {
         if (scope.table().primaryKey().size() != 1) {
             return null;
@@ -51,7 +54,9 @@ final class KeyInterval {
         return KeyCondition.conjuncts(where, binder);
     }
 
-    /** Takes the bound; false when it is none, or one more on the same side. */
+    /**
+     * Records a comparison as a bound. Returns false if it does not bound the key, or if that side is already bounded.
+     */
     private boolean add(Call call, int keyColumn) {
         if (!call.function().isComparison() || call.arguments().size() != 2) {
             return false;

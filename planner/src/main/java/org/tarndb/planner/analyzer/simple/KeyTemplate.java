@@ -10,10 +10,10 @@ import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** Encodes a key whose columns are constants and parameters. Immutable, thread-safe. */
+/** An encoder for a lookup key that consists of constants and parameters. Immutable and thread-safe. */
 final class KeyTemplate {
     private final KeyCodec codec;
-    /** Per column: the parameter's index, or -1 for a constant. */
+    /** The parameter index of each key column, or -1 for a constant. */
     private final int[] parameters;
 
     private final @Nullable Object[] constants;
@@ -24,7 +24,7 @@ final class KeyTemplate {
         this.constants = constants;
     }
 
-    /** @return null when a value is neither, or a constant is not of its column's type */
+    /** Creates a template. Returns null unless every value is a parameter or a constant that needs no conversion. */
     static @Nullable KeyTemplate of(KeyCodec codec, List<Expr> values) {
         int[] parameters = new int[values.size()];
         @Nullable Object[] constants = new @Nullable Object[values.size()];
@@ -43,14 +43,14 @@ final class KeyTemplate {
         return new KeyTemplate(codec, parameters, constants);
     }
 
-    /** The key, or null when a value is not as the key holds it: NULL, of another type, out of range. */
-    byte @Nullable [] encode(Parameters given) {
+    /** Encodes the key. Returns null if a parameter is NULL, is out of range or needs conversion. */
+    byte @Nullable [] encode(Parameters arguments) {
         @Nullable Object[] values = constants.clone();
         for (int i = 0; i < values.length; i++) {
             int parameter = parameters[i];
             if (parameter >= 0) {
-                Object value = given.value(parameter);
-                if (!isExact(value, given.type(parameter), codec.part(i).type())) {
+                Object value = arguments.value(parameter);
+                if (!isExact(value, arguments.type(parameter), codec.part(i).type())) {
                     return null;
                 }
                 values[i] = value;
@@ -59,7 +59,7 @@ final class KeyTemplate {
         return codec.encode(values);
     }
 
-    /** Whether a value compares equal to a key column's value exactly when their encodings are the same. */
+    /** Returns whether SQL equality with the column is equivalent to equality of the encoded keys for this value. */
     private static boolean isExact(@Nullable Object value, @Nullable SqlType from, SqlType column) {
         if (value == null || from == null) {
             return false;

@@ -7,12 +7,12 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
 
-/** At most one row, of which a column is decoded when it is asked for. */
+/** A result of zero or one row that decodes columns on demand. */
 final class OneRow implements Rows {
     private final List<ResultColumn> columns;
     private final RowLayout layout;
     private final int[] ordinals;
-    /** Null when there is none, and once it has been passed. */
+    /** The encoded row, or null if there is no row or the cursor has moved past it. */
     private byte @Nullable [] row;
 
     private boolean started;
@@ -41,7 +41,7 @@ final class OneRow implements Rows {
     private byte[] current() {
         byte[] bytes = row;
         if (bytes == null || !started) {
-            throw TarnException.internal("a result is read that is not on a row");
+            throw TarnException.internal("result is not positioned on a row");
         }
         return bytes;
     }

@@ -15,31 +15,31 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
 /**
- * Columns of the row with a given primary key: one look-up, no operators, and nothing decoded that is not asked for.
- * Where a value was given with a type that takes more thought, the general plan runs.
+ * A primary key lookup that bypasses the operator pipeline. It falls back to the general plan if a parameter value
+ * cannot be encoded directly.
  */
 final class PointQuery implements QueryPlan {
-    private final RowsPlan general;
+    private final RowsPlan fallback;
     private final TableDef table;
     private final KeyTemplate key;
     private final int[] ordinals;
 
-    private PointQuery(RowsPlan general, TableDef table, KeyTemplate key, int[] ordinals) {
-        this.general = general;
+    private PointQuery(RowsPlan fallback, TableDef table, KeyTemplate key, int[] ordinals) {
+        this.fallback = fallback;
         this.table = table;
         this.key = key;
         this.ordinals = ordinals;
     }
 
     /**
-     * The fast form of a plan.
+     * Creates the fast path for a plan.
      *
-     * @param values of the primary key's columns
-     * @param output of the plan, over the columns of the scope
-     * @return null when the output is more than columns, or a value is no constant or parameter
+     * @param values the lookup value of each primary key column
+     * @param output the select list, bound in {@code scope}
+     * @return null if the select list is not a list of plain columns, or if the key cannot be encoded directly
      */
     static @Nullable PointQuery of(
-            RowsPlan general, TableDef table, List<Expr> values, List<Expr> output, TableScope scope) {
+            RowsPlan fallback, TableDef table, List<Expr> values, List<Expr> output, TableScope scope) {
         KeyTemplate key = KeyTemplate.of(table.keyCodec(), values);
         if (key == null) {
             return null;
@@ -51,7 +51,7 @@ final class PointQuery implements QueryPlan {
             }
             ordinals[i] = scope.used().get(column.index());
         }
-        return new PointQuery(general, table, key, ordinals);
+        return new PointQuery(fallback, table, key, ordinals);
     }
 
     @Override
@@ -63,24 +63,24 @@ final class PointQuery implements QueryPlan {
     public Rows open(ReadView view, StatementContext context) {
         byte[] encoded = key.encode(context.parameters());
         if (encoded == null) {
-            return general.open(view, context);
+            return fallback.open(view, context);
         }
         return new OneRow(
-                general.columns(), table.layout(), ordinals, view.table(table).get(encoded));
+                fallback.columns(), table.layout(), ordinals, view.table(table).get(encoded));
     }
 
     @Override
     public List<ResultColumn> columns() {
-        return general.columns();
+        return fallback.columns();
     }
 
     @Override
     public List<SqlType> parameterTypes() {
-        return general.parameterTypes();
+        return fallback.parameterTypes();
     }
 
     @Override
     public List<String> explain() {
-        return general.explain();
+        return fallback.explain();
     }
 }

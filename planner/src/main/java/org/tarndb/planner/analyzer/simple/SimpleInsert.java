@@ -26,7 +26,10 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 
-/** INSERT of rows of constants, parameters, defaults and simple expressions. */
+/**
+ * Planner for {@code INSERT ... VALUES} with constants, parameters, defaults and simple expressions. Methods return
+ * null if the statement needs the Calcite planner.
+ */
 final class SimpleInsert {
     private final TableDef table;
     private final ParameterTypes parameters;
@@ -65,7 +68,7 @@ final class SimpleInsert {
         return defaults == null ? null : new InsertRows(assembler, cells, targets, defaults, parameters.toList());
     }
 
-    /** DEFAULT VALUES is one row that gives no column. */
+    /** Returns the rows to insert. DEFAULT VALUES is treated as one row without columns. */
     private static @Nullable List<RowConstructor> rows(Insert node) {
         if (node.source() == null) {
             return List.of(new RowConstructor(List.of(), node.position()));
@@ -109,16 +112,16 @@ final class SimpleInsert {
     }
 
     private @Nullable TableDefaults defaults(int[] targets) {
-        BitSet given = new BitSet();
+        BitSet assigned = new BitSet();
         for (int target : targets) {
-            given.set(target);
+            assigned.set(target);
         }
         for (int i = 0; i < table.columns().size(); i++) {
-            if (!given.get(i) && DefaultBinder.bind(table.columns().get(i)) == null) {
+            if (!assigned.get(i) && DefaultBinder.bind(table.columns().get(i)) == null) {
                 return null;
             }
         }
-        return new TableDefaults(assembler, given, SimpleInsert::bindSimple);
+        return new TableDefaults(assembler, assigned, SimpleInsert::bindSimple);
     }
 
     private static Expr bindSimple(ColumnDef column) {

@@ -18,16 +18,19 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** Plans simple statements. Stateless, thread-safe. */
+/**
+ * The fast-path planner for simple single-table statements. It works directly on the syntax tree, without loading
+ * Calcite. Stateless and thread-safe.
+ */
 public final class SimplePlanner {
     private SimplePlanner() {}
 
     /**
-     * The plan of a simple query that locks its rows.
+     * Plans a simple query with a locking clause.
      *
-     * @param tables those that are locked
-     * @param parameterTypes those that are known; null for one that is not, and the list may be short
-     * @return null when the query is not simple
+     * @param tables the tables to lock
+     * @param parameterTypes the known parameter types; null or missing entries are inferred
+     * @return the plan, or null if the query needs the Calcite planner
      */
     public static @Nullable StatementPlan planLocking(
             QueryExpression query, List<LockedTable> tables, List<@Nullable SqlType> parameterTypes) {
@@ -37,8 +40,8 @@ public final class SimplePlanner {
         }
         LockedTable table = tables.get(0);
         TableAlias alias = table.reference().alias();
-        boolean alone = select.from().size() == 1 && select.from().get(0) == table.reference();
-        if (!alone || (alias != null && !alias.columns().isEmpty())) {
+        boolean singleTable = select.from().size() == 1 && select.from().get(0) == table.reference();
+        if (!singleTable || (alias != null && !alias.columns().isEmpty())) {
             return null;
         }
         RowsPlan rows = SimpleSelect.planRows(
@@ -47,12 +50,13 @@ public final class SimplePlanner {
     }
 
     /**
-     * The plan of a simple statement.
+     * Plans a simple statement.
      *
-     * @param schema where unqualified names are looked up
-     * @param parameterTypes those that are known; null for one that is not, and the list may be short
-     * @return null when the statement is not simple, wrong statements included
-     * @throws TarnException UNDEFINED_TABLE, UNDEFINED_SCHEMA; UNDEFINED_COLUMN for a column to be written
+     * @param schema the schema for unqualified names
+     * @param parameterTypes the known parameter types; null or missing entries are inferred
+     * @return the plan, or null if the Calcite planner must plan the statement or report its error
+     * @throws TarnException UNDEFINED_SCHEMA, UNDEFINED_TABLE or UNDEFINED_COLUMN if the table or an assigned column
+     *     does not exist
      */
     public static @Nullable StatementPlan plan(
             Statement statement, String schema, Catalog catalog, List<@Nullable SqlType> parameterTypes) {

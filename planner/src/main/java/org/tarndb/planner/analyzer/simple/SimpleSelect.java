@@ -29,8 +29,15 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
-/** SELECT from one table by a key, by an interval of its primary key, or all of it. */
+/**
+ * Planner for a single-table SELECT that is a unique key lookup, a primary key range scan or a full scan. Methods
+ * return null if the query needs the Calcite planner.
+ */
 final class SimpleSelect {
+    // These estimates appear only in EXPLAIN output; the fast path does not choose between plans.
+    private static final double FULL_SCAN_ESTIMATE = 1000;
+    private static final double RANGE_SCAN_ESTIMATE = 100;
+
     private final Select node;
     private final TableDef table;
     private final TableScope scope;
@@ -69,7 +76,7 @@ final class SimpleSelect {
     }
 
     private @Nullable StatementPlan plan() {
-        ResultColumn count = countOfAll();
+        ResultColumn count = countStarColumn();
         if (count != null) {
             return new RowsPlan(new CountRows(table), List.of(count), List.of());
         }
@@ -92,23 +99,19 @@ final class SimpleSelect {
     }
 
     private Plan scan(KeyBounds bounds) {
-        return TableScan.of(table, scope.used(), bounds, false, null, bounds.isAll() ? ALL_ROWS : SOME_ROWS);
+        return TableScan.of(
+                table, scope.used(), bounds, false, null, bounds.isAll() ? FULL_SCAN_ESTIMATE : RANGE_SCAN_ESTIMATE);
     }
-
-    /** Only EXPLAIN reads them: a simple statement has no choice of plans. */
-    private static final double ALL_ROWS = 1000;
-
-    private static final double SOME_ROWS = 100;
 
     private RowsPlan rows(Plan input) {
-        boolean asScanned = output.size() == scope.used().size();
-        for (int i = 0; asScanned && i < output.size(); i++) {
-            asScanned = output.get(i) instanceof ColumnRef column && column.index() == i;
+        boolean identityProjection = output.size() == scope.used().size();
+        for (int i = 0; identityProjection && i < output.size(); i++) {
+            identityProjection = output.get(i) instanceof ColumnRef column && column.index() == i;
         }
-        return new RowsPlan(asScanned ? input : Project.of(input, output), columns, parameters.toList());
+        return new RowsPlan(identityProjection ? input : Project.of(input, output), columns, parameters.toList());
     }
 
-    private @Nullable ResultColumn countOfAll() {
+    private @Nullable ResultColumn countStarColumn() {
         if (node.where() != null
                 || node.items().size() != 1
                 || !(node.items().get(0) instanceof SelectItem.SelectExpression item)
@@ -130,12 +133,10 @@ final class SimpleSelect {
     }
 
     /**
-     * The rows of one table by key, by an interval of its primary key, or all of them, with two columns behind those of the
-     * result: the row's key and the row's bytes.
+     * Plans the input of a locking query: the result columns, followed by the row key and the encoded row.
      *
-     * @param node without DISTINCT, GROUP BY and the like
-     * @param table which alone is in FROM
-     * @return null when the query is not simple
+     * @param node a query without DISTINCT, grouping or windows
+     * @param table the only table in FROM
      */
     static @Nullable RowsPlan planRows(
             Select node, TableDef table, @Nullable Identifier alias, ParameterTypes parameters) {
@@ -187,7 +188,10 @@ final class SimpleSelect {
         return true;
     }
 
-    /** The next column's label: an expression without an alias is numbered, as by the query planner. */
+    /**
+     * Returns the label of the next result column. An expression without an alias gets the same generated label as in
+     * the Calcite planner.
+     */
     private String label(@Nullable Identifier alias) {
         return alias == null ? "expr$" + columns.size() : alias.text();
     }

@@ -51,7 +51,10 @@ final class SimpleUpdate {
                         parameters.toList());
     }
 
-    /** Adds the new values to the output; gives their columns, or null when one is not simple. */
+    /**
+     * Appends the assigned values to {@code output}. Returns the target ordinals, or null if an assignment is not
+     * simple.
+     */
     private static int @Nullable [] assignments(
             List<Assignment> assignments, TableDef table, SimpleBinder binder, List<Expr> output) {
         BitSet assigned = new BitSet();

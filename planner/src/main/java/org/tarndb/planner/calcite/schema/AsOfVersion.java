@@ -5,9 +5,9 @@ import org.tarndb.planner.exec.PointInTime;
 import org.tarndb.planner.exec.scan.AsOf;
 import org.tarndb.txn.view.ReadView;
 
-/** An earlier version that a statement is planned for. */
+/** A historical database version that a statement reads with AS OF. */
 public record AsOfVersion(PointInTime point, ReadView view) {
-    /** The plan, reading this version. */
+    /** Wraps a plan so that it reads this version. */
     Plan at(Plan plan) {
         return new AsOf(plan, point, view.catalog());
     }

@@ -13,11 +13,11 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * A table of the catalog as Calcite sees it. The target of an UPDATE or DELETE has two more columns: the row's key and the
- * row's bytes.
+ * An adapter that exposes a base table to Calcite. The target of UPDATE or DELETE has two extra pseudo-columns: the row
+ * key and the encoded row.
  */
 public final class CatalogTable extends AbstractTable {
-    /** No column of a user's table has these names: the grammar wants a letter first, or quotes, and DDL refuses it. */
+    /** The name of the row key pseudo-column. The NUL prefix keeps pseudo-columns apart from user columns. */
     public static final String KEY_COLUMN = "\u0000key";
 
     public static final String ROW_COLUMN = "\u0000row";
@@ -36,18 +36,18 @@ public final class CatalogTable extends AbstractTable {
         return table;
     }
 
-    /** A plan that reads this table, reading it in the version that the statement names. */
+    /** Wraps a plan so that it reads the table's AS OF version, if there is one. */
     public Plan at(Plan plan) {
         return asOf == null ? plan : asOf.at(plan);
     }
 
-    /** The column behind a field, as {@link TableColumns} numbers them. */
+    /** Maps a Calcite field index to a column ordinal or a {@link TableColumns} pseudo-column. */
     public int column(int field) {
-        int beyond = field - table.columns().size();
-        return beyond < 0 ? field : beyond == 0 ? TableColumns.KEY : TableColumns.ROW;
+        int pseudoColumn = field - table.columns().size();
+        return pseudoColumn < 0 ? field : pseudoColumn == 0 ? TableColumns.KEY : TableColumns.ROW;
     }
 
-    /** All fields, in order, as {@link TableColumns} numbers them. */
+    /** Returns the result of {@link #column} for every field, in order. */
     public List<Integer> columns() {
         int fields = table.columns().size() + (target ? 2 : 0);
         return IntStream.range(0, fields).map(this::column).boxed().toList();

@@ -11,7 +11,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.snapshot.SnapshotColumn;
 import org.tarndb.txn.snapshot.SnapshotTable;
 
-/** One version of a published table as Calcite sees it. */
+/** An adapter that exposes one version of a table snapshot to Calcite. */
 public final class SnapshotRelation extends AbstractTable {
     private final SnapshotSource source;
     private final String uri;
@@ -19,13 +19,13 @@ public final class SnapshotRelation extends AbstractTable {
     private final List<SnapshotColumn> columns;
     private final long rows;
 
-    /** @param opened asked now, and not held */
-    public SnapshotRelation(SnapshotSource source, SnapshotTable opened) {
+    /** Copies the metadata of an open table snapshot without retaining the snapshot. */
+    public SnapshotRelation(SnapshotSource source, SnapshotTable snapshot) {
         this.source = source;
-        this.uri = opened.uri();
-        this.version = opened.version();
-        this.columns = List.copyOf(opened.columns());
-        this.rows = opened.rowCount();
+        this.uri = snapshot.uri();
+        this.version = snapshot.version();
+        this.columns = List.copyOf(snapshot.columns());
+        this.rows = snapshot.rowCount();
     }
 
     public List<String> columnNames() {
@@ -36,12 +36,11 @@ public final class SnapshotRelation extends AbstractTable {
         return columns.stream().map(SnapshotColumn::type).toList();
     }
 
-    /** How many rows it has. */
     public long rows() {
         return rows;
     }
 
-    /** A scan of some columns. */
+    /** Returns a scan of the given fields. The reader uses {@code bounds} to skip data. */
     public Plan scan(List<Integer> fields, List<SnapshotScan.ColumnBounds> bounds) {
         return new SnapshotScan(source, uri, version, columns, fields, bounds, rows);
     }

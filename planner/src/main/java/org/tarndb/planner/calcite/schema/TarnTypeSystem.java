@@ -8,11 +8,11 @@ import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.tarndb.storage.type.SqlType;
 
-/** The limits of types, and the types of what arithmetic and aggregates give. */
+/** Tarn's type limits and aggregate result types, as configuration for Calcite. */
 public final class TarnTypeSystem extends RelDataTypeSystemImpl {
-    /** Digits that SUM may grow by: enough for 10^20 rows. */
+    /** The integer digits that SUM adds to its argument type, enough for 10^20 rows. */
     private static final int SUM_DIGITS = 20;
-    /** Digits after the point that AVG gives beyond those of its argument. */
+    /** The fractional digits that AVG adds to its argument type. */
     private static final int AVG_DIGITS = 10;
 
     @Override
@@ -93,7 +93,7 @@ public final class TarnTypeSystem extends RelDataTypeSystemImpl {
         return type.getSqlTypeName() == SqlTypeName.DECIMAL ? type.getScale() : 0;
     }
 
-    /** When the digits do not fit, digits after the point give way. */
+    /** Creates a DECIMAL type, capping its precision and scale at the maximum precision. */
     private static RelDataType decimal(RelDataTypeFactory factory, int integerDigits, int scale) {
         int precision = Math.min(SqlType.MAX_DECIMAL_PRECISION, integerDigits + scale);
         return factory.createSqlType(SqlTypeName.DECIMAL, precision, Math.min(scale, precision));

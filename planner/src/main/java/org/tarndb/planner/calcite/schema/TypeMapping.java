@@ -11,7 +11,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** Our types as Calcite's, and back. */
+/** Conversion between Tarn's SQL types and Calcite's types. */
 public final class TypeMapping {
     private static final SqlIntervalQualifier YEAR_MONTH =
             new SqlIntervalQualifier(TimeUnit.YEAR, TimeUnit.MONTH, SqlParserPos.ZERO);
@@ -62,7 +62,11 @@ public final class TypeMapping {
         };
     }
 
-    /** @throws TarnException FEATURE_NOT_SUPPORTED for a type that we have not, such as an array */
+    /**
+     * Converts a Calcite type.
+     *
+     * @throws TarnException FEATURE_NOT_SUPPORTED if Tarn has no equivalent type, as for arrays
+     */
     public static SqlType fromCalcite(RelDataType type) {
         return switch (type.getSqlTypeName()) {
             case BOOLEAN -> SqlType.BOOLEAN;
@@ -95,8 +99,7 @@ public final class TypeMapping {
         if (SqlTypeName.DAY_INTERVAL_TYPES.contains(name)) {
             return SqlType.INTERVAL_DAY_TIME;
         }
-        throw new TarnException(
-                ErrorCode.FEATURE_NOT_SUPPORTED, "Values of type " + name.getName() + " are not supported");
+        throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "type " + name.getName() + " is not supported");
     }
 
     private static SqlType decimal(RelDataType type) {

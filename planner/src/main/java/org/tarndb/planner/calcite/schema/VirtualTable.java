@@ -9,9 +9,9 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.VirtualScan;
 import org.tarndb.storage.type.SqlType;
 
-/** A table of INFORMATION_SCHEMA: its rows are made when they are read. */
+/** A system view, exposed to Calcite as a table whose rows are computed on each scan. */
 public final class VirtualTable extends AbstractTable {
-    /** A column; all are nullable, as the standard lets most of them be. */
+    /** A view column. All view columns are nullable. */
     public record Column(String name, SqlType type) {}
 
     private final String name;
@@ -30,7 +30,7 @@ public final class VirtualTable extends AbstractTable {
         this.asOf = asOf;
     }
 
-    /** The same table, showing the catalog of an earlier version. */
+    /** Returns a copy of this view that describes the catalog of a historical version. */
     public VirtualTable asOf(AsOfVersion version) {
         return new VirtualTable(name, columns, source, version);
     }
@@ -43,7 +43,7 @@ public final class VirtualTable extends AbstractTable {
         return columns;
     }
 
-    /** A scan of all columns. */
+    /** Returns a scan of all columns. */
     public Plan scan(double estimatedRows) {
         Plan scan = new VirtualScan(
                 "information_schema." + name, columns.stream().map(Column::type).toList(), source, estimatedRows);

@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.AlterTable;
 import org.tarndb.parser.ast.AlterTableAction;
@@ -17,8 +19,8 @@ import org.tarndb.txn.indexbuild.BuildSettings;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
 /**
- * ALTER TABLE ... ADD CONSTRAINT ... ONLINE: the database builds and validates it in the background, while the tables are
- * written to; the statement waits for it unless NOWAIT was written.
+ * The plan for {@code ALTER TABLE ... ADD CONSTRAINT ... ONLINE}. The constraint is built and validated in the
+ * background while writes continue. The statement waits for the build unless NOWAIT is specified.
  */
 final class AddConstraintOnlinePlan implements CommandPlan {
     private final AlterTable node;
@@ -36,27 +38,28 @@ final class AddConstraintOnlinePlan implements CommandPlan {
         this.schema = schema;
     }
 
-    /** Throws FEATURE_NOT_SUPPORTED for a constraint that has no index, or whose index the rows are stored by. */
+    /**
+     * Creates the plan.
+     *
+     * @throws TarnException FEATURE_NOT_SUPPORTED for a primary key or a check constraint
+     */
     static AddConstraintOnlinePlan of(
             AlterTable node, AlterTableAction.AddConstraint add, OnlineClause online, String schema) {
         TableConstraint constraint = add.constraint();
         if (constraint instanceof TableConstraint.PrimaryKey) {
-            throw notOnline(
-                    "a PRIMARY KEY",
-                    online,
-                    "the rows are stored by it, and all are written anew; leave ONLINE out, or add UNIQUE ... ONLINE");
+            throw unsupportedOnline("primary key", online, "Omit ONLINE, or add a unique constraint ONLINE instead.")
+                    .withDetail("Adding a primary key rewrites the table.");
         }
         if (constraint instanceof TableConstraint.Check) {
-            throw notOnline("a CHECK constraint", online, "it has no index to be built; leave ONLINE out");
+            throw unsupportedOnline("check constraint", online, "Omit ONLINE.");
         }
         return new AddConstraintOnlinePlan(
                 node, constraint, online.nowait(), IndexOptions.ofNewIndex(online.options(), true), schema);
     }
 
-    private static TarnException notOnline(String what, OnlineClause online, String why) {
-        return new TarnException(
-                ErrorCode.FEATURE_NOT_SUPPORTED,
-                what + " can't be added ONLINE (at " + online.position() + "): " + why);
+    private static TarnException unsupportedOnline(String constraintType, OnlineClause online, String hint) {
+        return errorAt(online, ErrorCode.FEATURE_NOT_SUPPORTED, "cannot add a " + constraintType + " ONLINE")
+                .withHint(hint);
     }
 
     @Override
@@ -92,6 +95,6 @@ final class AddConstraintOnlinePlan implements CommandPlan {
                     .builds()
                     .start(table, specs.unique(unique).withOptions(settings.toOptions()), session.cancellation());
         }
-        throw TarnException.internal("no build makes " + constraint);
+        throw TarnException.internal("unexpected online constraint: " + constraint);
     }
 }

@@ -7,7 +7,7 @@ import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
-/** ALTER INDEX ... PAUSE, RESUME or CANCEL BUILD. */
+/** Pauses, resumes or cancels a running build. */
 record AlterIndexBuildPlan(AlterIndexBuild node, String schema) implements CommandPlan {
     @Override
     public String command() {
@@ -16,7 +16,7 @@ record AlterIndexBuildPlan(AlterIndexBuild node, String schema) implements Comma
 
     @Override
     public @Nullable Rows run(SessionControl session) {
-        OnlineBuilds.requireWritable(session, "ALTER INDEX ... BUILD");
+        session.requireWritable("ALTER INDEX ... BUILD");
         IndexBuild build = OnlineBuilds.require(session, node.name(), schema);
         switch (node.action()) {
             case PAUSE -> build.alter(settings -> settings.withPaused(true), session.cancellation());

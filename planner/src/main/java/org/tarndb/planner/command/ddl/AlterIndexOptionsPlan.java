@@ -8,7 +8,7 @@ import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.txn.indexbuild.BuildSettings;
 
-/** ALTER INDEX ... SET (...): other settings for a running build. */
+/** Changes the settings of a running build. */
 record AlterIndexOptionsPlan(AlterIndexOptions node, String schema) implements CommandPlan {
     @Override
     public String command() {

@@ -11,11 +11,14 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** The CHECK constraints of a table by the columns they use: the catalog keeps them as SQL, by names. */
+/**
+ * The SQL expressions that the catalog stores for check constraints and indexes. They refer to columns by name, so
+ * ALTER TABLE must inspect and rewrite them.
+ */
 final class ColumnChecks {
     private ColumnChecks() {}
 
-    /** The names of the constraints that use a column. */
+    /** Returns the names of the check constraints that reference a column. */
     static List<String> using(TableDef table, int ordinal) {
         String column = table.columns().get(ordinal).name();
         return table.checks().stream()
@@ -33,18 +36,18 @@ final class ColumnChecks {
         return names;
     }
 
-    /** Those constraints as they are to be written when the column has another name. */
+    /** Returns the check constraints whose text changes when a column is renamed, with the new text. */
     static List<CheckDef> withName(TableDef table, int ordinal, Identifier newName) {
         String column = table.columns().get(ordinal).name();
-        return changed(table, name -> name.text().equals(column) ? newName : name);
+        return rewriteChecks(table, name -> name.text().equals(column) ? newName : name);
     }
 
-    /** The constraints whose text has the table's name in it, without it. */
+    /** Returns the check constraints that have qualified column references, with the qualifiers removed. */
     static List<CheckDef> withoutQualifiers(TableDef table) {
-        return changed(table, UnaryOperator.identity());
+        return rewriteChecks(table, UnaryOperator.identity());
     }
 
-    private static List<CheckDef> changed(TableDef table, UnaryOperator<Identifier> names) {
+    private static List<CheckDef> rewriteChecks(TableDef table, UnaryOperator<Identifier> names) {
         List<CheckDef> changed = new ArrayList<>();
         for (CheckDef check : table.checks()) {
             String sql = print(check, names);
@@ -59,10 +62,13 @@ final class ColumnChecks {
         return SqlPrinter.print(new SqlParser().parseExpression(check.sql()), names);
     }
 
-    static TarnException dependent(TableDef table, int ordinal, List<String> checks, String whatToDo) {
+    static TarnException dependent(TableDef table, int ordinal, List<String> checks, String hint) {
         return new TarnException(
-                ErrorCode.DEPENDENT_OBJECTS,
-                "column " + table.columns().get(ordinal).name() + " of table " + table.name()
-                        + " is used by the constraint " + String.join(", ", checks) + "; " + whatToDo);
+                        ErrorCode.DEPENDENT_OBJECTS,
+                        "cannot alter or drop column \""
+                                + table.columns().get(ordinal).name() + "\" of table \"" + table.name()
+                                + "\" because other objects depend on it")
+                .withDetail("Dependent check constraints: " + String.join(", ", checks) + ".")
+                .withHint(hint);
     }
 }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -8,11 +10,10 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 
 /**
- * Names for the constraints of a table: those given, and {@code T_PKEY}, {@code T_A_B_KEY}, {@code T_CHECK}, {@code
- * T_A_B_FKEY} for the others.
+ * Allocator of constraint names for one table. Unnamed constraints get PostgreSQL-style names such as {@code t_pkey},
+ * {@code t_a_b_key}, {@code t_check} and {@code t_a_b_fkey}.
  */
 final class ConstraintNames {
     private final TableName table;
@@ -24,33 +25,38 @@ final class ConstraintNames {
         this.catalog = catalog;
     }
 
-    String primaryKey(@Nullable Identifier given) {
-        return given == null ? free(table.name() + "_pkey") : reserve(given);
+    String primaryKey(@Nullable Identifier explicitName) {
+        return explicitName == null ? generate(table.name() + "_pkey") : reserve(explicitName);
     }
 
-    String unique(@Nullable Identifier given, List<String> columns) {
-        return given == null ? free(table.name() + "_" + String.join("_", columns) + "_key") : reserve(given);
+    String unique(@Nullable Identifier explicitName, List<String> columns) {
+        return explicitName == null
+                ? generate(table.name() + "_" + String.join("_", columns) + "_key")
+                : reserve(explicitName);
     }
 
-    String check(@Nullable Identifier given) {
-        return given == null ? free(table.name() + "_check") : reserve(given);
+    String check(@Nullable Identifier explicitName) {
+        return explicitName == null ? generate(table.name() + "_check") : reserve(explicitName);
     }
 
-    String foreignKey(@Nullable Identifier given, List<String> columns) {
-        return given == null ? free(table.name() + "_" + String.join("_", columns) + "_fkey") : reserve(given);
+    String foreignKey(@Nullable Identifier explicitName, List<String> columns) {
+        return explicitName == null
+                ? generate(table.name() + "_" + String.join("_", columns) + "_fkey")
+                : reserve(explicitName);
     }
 
-    private String reserve(Identifier given) {
-        if (!taken.add(given.text())) {
-            throw new TarnException(
+    private String reserve(Identifier explicitName) {
+        if (!taken.add(explicitName.text())) {
+            throw errorAt(
+                    explicitName,
                     ErrorCode.DUPLICATE_OBJECT,
-                    "the table has two constraints " + given + " (at " + given.position() + ")");
+                    "constraint \"" + explicitName + "\" specified more than once");
         }
-        return given.text();
+        return explicitName.text();
     }
 
-    /** The name, with a number after it when it is taken. */
-    private String free(String base) {
+    /** Reserves an unused name, appending a number to {@code base} if necessary. */
+    private String generate(String base) {
         String name = base;
         for (int i = 1; isTaken(name); i++) {
             name = base + i;
@@ -60,7 +66,7 @@ final class ConstraintNames {
     }
 
     private boolean isTaken(String name) {
-        TableName full = new TableName(table.schema(), name);
-        return taken.contains(name) || catalog.index(full) != null || catalog.tableOfConstraint(full) != null;
+        TableName qualified = new TableName(table.schema(), name);
+        return taken.contains(name) || catalog.index(qualified) != null || catalog.tableOfConstraint(qualified) != null;
     }
 }

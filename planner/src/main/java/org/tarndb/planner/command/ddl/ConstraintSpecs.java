@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,18 +21,17 @@ import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
 
-/** Makes specifications of the constraints of a table, a new one or one that is there. */
+/** Converter from the constraint clauses of a new or existing table to validated specifications. */
 final class ConstraintSpecs {
     private final TableName table;
     private final List<ColumnDef> columns;
     private final ConstraintNames names;
     private final String schema;
 
-    /** @param schema where unqualified names of referenced tables are looked up */
+    /** @param schema the schema for unqualified names of referenced tables */
     ConstraintSpecs(TableName table, List<ColumnDef> columns, ConstraintNames names, String schema) {
         this.table = table;
         this.columns = columns;
@@ -39,7 +40,7 @@ final class ConstraintSpecs {
     }
 
     IndexSpec unique(TableConstraint.Unique node) {
-        List<IndexColumn> parts = ordinals(node.columns(), "the constraint UNIQUE").stream()
+        List<IndexColumn> parts = ordinals(node.columns(), "unique constraint").stream()
                 .map(ordinal -> new IndexColumn(ordinal, false, false))
                 .toList();
         return new IndexSpec(
@@ -59,10 +60,10 @@ final class ConstraintSpecs {
         if (node.match() != MatchType.SIMPLE) {
             throw Unsupported.feature("MATCH " + node.match(), node);
         }
-        TableBuilder.requireDistinct(node.referencedColumns(), "the constraint REFERENCES has two columns");
+        TableBuilder.requireDistinct(node.referencedColumns(), "referenced key");
         return new ForeignKeySpec(
                 names.foreignKey(node.name(), texts(node.columns())),
-                ordinals(node.columns(), "the constraint FOREIGN KEY"),
+                ordinals(node.columns(), "foreign key"),
                 ObjectNames.resolve(node.table(), schema),
                 texts(node.referencedColumns()),
                 action(node.onDelete()),
@@ -85,24 +86,24 @@ final class ConstraintSpecs {
         return identifiers.stream().map(Identifier::text).toList();
     }
 
-    List<Integer> ordinals(List<Identifier> identifiers, String where) {
-        TableBuilder.requireDistinct(identifiers, where + " has two columns");
+    List<Integer> ordinals(List<Identifier> identifiers, String clause) {
+        TableBuilder.requireDistinct(identifiers, clause);
         List<Integer> ordinals = new ArrayList<>();
         for (Identifier column : identifiers) {
-            ordinals.add(ordinalOf(column, where));
+            ordinals.add(ordinalOf(column, clause));
         }
         return ordinals;
     }
 
-    private int ordinalOf(Identifier column, String where) {
+    private int ordinalOf(Identifier column, String clause) {
         for (int i = 0; i < columns.size(); i++) {
             if (columns.get(i).name().equals(column.text())) {
                 return i;
             }
         }
-        throw new TarnException(
+        throw errorAt(
+                column,
                 ErrorCode.UNDEFINED_COLUMN,
-                where + " names the column " + column + " (at " + column.position() + "), which the table " + table
-                        + " does not have");
+                "column \"" + column + "\" named in " + clause + " does not exist in table \"" + table + "\"");
     }
 }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.CreateIndex;
 import org.tarndb.planner.analyzer.ObjectNames;
@@ -17,8 +19,10 @@ import org.tarndb.txn.indexbuild.BuildSettings;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
 /**
- * CREATE INDEX. Without ONLINE the index is made in the session's transaction, and writers of the table wait for it. With
- * ONLINE the database builds it in the background; the statement waits for it unless NOWAIT was written.
+ * The plan for CREATE INDEX.
+ *
+ * <p>Without ONLINE, the index is built inside the session's transaction and blocks writes to the table. With ONLINE,
+ * it is built in the background, and the statement waits for the build unless NOWAIT is specified.
  */
 final class CreateIndexPlan implements CommandPlan {
     private final CreateIndex node;
@@ -31,7 +35,7 @@ final class CreateIndexPlan implements CommandPlan {
         this.settings = settings;
     }
 
-    /** Throws FEATURE_NOT_SUPPORTED, and as {@link IndexOptions}. */
+    /** Creates the plan and validates the build options. */
     static CreateIndexPlan of(CreateIndex node, String schema) {
         return new CreateIndexPlan(node, schema, IndexOptions.ofNewIndex(node.options(), node.online()));
     }
@@ -48,8 +52,8 @@ final class CreateIndexPlan implements CommandPlan {
         if (node.online()) {
             OnlineBuilds.requireNoTransaction(session, "CREATE INDEX ... ONLINE");
         }
-        TableName name = nameOf(table);
-        if (existsAlready(name, session)) {
+        TableName name = indexName(table);
+        if (skipIfExists(name, session)) {
             return null;
         }
         if (node.online()) {
@@ -67,20 +71,23 @@ final class CreateIndexPlan implements CommandPlan {
                     session,
                     () -> ObjectNames.requireIndexable(
                             node.table(), schema, session.view().catalog()),
-                    current -> spec(current, nameOf(current)));
+                    current -> spec(current, indexName(current)));
         } catch (TarnException e) {
-            if (e.code() == ErrorCode.DUPLICATE_OBJECT && existsAlready(name, session)) {
-                return; // another session was first
+            if (e.code() == ErrorCode.DUPLICATE_OBJECT && skipIfExists(name, session)) {
+                return; // Another session created the index first.
             }
             throw e;
         }
         if (!node.nowait()) {
-            OnlineBuilds.await(build, build.indexName(), session);
+            OnlineBuilds.await(build, "CREATE INDEX " + build.indexName(), session);
         }
     }
 
-    /** With IF NOT EXISTS: whether there is nothing to do any more; waits for the index if it is being built. */
-    private boolean existsAlready(TableName name, SessionControl session) {
+    /**
+     * Returns whether IF NOT EXISTS applies. If the existing index is still being built, waits for it unless NOWAIT is
+     * specified.
+     */
+    private boolean skipIfExists(TableName name, SessionControl session) {
         IndexDef index = session.view().catalog().index(name);
         if (index == null || !node.ifNotExists()) {
             return false;
@@ -97,25 +104,26 @@ final class CreateIndexPlan implements CommandPlan {
         session.write(scope -> {
             Catalog catalog = scope.view().catalog();
             TableDef table = ObjectNames.requireIndexable(node.table(), schema, catalog);
-            TableName name = nameOf(table);
+            TableName name = indexName(table);
             if (catalog.index(name) != null) {
                 if (node.ifNotExists()) {
                     return;
                 }
-                throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "index " + name + " exists already");
+                throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "index \"" + name + "\" already exists");
             }
             scope.createIndex(table, spec(table, name));
         });
     }
 
-    /** An index is in the schema of its table, which its name may say. */
-    private TableName nameOf(TableDef table) {
+    /** Returns the qualified index name. An index always belongs to the schema of its table. */
+    private TableName indexName(TableDef table) {
         TableName name = ObjectNames.resolve(node.name(), table.name().schema());
         if (!name.schema().equals(table.name().schema())) {
-            throw new TarnException(
-                    ErrorCode.INVALID_NAME,
-                    "index " + name + " (at " + node.name().position() + ") can't be in another schema than its table "
-                            + table.name() + "; write the name without a schema");
+            throw errorAt(
+                            node.name(),
+                            ErrorCode.INVALID_NAME,
+                            "index \"" + name + "\" must be in the same schema as table \"" + table.name() + "\"")
+                    .withHint("Omit the schema from the index name.");
         }
         return name;
     }

@@ -9,7 +9,6 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** CREATE SCHEMA. */
 record CreateSchemaPlan(CreateSchema node) implements CommandPlan {
     @Override
     public String command() {
@@ -22,7 +21,7 @@ record CreateSchemaPlan(CreateSchema node) implements CommandPlan {
         session.write(scope -> {
             boolean exists = scope.view().catalog().schemas().contains(name) || name.equals(Catalog.INFORMATION_SCHEMA);
             if (exists && !node.ifNotExists()) {
-                throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "there is a schema " + name + " already");
+                throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "schema \"" + name + "\" already exists");
             }
             if (!exists) {
                 scope.createSchema(name);

@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,20 +26,23 @@ import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.view.ReadView;
 
-/** CREATE TABLE ... AS a query: a table of the query's columns and, unless WITH NO DATA, its rows. */
+/**
+ * The plan for CREATE TABLE AS. It creates a table with the query's columns and, unless WITH NO DATA is specified,
+ * inserts the query's rows.
+ */
 public final class CreateTableAsPlan implements CommandPlan {
     private final CreateTableAs node;
     private final String schema;
     private final List<SqlType> parameterTypes;
     private final QueryPlanner planner;
 
-    /** Plans the statement's query for the catalog of a view and the versions that an execution names. */
+    /** A callback that plans the source query against the catalog that is current at execution time. */
     @FunctionalInterface
     public interface QueryPlanner {
         QueryPlan plan(ReadView view, StatementContext context);
     }
 
-    /** @param parameterTypes of the query */
+    /** @param parameterTypes the parameter types of the source query */
     public CreateTableAsPlan(CreateTableAs node, String schema, List<SqlType> parameterTypes, QueryPlanner planner) {
         this.node = node;
         this.schema = schema;
@@ -73,24 +78,25 @@ public final class CreateTableAsPlan implements CommandPlan {
                 scope.createTable(new TableSpec(name, columns(query.columns()), List.of(), primaryKeyName, List.of()));
         if (node.withData()) {
             try (Rows rows = query.open(scope.view(), context)) {
-                fill(table, rows, scope, context);
+                insertRows(table, rows, scope, context);
             }
         }
     }
 
     private List<ColumnDef> columns(List<ResultColumn> results) {
-        List<Identifier> given = node.columns();
-        if (!given.isEmpty() && given.size() != results.size()) {
-            throw new TarnException(
+        List<Identifier> explicitNames = node.columns();
+        if (!explicitNames.isEmpty() && explicitNames.size() != results.size()) {
+            throw errorAt(
+                    explicitNames.get(0),
                     ErrorCode.INVALID_DEFINITION,
-                    given.size() + " columns are named (at " + given.get(0).position() + "), the query has "
-                            + results.size());
+                    "query returns " + results.size() + " columns, but " + explicitNames.size()
+                            + " column names were specified");
         }
-        List<Identifier> names = new ArrayList<>(given);
-        for (int i = given.size(); i < results.size(); i++) {
+        List<Identifier> names = new ArrayList<>(explicitNames);
+        for (int i = explicitNames.size(); i < results.size(); i++) {
             names.add(new Identifier(results.get(i).label(), true, node.position()));
         }
-        TableBuilder.requireDistinct(names, "the table has two columns");
+        TableBuilder.requireDistinct(names, "table definition");
         List<ColumnDef> columns = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
             columns.add(new ColumnDef(names.get(i).text(), typeOf(results.get(i)), true, null));
@@ -101,13 +107,14 @@ public final class CreateTableAsPlan implements CommandPlan {
     private static SqlType typeOf(ResultColumn column) {
         if (column.type().kind() == TypeKind.NULL) {
             throw new TarnException(
-                    ErrorCode.INVALID_DEFINITION,
-                    "the column " + column.label() + " is NULL and has no type; write CAST(NULL AS type)");
+                            ErrorCode.INVALID_DEFINITION,
+                            "could not determine data type of column \"" + column.label() + "\"")
+                    .withHint("Use CAST(NULL AS type).");
         }
         return column.type();
     }
 
-    private static void fill(TableDef table, Rows rows, StatementScope scope, StatementContext context) {
+    private static void insertRows(TableDef table, Rows rows, StatementScope scope, StatementContext context) {
         RowAssembler assembler = new RowAssembler(table);
         int count = table.columns().size();
         while (rows.next()) {

@@ -18,15 +18,15 @@ import org.tarndb.parser.ast.Statement;
 import org.tarndb.parser.ast.Truncate;
 import org.tarndb.planner.exec.statement.CommandPlan;
 
-/** Turns the statements of this package into plans. Stateless, thread-safe. */
+/** Planner for DDL statements. The plans resolve names when they run. Stateless and thread-safe. */
 public final class DdlPlanner {
     private DdlPlanner() {}
 
     /**
-     * The plan of a statement that changes the schema.
+     * Plans a DDL statement other than CREATE TABLE AS.
      *
-     * @param schema where unqualified names are looked up
-     * @return null for other statements
+     * @param schema the schema for unqualified names
+     * @return the plan, or null for any other kind of statement
      */
     public static @Nullable CommandPlan plan(Statement statement, String schema) {
         if (statement instanceof CreateTable node) {

@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import java.time.ZoneOffset;
 import java.util.List;
 import org.tarndb.parser.ast.Expression;
@@ -20,22 +22,23 @@ final class DefaultText {
     private DefaultText() {}
 
     /**
-     * The default's text.
+     * Validates a default expression and returns the SQL text to store in the catalog.
      *
-     * @param column for messages
-     * @throws TarnException the errors of assigning a constant to the column, DATATYPE_MISMATCH, FEATURE_NOT_SUPPORTED
+     * @param column the column name for error messages
+     * @throws TarnException if the expression is unsupported or cannot be assigned to the column
      */
     static String check(Expression node, SqlType type, String column) {
         ParameterTypes parameters = new ParameterTypes(List.of());
         Expr value = new SimpleBinder(null, parameters).bind(node);
         if (value == null || !parameters.toList().isEmpty()) {
-            throw Unsupported.feature("This DEFAULT expression", node);
+            throw Unsupported.feature("this DEFAULT expression", node);
         }
         if (!StoreAssignment.isAllowed(value, type)) {
-            throw new TarnException(
+            throw errorAt(
+                    node,
                     ErrorCode.DATATYPE_MISMATCH,
-                    "the DEFAULT of " + column + " (at " + node.position() + ") is of type " + value.type()
-                            + ", the column of type " + type);
+                    "column \"" + column + "\" is of type " + type + " but default expression is of type "
+                            + value.type());
         }
         if (value instanceof Literal literal) {
             Casts.assign(literal.value(), literal.type(), type, column, ZoneOffset.UTC);

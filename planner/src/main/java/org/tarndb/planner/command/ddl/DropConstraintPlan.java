@@ -18,7 +18,7 @@ import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.indexbuild.BuildKind;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
-/** ALTER TABLE ... DROP CONSTRAINT; of one that is being added ONLINE it cancels the build. */
+/** Drops a constraint. If the constraint is being added online, cancels its build. */
 record DropConstraintPlan(AlterTable node, DropConstraint action, String schema) implements CommandPlan {
     @Override
     public String command() {
@@ -51,22 +51,22 @@ record DropConstraintPlan(AlterTable node, DropConstraint action, String schema)
         return null;
     }
 
-    /** That of the constraint, which is being added ONLINE; or null. */
+    /** Returns the online build that is adding the constraint, or null if there is none. */
     private @Nullable IndexBuild build(SessionControl session) {
         TableName table = ObjectNames.resolve(node.table(), schema);
-        TableDef of = session.database().confirmed().catalog().table(table);
+        TableDef confirmedTable = session.database().confirmed().catalog().table(table);
         IndexBuild build = session.database()
                 .builds()
                 .find(new TableName(table.schema(), action.name().text()));
-        return of != null
+        return confirmedTable != null
                         && build != null
-                        && build.index().tableId() == of.id()
+                        && build.index().tableId() == confirmedTable.id()
                         && (build.kind() == BuildKind.UNIQUE_CONSTRAINT || build.kind() == BuildKind.FOREIGN_KEY)
                 ? build
                 : null;
     }
 
-    /** The rows get row ids as their keys. */
+    /** Drops the primary key. The table is rewritten with generated row IDs as keys. */
     private static void dropPrimaryKey(StatementScope scope, TableDef table, boolean cascade) {
         if (cascade) {
             for (Reference reference : scope.view().catalog().referencesTo(table.id())) {

@@ -11,10 +11,7 @@ import org.tarndb.storage.catalog.TableName;
 import org.tarndb.txn.indexbuild.BuildKind;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
-/**
- * DROP INDEX. Of an index that is being built it cancels the build: at once, or in a transaction when that commits. What is
- * being rebuilt is dropped with it.
- */
+/** Drops an index and cancels any build or rebuild of it. Inside a transaction, the build is canceled at commit. */
 record DropIndexPlan(DropIndex node, String schema) implements CommandPlan {
     @Override
     public String command() {

@@ -14,7 +14,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.StatementScope;
 
-/** DROP SCHEMA; with CASCADE its tables go too. */
+/** Drops a schema. CASCADE also drops its tables. */
 record DropSchemaPlan(DropSchema node) implements CommandPlan {
     @Override
     public String command() {
@@ -25,7 +25,9 @@ record DropSchemaPlan(DropSchema node) implements CommandPlan {
     public @Nullable Rows run(SessionControl session) {
         String name = node.name().text();
         if (name.equals(Catalog.DEFAULT_SCHEMA) || name.equals(Catalog.INFORMATION_SCHEMA)) {
-            throw new TarnException(ErrorCode.OBJECT_IN_USE, "the schema " + name + " is the system's and stays");
+            throw new TarnException(
+                    ErrorCode.OBJECT_IN_USE,
+                    "cannot drop schema \"" + name + "\" because it is required by the database system");
         }
         session.write(scope -> {
             Catalog catalog = scope.view().catalog();

@@ -13,7 +13,7 @@ import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 
-/** DROP TABLE; with CASCADE the foreign keys that refer to the tables go too. */
+/** Drops tables. CASCADE also drops the foreign keys that reference them. */
 record DropTablePlan(DropTable node, String schema) implements CommandPlan {
     @Override
     public String command() {

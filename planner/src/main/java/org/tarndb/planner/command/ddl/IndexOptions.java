@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -11,72 +13,77 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.indexbuild.BuildSettings;
 
-/** The options of an index build as a statement writes them. */
+/** Parser for the options of an index build. */
 final class IndexOptions {
     private IndexOptions() {}
 
-    /** Those of CREATE INDEX. Throws as {@link #change}; INVALID_DEFINITION for one that only an online build has. */
-    static BuildSettings ofNewIndex(List<Option> written, boolean online) {
-        for (Option each : written) {
-            if (!online && option(each) == IndexOption.MAX_ROWS_PER_SECOND) {
-                throw new TarnException(
-                        ErrorCode.INVALID_DEFINITION,
-                        IndexOption.MAX_ROWS_PER_SECOND + " (at " + each.position()
-                                + ") is for an index that is built ONLINE; write ONLINE, or leave the option out");
+    /**
+     * Returns the settings for a new build.
+     *
+     * @throws TarnException if an option is invalid; INVALID_DEFINITION if it requires ONLINE and {@code online} is
+     *     false
+     */
+    static BuildSettings ofNewIndex(List<Option> options, boolean online) {
+        for (Option node : options) {
+            if (!online && option(node) == IndexOption.MAX_ROWS_PER_SECOND) {
+                throw errorAt(
+                                node,
+                                ErrorCode.INVALID_DEFINITION,
+                                "option \"" + node.name() + "\" requires an ONLINE build")
+                        .withHint("Add ONLINE or remove the option.");
             }
         }
-        return change(written).apply(BuildSettings.DEFAULT);
+        return change(options).apply(BuildSettings.DEFAULT);
     }
 
     /**
-     * What a statement changes.
+     * Validates options and returns a function that applies them to existing settings.
      *
-     * @throws TarnException UNDEFINED_OBJECT, INVALID_PARAMETER_VALUE, INVALID_DEFINITION for one given twice; they name
-     *     the option's position
+     * @throws TarnException UNDEFINED_OBJECT for an unknown option; INVALID_PARAMETER_VALUE for an invalid value;
+     *     INVALID_DEFINITION for a duplicate option
      */
-    static UnaryOperator<BuildSettings> change(List<Option> written) {
+    static UnaryOperator<BuildSettings> change(List<Option> options) {
         Set<IndexOption> seen = EnumSet.noneOf(IndexOption.class);
         UnaryOperator<BuildSettings> change = UnaryOperator.identity();
-        for (Option each : written) {
-            IndexOption option = option(each);
+        for (Option node : options) {
+            IndexOption option = option(node);
             if (!seen.add(option)) {
-                throw new TarnException(
-                        ErrorCode.INVALID_DEFINITION,
-                        "the option " + option + " is given twice (at " + each.position() + ")");
+                throw errorAt(
+                        node, ErrorCode.INVALID_DEFINITION, "option \"" + node.name() + "\" specified more than once");
             }
-            long value = value(option, each);
+            long value = value(option, node);
             UnaryOperator<BuildSettings> before = change;
-            change = settings -> with(before.apply(settings), option, value);
+            change = settings -> apply(before.apply(settings), option, value);
         }
         return change;
     }
 
-    private static BuildSettings with(BuildSettings settings, IndexOption option, long value) {
+    private static BuildSettings apply(BuildSettings settings, IndexOption option, long value) {
         return switch (option) {
             case MAX_ROWS_PER_SECOND -> settings.withMaxRowsPerSecond(value);
             case MEMORY -> settings.withMemoryBytes(value);
         };
     }
 
-    private static IndexOption option(Option written) {
+    private static IndexOption option(Option node) {
         try {
-            return IndexOption.named(written.name().text());
+            return IndexOption.named(node.name().text());
         } catch (TarnException e) {
-            throw at(written, e);
+            throw withPosition(node, e);
         }
     }
 
-    /** 0 for DEFAULT. */
-    private static long value(IndexOption option, Option written) {
+    /** Returns the option's value, or 0 for DEFAULT. */
+    private static long value(IndexOption option, Option node) {
         try {
-            String text = SettingText.of(option.name(), written.value());
+            String text = SettingText.of(node.name().text(), node.value());
             return text == null ? 0 : Long.parseLong(option.check(text));
         } catch (TarnException e) {
-            throw at(written, e);
+            throw withPosition(node, e);
         }
     }
 
-    private static TarnException at(Option written, TarnException e) {
-        return new TarnException(e.code(), e.getMessage() + " (at " + written.position() + ")", e);
+    private static TarnException withPosition(Option node, TarnException e) {
+        return e.withPosition(node.position().line(), node.position().column());
     }
 }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,11 +29,13 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * What indexes of a table are to hold, as CREATE INDEX says it. Its expressions are compiled here, outside of any latch, and
- * go into the catalog as text in which columns have no qualifiers and only the quotes that they need.
+ * Converter from CREATE INDEX to the index's key, included columns and predicate.
+ *
+ * <p>Expressions are compiled here so that compilation does not happen under the commit latch. The catalog stores them
+ * as normalized SQL text, without column qualifiers or unnecessary quotes.
  */
 final class IndexShapes {
-    private static final Pattern WORD = Pattern.compile("[a-z_][a-z0-9_]*");
+    private static final Pattern PLAIN_IDENTIFIER = Pattern.compile("[a-z_][a-z0-9_]*");
 
     private final TableDef table;
 
@@ -40,18 +44,15 @@ final class IndexShapes {
     }
 
     /**
-     * The shape.
+     * Validates an index definition and returns its shape.
      *
-     * @throws TarnException DUPLICATE_COLUMN, UNDEFINED_COLUMN; INVALID_DEFINITION or DATATYPE_MISMATCH for an expression
-     *     that can't be a key or a condition of rows; the errors of a wrong expression
+     * @throws TarnException DUPLICATE_COLUMN or UNDEFINED_COLUMN for an invalid column list; INVALID_DEFINITION or
+     *     DATATYPE_MISMATCH for an expression that is not allowed in an index
      */
     IndexShape shape(CreateIndex node) {
         if (!node.nullsDistinct() && !node.unique()) {
-            throw new TarnException(
-                    ErrorCode.INVALID_DEFINITION,
-                    "NULLS NOT DISTINCT (in the statement at " + node.position()
-                            + ") says what UNIQUE means, and the index is not unique; write CREATE UNIQUE INDEX, or leave it"
-                            + " out");
+            throw errorAt(node, ErrorCode.INVALID_DEFINITION, "NULLS NOT DISTINCT requires a unique index")
+                    .withHint("Use CREATE UNIQUE INDEX or remove the clause.");
         }
         return new IndexShape(columns(node), node.unique())
                 .withNullsDistinct(node.nullsDistinct())
@@ -66,11 +67,11 @@ final class IndexShapes {
             IndexColumn column = column(key);
             String expression = column.expression();
             if (!seen.add(expression == null ? column.ordinal() : expression)) {
-                throw twice(
+                throw duplicate(
                         expression == null
-                                ? "the column "
-                                        + table.columns().get(column.ordinal()).name()
-                                : "the expression " + expression,
+                                ? "column \""
+                                        + table.columns().get(column.ordinal()).name() + "\""
+                                : "expression " + expression,
                         key);
             }
             columns.add(column);
@@ -78,74 +79,76 @@ final class IndexShapes {
         return columns;
     }
 
-    /** NULLs sort above all values unless the statement says otherwise, as in ORDER BY. */
+    /** Converts one key part. As in ORDER BY, nulls sort above all other values by default. */
     private IndexColumn column(SortItem key) {
         boolean nullsFirst =
                 key.nullOrder() == NullOrder.UNSPECIFIED ? key.descending() : key.nullOrder() == NullOrder.FIRST;
         if (key.expression() instanceof ColumnReference reference) {
             return new IndexColumn(ordinal(reference), key.descending(), nullsFirst);
         }
-        new RowBinder(table, "the expression of the index").bind(key.expression());
-        return new IndexColumn(compiled(key.expression()), key.descending(), nullsFirst);
+        new RowBinder(table, "index expression").bind(key.expression());
+        return new IndexColumn(compile(key.expression()), key.descending(), nullsFirst);
     }
 
     private int ordinal(ColumnReference reference) {
         int ordinal = new TableScope(table, null).ordinal(reference.name());
-        return ordinal >= 0 ? ordinal : ObjectNames.requireColumn(table, undefined(reference));
+        return ordinal >= 0 ? ordinal : ObjectNames.requireColumn(table, flatten(reference));
     }
 
-    /** What a message about it shows: all of the name where another table is meant. */
-    private static Identifier undefined(ColumnReference reference) {
+    /** Joins the parts of an unresolved name, so that the error message also shows the qualifier. */
+    private static Identifier flatten(ColumnReference reference) {
         return new Identifier(reference.name().toString(), true, reference.position());
     }
 
-    /** Columns of the key may be included too: a value cannot always be told from its key. */
+    /**
+     * Resolves the INCLUDE list. Key columns are allowed, because not every value can be recovered from its key
+     * encoding.
+     */
     private List<Integer> included(CreateIndex node) {
         List<Integer> included = new ArrayList<>();
         for (Identifier name : node.include()) {
             int ordinal = ObjectNames.requireColumn(table, name);
             if (included.contains(ordinal)) {
-                throw twice("the included column " + name, name);
+                throw duplicate("included column \"" + name + "\"", name);
             }
             included.add(ordinal);
         }
         return included;
     }
 
-    private static TarnException twice(String what, Node where) {
-        return new TarnException(
-                ErrorCode.DUPLICATE_COLUMN, "the index has " + what + " twice (at " + where.position() + ")");
+    private static TarnException duplicate(String description, Node node) {
+        return errorAt(node, ErrorCode.DUPLICATE_COLUMN, description + " appears twice in index");
     }
 
     private String predicate(Expression node) {
-        new RowBinder(table, "the condition of the index").bindCondition(node);
-        return compiled(node);
+        new RowBinder(table, "index predicate").bindCondition(node);
+        return compile(node);
     }
 
-    /** Compiled, the expression is found again by its text. */
-    private String compiled(Expression node) {
-        String sql = SqlPrinter.print(node, IndexShapes::withoutNeedlessQuotes);
+    /** Compiles an expression into the shared cache and returns its normalized text. */
+    private String compile(Expression node) {
+        String sql = SqlPrinter.print(node, IndexShapes::normalizeQuoting);
         new RowExpressionService().compile(table, sql);
         return sql;
     }
 
-    private static Identifier withoutNeedlessQuotes(Identifier name) {
-        return new Identifier(name.text(), !isWord(name.text()), name.position());
+    private static Identifier normalizeQuoting(Identifier name) {
+        return new Identifier(name.text(), !isPlainIdentifier(name.text()), name.position());
     }
 
-    /** Whether a name means the same without quotes: it is no word of the language. */
-    private static boolean isWord(String name) {
-        return WORD.matcher(name).matches() && name.equals(columnNamed(name));
+    /** Returns whether a name parses to the same column name without quotes. */
+    private static boolean isPlainIdentifier(String name) {
+        return PLAIN_IDENTIFIER.matcher(name).matches() && name.equals(parseColumnName(name));
     }
 
-    private static @Nullable String columnNamed(String sql) {
+    private static @Nullable String parseColumnName(String sql) {
         try {
             return new SqlParser().parseExpression(sql) instanceof ColumnReference reference
                             && reference.name().isSimple()
                     ? reference.name().last().text()
                     : null;
         } catch (ParseException e) {
-            return null; // a reserved word
+            return null; // The name is a reserved word.
         }
     }
 }

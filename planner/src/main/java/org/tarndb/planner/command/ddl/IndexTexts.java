@@ -23,7 +23,7 @@ import org.tarndb.storage.type.SqlType;
 final class IndexTexts {
     private IndexTexts() {}
 
-    /** The shapes of the indexes whose expressions use the column, by their ids, as they are when it has another name. */
+    /** Rewrites the index expressions that reference a renamed column. Returns the new shapes by index ID. */
     static SortedMap<Long, IndexShape> withName(TableDef table, int ordinal, Identifier newName) {
         String column = table.columns().get(ordinal).name();
         UnaryOperator<Identifier> names = name -> name.text().equals(column) ? newName : name;
@@ -41,9 +41,9 @@ final class IndexTexts {
     }
 
     /**
-     * Checks that the expressions that use a column can be computed from one of another type.
+     * Checks that the index expressions that reference a column remain valid if the column's type changes.
      *
-     * @throws TarnException the error of the expression, naming the index
+     * @throws TarnException if an expression no longer compiles
      */
     static void requireFit(TableDef table, int ordinal, SqlType type) {
         List<ColumnDef> columns = new ArrayList<>(table.columns());
@@ -66,16 +66,16 @@ final class IndexTexts {
             }
             String predicate = index.shape().predicate();
             if (predicate != null) {
-                new RowBinder(changed, "its condition").bindCondition(new SqlParser().parseExpression(predicate));
+                new RowBinder(changed, "index predicate").bindCondition(new SqlParser().parseExpression(predicate));
                 new RowExpressionService().compile(changed, predicate);
             }
         } catch (TarnException e) {
-            throw new TarnException(
-                    e.code(),
-                    "column " + column.name() + " of table " + changed.name() + " can't become " + column.type()
-                            + ", for index " + index.name() + " computes from it: " + e.getMessage()
-                            + "; drop the index, alter the column, and create it again",
-                    e);
+            throw e.wrap(
+                            e.code(),
+                            "cannot change column \"" + column.name() + "\" of table \"" + changed.name()
+                                    + "\" to type " + column.type() + " because index \"" + index.name()
+                                    + "\" depends on it: " + e.primaryMessage())
+                    .withHint("Drop the index, alter the column, and recreate the index.");
         }
     }
 }

@@ -17,74 +17,63 @@ import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
-/** Statements that wait for an online index build. */
+/** Helpers for statements that start, wait for or cancel online index builds. */
 final class OnlineBuilds {
     /**
-     * A build ends a tenth of a second after its cancel at the latest, and what is left of it then waits for the disk. Behind
-     * a commit whose fate is open it would wait for that; who cancels does not want to.
+     * How long a canceled statement waits for its build to be removed. A build stops within about 100 ms and then
+     * commits its cleanup. The wait is bounded because that commit can queue behind an unconfirmed commit indefinitely.
      */
-    private static final long REMOVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long REMOVAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private OnlineBuilds() {}
 
     /**
-     * A build waits for the transactions that it meets; one that waited for the build would wait for ever.
+     * Checks that the session may run an online build. A build waits for open transactions, so a transaction that
+     * waited for the build would deadlock.
      *
-     * @throws TarnException ACTIVE_TRANSACTION; READ_ONLY_TRANSACTION where the session may change nothing
+     * @throws TarnException ACTIVE_TRANSACTION inside a transaction; READ_ONLY_TRANSACTION in a read-only session
      */
     static void requireNoTransaction(SessionControl session, String statement) {
-        requireWritable(session, statement);
+        session.requireWritable(statement);
         if (session.inTransaction()) {
-            throw new TarnException(
-                    ErrorCode.ACTIVE_TRANSACTION,
-                    statement + " can't run inside a transaction; commit or roll back first");
-        }
-    }
-
-    /** @throws TarnException READ_ONLY_TRANSACTION */
-    static void requireWritable(SessionControl session, String statement) {
-        if (session.readOnly()) {
-            throw new TarnException(
-                    ErrorCode.READ_ONLY_TRANSACTION,
-                    statement + " changes the database, and the session is read-only; use one that is READ WRITE");
+            throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, statement + " cannot run inside a transaction block")
+                    .withHint("Commit or roll back the transaction first.");
         }
     }
 
     /**
-     * The build of an index or of a foreign key.
+     * Returns the running build of an index or a foreign key.
      *
-     * @throws TarnException UNDEFINED_OBJECT, OBJECT_NOT_IN_STATE
+     * @throws TarnException UNDEFINED_OBJECT if the object does not exist; OBJECT_NOT_IN_STATE if it is not being built
      */
-    static IndexBuild require(SessionControl session, QualifiedName written, String schema) {
-        TableName name = ObjectNames.resolve(written, schema);
+    static IndexBuild require(SessionControl session, QualifiedName nameNode, String schema) {
+        TableName name = ObjectNames.resolve(nameNode, schema);
         IndexBuild build = session.database().builds().find(name);
         if (build != null) {
             return build;
         }
-        String complete = complete(session.view().catalog(), name);
-        throw complete == null
-                ? ObjectNames.noIndex(written, schema, session.view().catalog())
-                : new TarnException(
-                        ErrorCode.OBJECT_NOT_IN_STATE, "the " + complete + " is not being built: it is complete");
+        String description = describe(session.view().catalog(), name);
+        throw description == null
+                ? ObjectNames.noIndex(nameNode, schema, session.view().catalog())
+                : new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, description + " is not being built");
     }
 
-    /** What has the name and could have been built; or null. */
-    private static @Nullable String complete(Catalog catalog, TableName name) {
+    /** Describes the named index or constraint for an error message. Returns null if it does not exist. */
+    private static @Nullable String describe(Catalog catalog, TableName name) {
         TableDef constrained = catalog.tableOfConstraint(name);
         boolean isForeignKey = constrained != null
                 && constrained.foreignKeys().stream().anyMatch(key -> key.name().equals(name.name()));
         if (isForeignKey) {
-            return "foreign key " + name;
+            return "foreign key \"" + name + "\"";
         }
         IndexDef index = catalog.index(name);
-        return index == null ? null : (index.constraint() ? "constraint " : "index ") + name;
+        return index == null ? null : (index.constraint() ? "constraint " : "index ") + "\"" + name + "\"";
     }
 
     /**
-     * Registers an index and starts its build. A table that is altered just then is looked at again.
+     * Registers an index and starts its build, retrying if the table is altered concurrently.
      *
-     * @param spec what to build on the table as it is
-     * @throws TarnException as {@link org.tarndb.txn.indexbuild.IndexBuilds#start}, but for SCHEMA_CHANGED
+     * @param spec creates the index specification from the current table definition
      */
     static IndexBuild start(SessionControl session, Supplier<TableDef> table, Function<TableDef, IndexSpec> spec) {
         return retried(session, () -> {
@@ -93,7 +82,7 @@ final class OnlineBuilds {
         });
     }
 
-    /** Starts a build on what the session sees now; when that is altered just then, it looks again. */
+    /** Starts a build, retrying while it fails because of a concurrent schema change. */
     static IndexBuild retried(SessionControl session, Supplier<IndexBuild> start) {
         while (true) {
             try {
@@ -108,41 +97,38 @@ final class OnlineBuilds {
     }
 
     /**
-     * Waits until the index is public. Who cancels the statement, or lets it time out, does not want the index: the build
-     * is cancelled too, and its end waited for; where it was complete just before, the statement succeeds. It goes on when the wait ends for another reason: an interrupt, a closed session.
+     * Waits until the build activates its index.
+     *
+     * <p>Canceling the statement or reaching its timeout also cancels the build. If the build has already completed by
+     * then, the statement succeeds. An interrupt or a closed session ends only the wait, and the build continues.
      */
-    static void await(IndexBuild build, TableName name, SessionControl session) {
-        await(build, "CREATE INDEX " + name, session);
-    }
-
-    /** As the other method, for another statement. */
     static void await(IndexBuild build, String statement, SessionControl session) {
         try {
             build.await(session.cancellation(), session.buildListener()::progressed);
         } catch (TarnException e) {
-            boolean isUnwanted = e.code() == ErrorCode.QUERY_CANCELED || e.code() == ErrorCode.QUERY_TIMEOUT;
-            if (!isUnwanted || isRemoved(build, "the statement " + statement + " ended: " + e.getMessage(), session)) {
+            boolean statementCanceled = e.code() == ErrorCode.QUERY_CANCELED || e.code() == ErrorCode.QUERY_TIMEOUT;
+            if (!statementCanceled
+                    || cancelAndAwaitRemoval(build, statement + " was aborted: " + e.primaryMessage(), session)) {
                 throw e;
             }
         }
     }
 
     /**
-     * Cancels the build and waits for its end, though not for ever: what an error is reported of must have done nothing, and
-     * the name be free again.
+     * Cancels a build and waits briefly for its cleanup, so that the failed statement leaves the index name available.
      *
-     * @return false when the build was complete before: then the statement has succeeded
+     * @return false if the build completed before it could be canceled
      */
-    private static boolean isRemoved(IndexBuild build, String reason, SessionControl session) {
+    private static boolean cancelAndAwaitRemoval(IndexBuild build, String reason, SessionControl session) {
         build.cancel(reason);
-        build.awaitEnded(session.database().env().clock().deadlineAfter(REMOVAL_NANOS));
+        build.awaitEnded(session.database().env().clock().deadlineAfter(REMOVAL_TIMEOUT_NANOS));
         return build.status().phase() != BuildPhase.DONE;
     }
 
     /**
-     * Cancels the build of what a statement drops, outside a transaction, and waits for its end.
+     * Cancels a build and waits for it to end. Must be called outside a transaction.
      *
-     * @return whether it left nothing; it may have been done just before
+     * @return whether the index is absent from the confirmed catalog; false if, for example, the build completed first
      */
     static boolean cancel(IndexBuild build, String statement, SessionControl session) {
         build.cancel(statement);
@@ -157,26 +143,27 @@ final class OnlineBuilds {
     }
 
     /**
-     * Cancels a build, and waits until nothing of it is left: durable on return.
+     * Cancels a build and waits until its removal is durable. Canceling the statement ends the wait but leaves the
+     * build canceled.
      *
-     * @throws TarnException OBJECT_NOT_IN_STATE when it was complete before; DATABASE_CLOSED, DATABASE_READ_ONLY when the build
-     *     is over, but goes on at the next opening; the statement's cancellation, which leaves the build canceled
+     * @throws TarnException OBJECT_NOT_IN_STATE if the build completed first; DATABASE_CLOSED or DATABASE_READ_ONLY if
+     *     the removal could not be recorded, in which case the build may resume when the database is reopened
      */
     static void requireCanceled(IndexBuild build, String statement, SessionControl session) {
-        boolean isGone = cancel(build, statement, session);
+        boolean removed = cancel(build, statement, session);
         if (build.status().phase() == BuildPhase.DONE) {
             throw new TarnException(
                     ErrorCode.OBJECT_NOT_IN_STATE,
-                    "the " + build.what() + " was complete before its build could be canceled");
+                    "build of " + build.what() + " completed before it could be canceled");
         }
-        if (!isGone) {
-            TarnException refusal = session.database().refusal();
+        if (!removed) {
+            TarnException cause = session.database().refusal();
             throw new TarnException(
-                    refusal == null ? ErrorCode.DATABASE_CLOSED : refusal.code(),
-                    "the build of " + build.what()
-                            + " was stopped, but it may go on when the database is opened again: "
-                            + (refusal == null ? "the database was closed" : refusal.getMessage()),
-                    refusal);
+                            cause == null ? ErrorCode.DATABASE_CLOSED : cause.code(),
+                            "could not cancel build of " + build.what() + ": "
+                                    + (cause == null ? "database is closed" : cause.primaryMessage()),
+                            cause)
+                    .withDetail("The build has stopped but may resume when the database is reopened.");
         }
     }
 }

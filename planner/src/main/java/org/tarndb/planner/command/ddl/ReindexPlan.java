@@ -19,12 +19,13 @@ import org.tarndb.txn.indexbuild.BuildSettings;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
 /**
- * REINDEX: makes the entries of an index, or of all secondary indexes of a table, anew from the rows. Without ONLINE it
- * belongs to the session's transaction, and writers of the table wait for it. With ONLINE the indexes stay in use, and the
- * database builds their new entries side by side.
+ * The plan for REINDEX, which rebuilds one index or all secondary indexes of a table.
+ *
+ * <p>Without ONLINE, the rebuild runs inside the session's transaction and blocks writes to the table. With ONLINE, the
+ * replacements are built concurrently in the background while the old indexes remain in use.
  */
 final class ReindexPlan implements CommandPlan {
-    /** What is to be made anew. */
+    /** The indexes to rebuild and their table. */
     private record Target(TableDef table, List<IndexDef> indexes) {}
 
     private final Reindex node;
@@ -39,7 +40,7 @@ final class ReindexPlan implements CommandPlan {
         this.schema = schema;
     }
 
-    /** Throws as {@link IndexOptions#ofNewIndex}. */
+    /** Creates the plan and validates the build options. */
     static ReindexPlan of(Reindex node, String schema) {
         OnlineClause online = node.online();
         BuildSettings settings =
@@ -69,7 +70,7 @@ final class ReindexPlan implements CommandPlan {
         return null;
     }
 
-    /** Of a table those that are being built are left out: their entries are new. */
+    /** Resolves the indexes to rebuild. REINDEX TABLE skips indexes that are still being built. */
     private Target target(Catalog catalog) {
         if (node.target() == Reindex.Target.TABLE) {
             TableDef table = ObjectNames.requireIndexable(node.name(), schema, catalog);
@@ -92,7 +93,7 @@ final class ReindexPlan implements CommandPlan {
                 builds.add(OnlineBuilds.retried(session, () -> start(session, index)));
             }
         } catch (RuntimeException | Error e) {
-            builds.forEach(build -> build.cancel("REINDEX of another index of the table could not begin"));
+            builds.forEach(build -> build.cancel("could not start rebuilding another index of the table"));
             throw e;
         }
         return builds;
@@ -102,21 +103,23 @@ final class ReindexPlan implements CommandPlan {
         TableDef table = session.view().catalog().table(index.tableId());
         if (table == null) {
             throw new TarnException(
-                    ErrorCode.UNDEFINED_TABLE, "the table of index " + index.name() + " has been dropped");
+                    ErrorCode.UNDEFINED_TABLE, "table of index \"" + index.name() + "\" was dropped concurrently");
         }
         return session.database().builds().startReindex(table, index, settings.toOptions(), session.cancellation());
     }
 
-    /** Waits for all, whatever becomes of the others. Who cancels the statement, or lets it time out, cancels all. */
+    /**
+     * Waits for every build, even if some fail. Canceling the statement or reaching its timeout cancels all of them.
+     */
     private void await(List<IndexBuild> builds, SessionControl session) {
         List<TarnException> failures = new ArrayList<>();
         for (IndexBuild build : builds) {
             try {
                 OnlineBuilds.await(build, "REINDEX " + node.target() + " " + node.name(), session);
             } catch (TarnException e) {
-                if (!build.isEnded() || isOfStatement(e)) {
-                    if (isOfStatement(e)) {
-                        builds.forEach(each -> each.cancel("the statement REINDEX ended: " + e.getMessage()));
+                if (!build.isEnded() || isStatementCanceled(e)) {
+                    if (isStatementCanceled(e)) {
+                        builds.forEach(other -> other.cancel("REINDEX was aborted: " + e.primaryMessage()));
                     }
                     throw e;
                 }
@@ -127,24 +130,21 @@ final class ReindexPlan implements CommandPlan {
             throw failures.get(0);
         }
         if (!failures.isEmpty()) {
-            throw several(failures);
+            throw combine(failures);
         }
     }
 
-    private static boolean isOfStatement(TarnException e) {
+    private static boolean isStatementCanceled(TarnException e) {
         return e.code() == ErrorCode.QUERY_CANCELED || e.code() == ErrorCode.QUERY_TIMEOUT;
     }
 
-    private static TarnException several(List<TarnException> failures) {
+    private static TarnException combine(List<TarnException> failures) {
         TarnException first = failures.get(0);
-        TarnException all = new TarnException(
-                first.code(),
-                failures.size() + " indexes could not be rebuilt: "
-                        + String.join(
-                                "; ",
-                                failures.stream().map(TarnException::getMessage).toList()),
-                first);
-        failures.subList(1, failures.size()).forEach(all::addSuppressed);
-        return all;
+        TarnException combined = new TarnException(
+                        first.code(), "could not rebuild " + failures.size() + " indexes", first)
+                .withDetail(String.join(
+                        "\n", failures.stream().map(TarnException::getMessage).toList()));
+        failures.subList(1, failures.size()).forEach(combined::addSuppressed);
+        return combined;
     }
 }

@@ -8,7 +8,6 @@ import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.TableName;
 
-/** ALTER INDEX ... RENAME TO. */
 record RenameIndexPlan(RenameIndex node, String schema) implements CommandPlan {
     @Override
     public String command() {

@@ -8,7 +8,7 @@ import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.DatabaseProperty;
 
-/** SET DATABASE: a property that the database keeps. */
+/** Sets a persistent database property as part of the transaction. */
 record SetDatabasePlan(SetDatabase node) implements CommandPlan {
     @Override
     public String command() {
@@ -18,7 +18,7 @@ record SetDatabasePlan(SetDatabase node) implements CommandPlan {
     @Override
     public @Nullable Rows run(SessionControl session) {
         DatabaseProperty property = DatabaseProperty.named(node.name().text());
-        String value = SettingText.of(property.name(), node.value());
+        String value = SettingText.of(node.name().text(), node.value());
         session.write(scope -> scope.setProperty(property, value));
         return null;
     }

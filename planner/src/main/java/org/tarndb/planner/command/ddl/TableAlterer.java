@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
@@ -25,14 +27,14 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.ddl.TableAlteration;
 
-/** One action of ALTER TABLE on a table as the statement sees it. */
+/** Executor of one ALTER TABLE action inside the session's transaction. */
 final class TableAlterer {
     private final StatementScope scope;
     private final StatementContext context;
     private final TableDef table;
     private final String schema;
 
-    /** @param schema where unqualified names of other tables are looked up */
+    /** @param schema the schema for unqualified names of referenced tables */
     TableAlterer(StatementScope scope, StatementContext context, TableDef table, String schema) {
         this.scope = scope;
         this.context = context;
@@ -54,14 +56,14 @@ final class TableAlterer {
             TableName name =
                     new TableName(table.name().schema(), rename.newName().text());
             scope.alterTable(table, new TableAlteration.Rename(name, ColumnChecks.withoutQualifiers(table)));
-        } else if (action instanceof AlterTableAction.SetDataType changed) {
-            changeType(changed);
+        } else if (action instanceof AlterTableAction.SetDataType setType) {
+            changeType(setType);
         } else {
             changeColumn(action);
         }
     }
 
-    private String label(String column) {
+    private String qualify(String column) {
         return table.name() + "." + column;
     }
 
@@ -75,25 +77,26 @@ final class TableAlterer {
         }
         boolean isKey = node.constraints().stream().anyMatch(TableConstraint.PrimaryKey.class::isInstance);
         ColumnDef column = TableBuilder.column(table.name(), node, isKey);
-        TableDef now = scope.alterTable(table, new TableAlteration.AddColumn(column, defaultValue(column)));
-        new AddedConstraints(scope, now, schema).addAll(node.constraints());
+        TableDef altered = scope.alterTable(table, new TableAlteration.AddColumn(column, defaultValue(column)));
+        new AddedConstraints(scope, altered, schema).addAll(node.constraints());
     }
 
-    /** What the rows that there are have in the new column: the default's value of this moment. */
+    /** Evaluates a new column's default once. All existing rows get this value. */
     private @Nullable Object defaultValue(ColumnDef column) {
         Expr value = DefaultBinder.require(column);
         return Casts.assign(
                 ExprCompiler.compile(value).value(context),
                 value.type(),
                 column.type(),
-                label(column.name()),
+                qualify(column.name()),
                 context.session().zone());
     }
 
     private TarnException duplicate(Identifier name) {
-        return new TarnException(
+        return errorAt(
+                name,
                 ErrorCode.DUPLICATE_COLUMN,
-                "table " + table.name() + " has a column " + name + " already (at " + name.position() + ")");
+                "column \"" + name + "\" of table \"" + table.name() + "\" already exists");
     }
 
     private void dropColumn(AlterTableAction.DropColumn drop) {
@@ -104,7 +107,8 @@ final class TableAlterer {
         boolean cascade = drop.behavior() == DropBehavior.CASCADE;
         List<String> checks = ColumnChecks.using(table, ordinal);
         if (!cascade && !checks.isEmpty()) {
-            throw ColumnChecks.dependent(table, ordinal, checks, "drop them before, or drop the column with CASCADE");
+            throw ColumnChecks.dependent(
+                    table, ordinal, checks, "Drop the constraints first, or use DROP COLUMN ... CASCADE.");
         }
         scope.alterTable(table, new TableAlteration.DropColumn(ordinal, checks, cascade));
     }
@@ -124,27 +128,29 @@ final class TableAlterer {
                         IndexTexts.withName(table, ordinal, name)));
     }
 
-    private void changeType(AlterTableAction.SetDataType changed) {
-        int ordinal = ObjectNames.requireColumn(table, changed.column());
+    private void changeType(AlterTableAction.SetDataType setType) {
+        int ordinal = ObjectNames.requireColumn(table, setType.column());
         ColumnDef column = table.columns().get(ordinal);
-        SqlType type = TypeNames.toSqlType(changed.type());
+        SqlType type = TypeNames.toSqlType(setType.type());
         if (column.type().equals(type)) {
             return;
         }
         if (!StoreAssignment.isAllowed(column.type(), type)) {
-            throw new TarnException(
+            throw errorAt(
+                    setType,
                     ErrorCode.DATATYPE_MISMATCH,
-                    "column " + label(column.name()) + " of type " + column.type() + " can't become " + type + " (at "
-                            + changed.position() + "): such values can't be assigned to it");
+                    "column \"" + qualify(column.name()) + "\" cannot be cast automatically from type " + column.type()
+                            + " to type " + type);
         }
         List<String> checks = ColumnChecks.using(table, ordinal);
         if (!checks.isEmpty()) {
-            throw ColumnChecks.dependent(table, ordinal, checks, "drop them, alter the column, and add them again");
+            throw ColumnChecks.dependent(
+                    table, ordinal, checks, "Drop the constraints, alter the column, and add them again.");
         }
         IndexTexts.requireFit(table, ordinal, type);
         String defaultSql = column.defaultSql();
         if (defaultSql != null) {
-            DefaultText.check(new SqlParser().parseExpression(defaultSql), type, label(column.name()));
+            DefaultText.check(new SqlParser().parseExpression(defaultSql), type, qualify(column.name()));
         }
         scope.alterTable(
                 table,
@@ -154,7 +160,7 @@ final class TableAlterer {
     private void changeColumn(AlterTableAction action) {
         Identifier name = columnOf(action);
         int ordinal = ObjectNames.requireColumn(table, name);
-        ColumnDef column = changed(action, table.columns().get(ordinal));
+        ColumnDef column = applyAction(action, table.columns().get(ordinal));
         scope.alterTable(table, new TableAlteration.ChangeColumn(ordinal, column));
     }
 
@@ -171,12 +177,12 @@ final class TableAlterer {
         if (action instanceof AlterTableAction.DropNotNull drop) {
             return drop.column();
         }
-        throw TarnException.internal("ALTER TABLE has no action " + action.getClass());
+        throw TarnException.internal("unexpected ALTER TABLE action: " + action.getClass());
     }
 
-    private ColumnDef changed(AlterTableAction action, ColumnDef column) {
+    private ColumnDef applyAction(AlterTableAction action, ColumnDef column) {
         if (action instanceof AlterTableAction.SetDefault set) {
-            return column.withDefault(DefaultText.check(set.value(), column.type(), label(column.name())));
+            return column.withDefault(DefaultText.check(set.value(), column.type(), qualify(column.name())));
         }
         if (action instanceof AlterTableAction.DropDefault) {
             return column.withDefault(null);

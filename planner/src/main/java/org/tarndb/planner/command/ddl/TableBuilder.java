@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -9,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.ColumnDefinition;
 import org.tarndb.parser.ast.CreateTable;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Nullability;
 import org.tarndb.parser.ast.TableConstraint;
 import org.tarndb.planner.analyzer.TypeNames;
@@ -19,22 +20,21 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableSpec;
 
-/** Checks the definition of a new table and makes its specification. */
+/** Converter from CREATE TABLE to a validated table specification. Each instance handles one statement. */
 final class TableBuilder {
     private final TableName name;
     private final ConstraintNames constraintNames;
     private final List<ColumnDef> columns = new ArrayList<>();
     private TableConstraint.@Nullable PrimaryKey primaryKey;
-    private final List<TableConstraint> others = new ArrayList<>();
+    private final List<TableConstraint> otherConstraints = new ArrayList<>();
     private final ConstraintSpecs specs;
 
-    /** @param schema where unqualified names of referenced tables are looked up */
+    /** @param schema the schema for unqualified names of referenced tables */
     TableBuilder(TableName name, Catalog catalog, String schema) {
         this.name = name;
         this.constraintNames = new ConstraintNames(name, catalog);
@@ -53,22 +53,25 @@ final class TableBuilder {
         for (ColumnDefinition column : node.columns()) {
             columns.add(column(name, column, keyColumns.contains(column.name().text())));
         }
-        requireDistinct(node.columns().stream().map(ColumnDefinition::name).toList(), "the table has two columns");
+        requireDistinct(node.columns().stream().map(ColumnDefinition::name).toList(), "table definition");
         return spec(TableOptions.ofNewTable(node.options()));
     }
 
     private void add(TableConstraint constraint) {
         if (constraint instanceof TableConstraint.PrimaryKey key) {
             if (primaryKey != null) {
-                throw invalid("the table has two primary keys", constraint);
+                throw errorAt(
+                        constraint,
+                        ErrorCode.INVALID_DEFINITION,
+                        "multiple primary keys for table \"" + name + "\" are not allowed");
             }
             primaryKey = key;
         } else {
-            others.add(constraint);
+            otherConstraints.add(constraint);
         }
     }
 
-    /** @param table for messages */
+    /** Validates and converts a column definition. The table name is used only in error messages. */
     static ColumnDef column(TableName table, ColumnDefinition node, boolean inPrimaryKey) {
         if (node.identity() != null) {
             throw Unsupported.feature("GENERATED AS IDENTITY", node.identity());
@@ -77,7 +80,10 @@ final class TableBuilder {
             throw Unsupported.feature("GENERATED ALWAYS AS (expression)", node.generatedAs());
         }
         if (inPrimaryKey && node.nullability() == Nullability.NULLABLE) {
-            throw invalid("column " + node.name() + " of the primary key can't be NULL", node);
+            throw errorAt(
+                    node,
+                    ErrorCode.INVALID_DEFINITION,
+                    "primary key column \"" + node.name() + "\" cannot be declared NULL");
         }
         SqlType type = TypeNames.toSqlType(node.type());
         boolean nullable = node.nullability() != Nullability.NOT_NULL && !inPrimaryKey;
@@ -90,14 +96,14 @@ final class TableBuilder {
         List<Integer> key = List.of();
         Identifier keyName = null;
         if (primaryKey != null) {
-            key = specs.ordinals(primaryKey.columns(), "the primary key");
+            key = specs.ordinals(primaryKey.columns(), "primary key");
             keyName = primaryKey.name();
         }
         String primaryKeyName = constraintNames.primaryKey(keyName);
         List<IndexSpec> uniques = new ArrayList<>();
         List<CheckDef> checks = new ArrayList<>();
         List<ForeignKeySpec> foreignKeys = new ArrayList<>();
-        for (TableConstraint constraint : others) {
+        for (TableConstraint constraint : otherConstraints) {
             if (constraint instanceof TableConstraint.Unique unique) {
                 uniques.add(specs.unique(unique));
             } else if (constraint instanceof TableConstraint.Check check) {
@@ -111,17 +117,13 @@ final class TableBuilder {
                 .withOptions(options);
     }
 
-    static void requireDistinct(List<Identifier> names, String problem) {
+    static void requireDistinct(List<Identifier> names, String clause) {
         Set<String> seen = new HashSet<>();
         for (Identifier column : names) {
             if (!seen.add(column.text())) {
-                throw new TarnException(
-                        ErrorCode.DUPLICATE_COLUMN, problem + " " + column + " (at " + column.position() + ")");
+                throw errorAt(
+                        column, ErrorCode.DUPLICATE_COLUMN, "column \"" + column + "\" appears twice in " + clause);
             }
         }
-    }
-
-    private static TarnException invalid(String problem, Node where) {
-        return new TarnException(ErrorCode.INVALID_DEFINITION, problem + " (at " + where.position() + ")");
     }
 }

@@ -10,14 +10,19 @@ import org.tarndb.storage.error.TarnException;
 final class TableNames {
     private TableNames() {}
 
-    /** Throws UNDEFINED_SCHEMA; DUPLICATE_TABLE unless {@code ifNotExists}. */
+    /**
+     * Returns whether creation should be skipped because the table exists and IF NOT EXISTS was specified.
+     *
+     * @throws TarnException UNDEFINED_SCHEMA if the schema does not exist; DUPLICATE_TABLE if the table exists and
+     *     {@code ifNotExists} is false
+     */
     static boolean isTaken(TableName name, boolean ifNotExists, Catalog catalog) {
         ObjectNames.requireSchema(name.schema(), catalog);
         if (catalog.table(name) == null) {
             return false;
         }
         if (!ifNotExists) {
-            throw new TarnException(ErrorCode.DUPLICATE_TABLE, "there is a table " + name + " already");
+            throw new TarnException(ErrorCode.DUPLICATE_TABLE, "table \"" + name + "\" already exists");
         }
         return true;
     }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -16,25 +18,28 @@ import org.tarndb.storage.error.TarnException;
 final class TableOptions {
     private TableOptions() {}
 
-    /** By option, as written; null for DEFAULT. Throws UNDEFINED_OBJECT, INVALID_DEFINITION for one given twice. */
-    static Map<TableOption, @Nullable String> parse(List<Option> written) {
+    /**
+     * Returns the unvalidated value of each table option, with null for DEFAULT.
+     *
+     * @throws TarnException UNDEFINED_OBJECT for an unknown option; INVALID_DEFINITION for a duplicate option
+     */
+    static Map<TableOption, @Nullable String> parse(List<Option> nodes) {
         Map<TableOption, @Nullable String> options = new EnumMap<>(TableOption.class);
-        for (Option each : written) {
-            TableOption option = TableOption.named(each.name().text());
+        for (Option node : nodes) {
+            TableOption option = TableOption.named(node.name().text());
             if (options.containsKey(option)) {
-                throw new TarnException(
-                        ErrorCode.INVALID_DEFINITION,
-                        "the option " + option + " is given twice (at " + each.position() + ")");
+                throw errorAt(
+                        node, ErrorCode.INVALID_DEFINITION, "option \"" + node.name() + "\" specified more than once");
             }
-            options.put(option, SettingText.of(option.name(), each.value()));
+            options.put(option, SettingText.of(node.name().text(), node.value()));
         }
         return options;
     }
 
-    /** Those of a new table, their values checked. */
-    static SortedMap<String, String> ofNewTable(List<Option> written) {
+    /** Returns the validated options of a new table by name. */
+    static SortedMap<String, String> ofNewTable(List<Option> nodes) {
         SortedMap<String, String> options = new TreeMap<>();
-        parse(written).forEach((option, value) -> {
+        parse(nodes).forEach((option, value) -> {
             if (value != null) {
                 options.put(option.name(), option.check(value));
             }

@@ -20,11 +20,11 @@ import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.view.RowCursor;
 
 /**
- * TRUNCATE: deletes every row, so that it is undone, locked and seen by builds like any other change; but it runs no
- * referential actions.
+ * Deletes the rows one by one, so that locking, rollback and online builds treat TRUNCATE like any other write.
+ * Referential actions do not run.
  */
 record TruncatePlan(Truncate node, String schema) implements CommandPlan {
-    private static final int ROWS_PER_CHECK = 1024;
+    private static final int CANCELLATION_CHECK_INTERVAL = 1024;
 
     @Override
     public String command() {
@@ -45,20 +45,23 @@ record TruncatePlan(Truncate node, String schema) implements CommandPlan {
         return null;
     }
 
-    /** Empty referencing tables are no exception: whether a statement is allowed does not depend on rows. */
+    /**
+     * Rejects truncation if a table outside the list references one inside it, even if the referencing table is empty.
+     */
     private static void requireUnreferenced(List<TableDef> tables, Catalog catalog) {
         for (TableDef table : tables) {
             for (Reference reference : catalog.referencesTo(table.id())) {
                 if (reference.key().isEnforced()
                         && tables.stream()
-                                .noneMatch(
-                                        each -> each.id() == reference.table().id())) {
+                                .noneMatch(truncated ->
+                                        truncated.id() == reference.table().id())) {
                     throw new TarnException(
-                            ErrorCode.DEPENDENT_OBJECTS,
-                            "table " + table.name() + " can't be truncated: foreign key "
-                                    + reference.key().name() + " of table "
-                                    + reference.table().name()
-                                    + " refers to it; truncate both in one statement, or use DELETE");
+                                    ErrorCode.DEPENDENT_OBJECTS,
+                                    "cannot truncate a table referenced in a foreign key constraint")
+                            .withDetail("Table \"" + reference.table().name() + "\" references \"" + table.name()
+                                    + "\" through constraint \""
+                                    + reference.key().name() + "\".")
+                            .withHint("Truncate both tables in one statement, or use DELETE.");
                 }
             }
         }
@@ -68,7 +71,7 @@ record TruncatePlan(Truncate node, String schema) implements CommandPlan {
         RowCursor rows = scope.view().table(table).scan(KeyRange.all(), false);
         for (int i = 1; rows.next(); i++) {
             scope.truncate(table, rows.key(), rows.row());
-            if (i % ROWS_PER_CHECK == 0) {
+            if (i % CANCELLATION_CHECK_INTERVAL == 0) {
                 cancellation.throwIfCancelled();
             }
         }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.snapshot;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,19 +17,20 @@ import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.Snapshots;
 
-/** ALTER PUBLICATION: pauses it, lets it go on, or sets when it runs, what it keeps, and how files are laid out. */
+/**
+ * The plan for ALTER PUBLICATION, which pauses or resumes a publication or changes its schedule, retention or file
+ * layout.
+ */
 record AlterPublicationPlan(
         String name, AlterPublication.Action action, List<Setting> settings, List<LayoutChange> layout)
         implements CommandPlan {
-    /** @param value null for the default */
+    /** A schedule or retention setting. A null value restores the default. */
     record Setting(Kind kind, @Nullable CommandValue value) {}
 
-    /** What can be set. */
     enum Kind {
         EVERY,
         RETAIN_VERSIONS,
@@ -70,10 +73,11 @@ record AlterPublicationPlan(
                 return kind;
             }
         }
-        throw new TarnException(
-                ErrorCode.INVALID_PARAMETER_VALUE,
-                "a publication has no setting " + option.name().text() + " (at " + option.position()
-                        + "); there are every, retain_versions, retain_age, partition_by and sort_by");
+        throw errorAt(
+                        option,
+                        ErrorCode.INVALID_PARAMETER_VALUE,
+                        "unrecognized publication option \"" + option.name() + "\"")
+                .withHint("Valid options are every, retain_versions, retain_age, partition_by and sort_by.");
     }
 
     @Override
@@ -90,31 +94,32 @@ record AlterPublicationPlan(
 
     @Override
     public @Nullable Rows run(SessionControl session) {
-        Parameters given = session.context().parameters();
+        Parameters parameters = session.context().parameters();
         session.write(scope -> scope.alterPublication(
-                name, publication -> changed(publication, given, scope.view().catalog())));
+                name, publication -> apply(publication, parameters, scope.view().catalog())));
         return null;
     }
 
-    private PublicationDef changed(PublicationDef publication, Parameters given, Catalog catalog) {
+    private PublicationDef apply(PublicationDef publication, Parameters parameters, Catalog catalog) {
         return switch (action) {
             case PAUSE -> publication.withPaused(true);
             case RESUME -> publication.withPaused(false);
-            case SET -> LayoutChange.apply(layout, with(publication, given), catalog);
+            case SET -> LayoutChange.apply(layout, applySettings(publication, parameters), catalog);
         };
     }
 
-    private PublicationDef with(PublicationDef publication, Parameters given) {
+    private PublicationDef applySettings(PublicationDef publication, Parameters parameters) {
         long every = publication.everyMillis();
         int versions = publication.keepVersions();
         long millis = publication.keepMillis();
         for (Setting setting : settings) {
             CommandValue value = setting.value();
             switch (setting.kind()) {
-                case EVERY -> every = Schedules.everyMillis(value == null ? Schedules.DEFAULT : value.interval(given));
-                case RETAIN_VERSIONS -> versions = value == null ? 0 : Schedules.count(value.number(given));
+                case EVERY ->
+                    every = Schedules.everyMillis(value == null ? Schedules.DEFAULT : value.interval(parameters));
+                case RETAIN_VERSIONS -> versions = value == null ? 0 : Schedules.count(value.number(parameters));
                 case RETAIN_AGE ->
-                    millis = value == null ? 0 : value.interval(given).toMillis();
+                    millis = value == null ? 0 : value.interval(parameters).toMillis();
             }
         }
         if (versions > 0 || millis > 0) {

@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.snapshot;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -18,130 +20,138 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
- * A number or an interval in a command: a literal, or a parameter that an execution gives a value. Immutable.
+ * An integer or interval argument of a command, written as a literal or a parameter. Immutable.
  *
- * @param what it stands for, for messages
- * @param type BIGINT, or INTERVAL_DAY_TIME
- * @param literal in internal form; null for a parameter
- * @param parameter its number; -1 for a literal
+ * @param description the name of the argument in error messages
+ * @param type BIGINT or INTERVAL_DAY_TIME
+ * @param literal the literal value (microseconds for an interval), or null for a parameter
+ * @param parameter the parameter index, or -1 for a literal
  */
-record CommandValue(String what, SqlType type, @Nullable Long literal, int parameter) {
+record CommandValue(
+        String description, SqlType type, @Nullable Long literal, int parameter) {
     /**
-     * A count of something: at least 1.
+     * Binds a positive integer argument.
      *
-     * @throws TarnException INVALID_PARAMETER_VALUE for a literal that is none, and for all other expressions
+     * @throws TarnException INVALID_PARAMETER_VALUE unless the expression is a parameter or a valid literal
      */
-    static CommandValue number(String what, Expression written) {
-        if (written instanceof Parameter bound) {
-            return new CommandValue(what, SqlType.BIGINT, null, bound.index());
+    static CommandValue number(String description, Expression node) {
+        if (node instanceof Parameter placeholder) {
+            return new CommandValue(description, SqlType.BIGINT, null, placeholder.index());
         }
-        if (written instanceof Literal.ExactNumber number) {
-            return new CommandValue(what, SqlType.BIGINT, positive(what, whole(what, number.value())), -1);
+        if (node instanceof Literal.ExactNumber number) {
+            return new CommandValue(
+                    description,
+                    SqlType.BIGINT,
+                    requirePositive(description, toInteger(description, number.value())),
+                    -1);
         }
-        throw invalid(what, "must be a whole number or a parameter (at " + written.position() + ")");
+        throw errorAt(node, ErrorCode.INVALID_PARAMETER_VALUE, description + " must be an integer or a parameter");
     }
 
     /**
-     * A time that has passed: of days and smaller units, not negative.
+     * Binds a non-negative day-time interval argument.
      *
-     * @throws TarnException as {@link #number}; INVALID_DATETIME
+     * @throws TarnException INVALID_PARAMETER_VALUE or INVALID_DATETIME unless the expression is a parameter or a valid
+     *     literal
      */
-    static CommandValue interval(String what, Expression written) {
-        if (written instanceof Parameter bound) {
-            return new CommandValue(what, SqlType.INTERVAL_DAY_TIME, null, bound.index());
+    static CommandValue interval(String description, Expression node) {
+        if (node instanceof Parameter placeholder) {
+            return new CommandValue(description, SqlType.INTERVAL_DAY_TIME, null, placeholder.index());
         }
-        if (written instanceof Literal.IntervalLiteral interval) {
+        if (node instanceof Literal.IntervalLiteral interval) {
             org.tarndb.planner.expr.Literal value = IntervalText.bind(interval);
-            return new CommandValue(what, SqlType.INTERVAL_DAY_TIME, micros(what, value.type(), value.value()), -1);
+            return new CommandValue(
+                    description, SqlType.INTERVAL_DAY_TIME, micros(description, value.type(), value.value()), -1);
         }
-        throw invalid(
-                what,
-                "must be an interval, such as INTERVAL '7' DAY, or a parameter (at " + written.position()
-                        + "); a number of versions is written as in RETAIN 10 VERSIONS");
+        throw errorAt(node, ErrorCode.INVALID_PARAMETER_VALUE, description + " must be an interval or a parameter")
+                .withHint("Write a period as INTERVAL '7' DAY and a version count as RETAIN 10 VERSIONS.");
     }
 
-    /** The types of a command's parameters, of which these are all. */
+    /**
+     * Returns a command's parameter types. The caller must pass all arguments in statement order; nulls are skipped.
+     */
     static List<SqlType> parameterTypes(@Nullable CommandValue... values) {
         List<SqlType> types = new ArrayList<>();
         for (CommandValue value : values) {
             if (value != null && value.parameter >= 0) {
-                types.add(value.parameter, value.type); // they are numbered as they stand in the statement
+                types.add(value.parameter, value.type);
             }
         }
         return types;
     }
 
-    /** Throws INVALID_PARAMETER_VALUE. */
-    long number(Parameters given) {
+    /** Returns the integer value for one execution, or throws INVALID_PARAMETER_VALUE if it is invalid. */
+    long number(Parameters parameters) {
         if (literal != null) {
             return literal;
         }
-        Object value = given.value(parameter);
-        SqlType from = given.type(parameter);
+        Object value = parameters.value(parameter);
+        SqlType from = parameters.type(parameter);
         if (value != null && from != null && from.kind().isCharacter()) {
             value = Casts.cast(value, from, SqlType.BIGINT);
         }
-        return positive(what, whole(what, value));
+        return requirePositive(description, toInteger(description, value));
     }
 
-    /** Throws INVALID_PARAMETER_VALUE. */
-    Duration interval(Parameters given) {
-        long micros = literal != null ? literal : micros(what, given.type(parameter), given.value(parameter));
+    /** Returns the interval value for one execution, or throws INVALID_PARAMETER_VALUE if it is invalid. */
+    Duration interval(Parameters parameters) {
+        long micros = literal != null
+                ? literal
+                : micros(description, parameters.type(parameter), parameters.value(parameter));
         return Duration.of(micros, ChronoUnit.MICROS);
     }
 
-    private static long whole(String what, @Nullable Object value) {
+    private static long toInteger(String description, @Nullable Object value) {
         if (value instanceof Long number) {
             return number;
         }
         if (value instanceof BigDecimal number) {
-            return whole(what, number);
+            return toInteger(description, number);
         }
         if (value instanceof Double number) {
             if (number.isNaN() || number.isInfinite()) {
-                throw invalid(what, "must be a whole number, not " + number);
+                throw invalid(description, "must be an integer, not " + number);
             }
-            return whole(what, new BigDecimal(number));
+            return toInteger(description, new BigDecimal(number));
         }
-        throw invalid(what, "must be a whole number, not " + (value == null ? "NULL" : "a value of another type"));
+        throw invalid(description, "must be an integer, not " + (value == null ? "NULL" : "a value of another type"));
     }
 
-    private static long whole(String what, BigDecimal number) {
+    private static long toInteger(String description, BigDecimal number) {
         try {
             return number.longValueExact();
         } catch (ArithmeticException e) {
             throw new TarnException(
                     ErrorCode.INVALID_PARAMETER_VALUE,
-                    what + " must be a whole number of at most " + Long.MAX_VALUE + ", not " + number.toPlainString(),
+                    description + " must be an integer of at most " + Long.MAX_VALUE + ", not "
+                            + number.toPlainString(),
                     e);
         }
     }
 
-    private static long positive(String what, long number) {
+    private static long requirePositive(String description, long number) {
         if (number < 1) {
-            throw invalid(what, "must be at least 1, not " + number);
+            throw invalid(description, "must be at least 1, not " + number);
         }
         return number;
     }
 
-    private static long micros(String what, @Nullable SqlType from, @Nullable Object value) {
+    private static long micros(String description, @Nullable SqlType from, @Nullable Object value) {
         if (value == null || from == null) {
-            throw invalid(what, "must be an interval, not NULL");
+            throw invalid(description, "must be an interval, not NULL");
         }
         if (from.kind() == TypeKind.INTERVAL_YEAR_MONTH) {
-            throw invalid(
-                    what,
-                    "can't be counted in months or years, which have no fixed length; write days, such as"
-                            + " INTERVAL '30' DAY");
+            throw invalid(description, "cannot be specified in months or years")
+                    .withHint("Use a fixed-length interval, such as INTERVAL '30' DAY.");
         }
         Object micros = Casts.cast(value, from, SqlType.INTERVAL_DAY_TIME);
         if (!(micros instanceof Long length) || length < 0) {
-            throw invalid(what, "must not be negative");
+            throw invalid(description, "must not be negative");
         }
         return length;
     }
 
-    private static TarnException invalid(String what, String why) {
-        return new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, what + " " + why);
+    private static TarnException invalid(String description, String problem) {
+        return new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, description + " " + problem);
     }
 }

@@ -21,13 +21,13 @@ import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.SnapshotProvider;
 import org.tarndb.txn.snapshot.Snapshots;
 
-/** CREATE PUBLICATION: publishing begins when the transaction has been committed. */
+/** The plan for CREATE PUBLICATION. Publishing starts when the transaction commits. */
 record CreatePublicationPlan(
         String name,
         boolean ifNotExists,
         List<QualifiedName> tables,
         String schema,
-        SnapshotLocation to,
+        SnapshotLocation location,
         @Nullable CommandValue every,
         @Nullable CommandValue versions,
         @Nullable CommandValue age)
@@ -60,29 +60,29 @@ record CreatePublicationPlan(
 
     @Override
     public @Nullable Rows run(SessionControl session) {
-        SnapshotProvider provider = Snapshots.provider(); // better missed now than in the background
-        Parameters given = session.context().parameters();
-        long everyMillis = Schedules.everyMillis(every == null ? Schedules.DEFAULT : every.interval(given));
-        int keepVersions = versions == null ? 0 : Schedules.count(versions.number(given));
-        Duration kept = age == null ? Duration.ZERO : age.interval(given);
+        SnapshotProvider provider = Snapshots.provider(); // Fails now, not in the background, if it is missing.
+        Parameters parameters = session.context().parameters();
+        long everyMillis = Schedules.everyMillis(every == null ? Schedules.DEFAULT : every.interval(parameters));
+        int keepVersions = versions == null ? 0 : Schedules.count(versions.number(parameters));
+        Duration retainAge = age == null ? Duration.ZERO : age.interval(parameters);
         session.write(scope -> {
             Catalog catalog = scope.view().catalog();
             if (ifNotExists && catalog.publications().containsKey(name)) {
                 return;
             }
-            List<TableDef> published = TablesToPublish.resolve(tables, schema, catalog, to);
-            provider.check(published, to);
+            List<TableDef> published = TablesToPublish.resolve(tables, schema, catalog, location);
+            provider.check(published, location);
             if (versions != null || age != null) {
-                provider.checkExpirable(to);
+                provider.checkExpirable(location);
             }
             scope.createPublication(new PublicationSpec(
                     name,
                     published,
-                    to.uri(),
-                    new TreeMap<>(to.options()),
+                    location.uri(),
+                    new TreeMap<>(location.options()),
                     everyMillis,
                     keepVersions,
-                    kept.toMillis()));
+                    retainAge.toMillis()));
         });
         return null;
     }

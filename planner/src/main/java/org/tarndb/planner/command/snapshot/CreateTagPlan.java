@@ -12,18 +12,14 @@ import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.Snapshots;
 import org.tarndb.txn.snapshot.VersionChoice;
 
-/**
- * CREATE TAG.
- *
- * @param version null for the latest
- */
+/** Tags a published version, by default the latest. */
 record CreateTagPlan(
         String tag, SnapshotLocation on, @Nullable CommandValue version) implements CommandPlan {
     static CreateTagPlan of(CreateTag node) {
         return new CreateTagPlan(
                 Tags.of(node.name()),
                 Locations.of(node.location(), node.options()),
-                node.version() == null ? null : CommandValue.number("the VERSION of CREATE TAG", node.version()));
+                node.version() == null ? null : CommandValue.number("tag version", node.version()));
     }
 
     @Override
@@ -38,7 +34,7 @@ record CreateTagPlan(
 
     @Override
     public @Nullable Rows run(SessionControl session) {
-        ReadOnlySessions.requireWritable(session, "CREATE TAG");
+        session.requireWritable("CREATE TAG");
         VersionChoice choice = version == null
                 ? new VersionChoice.Latest()
                 : new VersionChoice.Number(version.number(session.context().parameters()));

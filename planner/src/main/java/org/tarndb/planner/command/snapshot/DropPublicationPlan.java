@@ -14,8 +14,10 @@ import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.Snapshots;
 
 /**
- * DROP PUBLICATION. What is published stays readable. Its rows in a manifest store are deleted after the commit, which nothing
- * can take back; before it, the store must have answered once, unless FORCE is said.
+ * Drops a publication. Its table snapshots remain readable.
+ *
+ * <p>The manifest store cannot take part in the transaction, so its entries are deleted after the commit. Unless FORCE
+ * is specified, the store must first complete its pending work, which also shows that it is reachable.
  */
 record DropPublicationPlan(String name, boolean ifExists, boolean force) implements CommandPlan {
     @Override
@@ -49,12 +51,9 @@ record DropPublicationPlan(String name, boolean ifExists, boolean force) impleme
             if (session.cancellation().isCancelled()) {
                 throw e;
             }
-            throw new TarnException(
-                    e.code(),
-                    "the publication " + name + " was not dropped, because what its manifest store has of it can't be"
-                            + " settled; try again when it can, or DROP PUBLICATION " + name + " FORCE, which lets what"
-                            + " can't be deleted stay: " + e.getMessage(),
-                    e);
+            throw e.wrap(e.code(), "could not drop publication \"" + name + "\": " + e.primaryMessage())
+                    .withHint("Retry when the manifest store is available, or use DROP PUBLICATION " + name
+                            + " FORCE, which may leave entries in the store.");
         }
     }
 }

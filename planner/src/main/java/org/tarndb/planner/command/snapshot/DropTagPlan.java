@@ -9,7 +9,7 @@ import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.Snapshots;
 
-/** DROP TAG. IF EXISTS is about the tag: there must be a published table. */
+/** Drops a tag. IF EXISTS covers only the tag; the published table must exist. */
 record DropTagPlan(String tag, boolean ifExists, SnapshotLocation on) implements CommandPlan {
     static DropTagPlan of(DropTag node) {
         return new DropTagPlan(Tags.of(node.name()), node.ifExists(), Locations.of(node.location(), node.options()));
@@ -22,7 +22,7 @@ record DropTagPlan(String tag, boolean ifExists, SnapshotLocation on) implements
 
     @Override
     public @Nullable Rows run(SessionControl session) {
-        ReadOnlySessions.requireWritable(session, "DROP TAG");
+        session.requireWritable("DROP TAG");
         Snapshots.provider().untag(session.context().snapshotCall(), on, tag, ifExists);
         return null;
     }

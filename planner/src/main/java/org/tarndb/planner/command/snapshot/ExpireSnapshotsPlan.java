@@ -24,14 +24,14 @@ import org.tarndb.txn.snapshot.SnapshotProvider;
 import org.tarndb.txn.snapshot.Snapshots;
 
 /**
- * EXPIRE SNAPSHOTS: a row that says how much was deleted.
+ * The plan for EXPIRE SNAPSHOTS, which returns one row that summarizes the deleted data.
  *
- * @param versions null: the latest alone is kept by its number
- * @param age null: none is kept by its age
- * @param orphansOlderThan null: the default
+ * @param versions the number of versions to keep, or null to keep only the latest
+ * @param age the period for which versions are kept, or null for no age-based retention
+ * @param orphansOlderThan the minimum age of orphan files to delete, or null for the default
  */
 record ExpireSnapshotsPlan(
-        SnapshotLocation from,
+        SnapshotLocation location,
         @Nullable CommandValue versions,
         @Nullable CommandValue age,
         @Nullable CommandValue orphansOlderThan)
@@ -48,12 +48,12 @@ record ExpireSnapshotsPlan(
         Retention retain = node.retain();
         Expression versions = retain.versions();
         Expression age = retain.age();
-        List<Option> ofLocation = new ArrayList<>(node.options());
-        ofLocation.removeIf(ExpireSnapshotsPlan::isOrphanAge);
+        List<Option> locationOptions = new ArrayList<>(node.options());
+        locationOptions.removeIf(ExpireSnapshotsPlan::isOrphanAge);
         return new ExpireSnapshotsPlan(
-                Locations.of(node.location(), ofLocation),
-                versions == null ? null : CommandValue.number("the number of versions to RETAIN", versions),
-                age == null ? null : CommandValue.interval("the time for which versions are to be RETAINed", age),
+                Locations.of(node.location(), locationOptions),
+                versions == null ? null : CommandValue.number("number of versions to retain", versions),
+                age == null ? null : CommandValue.interval("retention period", age),
                 orphanAge(node.options()));
     }
 
@@ -64,7 +64,7 @@ record ExpireSnapshotsPlan(
     private static @Nullable CommandValue orphanAge(List<Option> options) {
         for (Option option : options) {
             if (isOrphanAge(option) && !(option.value() instanceof DefaultValue)) {
-                return CommandValue.interval("the option " + ORPHANS_OLDER_THAN, option.value());
+                return CommandValue.interval("option \"" + ORPHANS_OLDER_THAN + "\"", option.value());
             }
         }
         return null;
@@ -87,21 +87,22 @@ record ExpireSnapshotsPlan(
 
     @Override
     public @Nullable Rows run(SessionControl session) {
-        ReadOnlySessions.requireWritable(session, "EXPIRE SNAPSHOTS");
-        Parameters given = session.context().parameters();
+        session.requireWritable("EXPIRE SNAPSHOTS");
+        Parameters parameters = session.context().parameters();
         ExpiredSnapshots expired = Snapshots.provider()
                 .expire(
                         session.context().snapshotCall(),
-                        from,
-                        policy(given),
-                        orphansOlderThan == null ? SnapshotProvider.ORPHAN_AGE : orphansOlderThan.interval(given));
+                        location,
+                        policy(parameters),
+                        orphansOlderThan == null ? SnapshotProvider.ORPHAN_AGE : orphansOlderThan.interval(parameters));
         List<@Nullable Object[]> rows = new ArrayList<>();
         rows.add(new @Nullable Object[] {expired.versions(), expired.files(), expired.bytes(), expired.orphans()});
         return new ListRows(COLUMNS, rows);
     }
 
-    private RetentionPolicy policy(Parameters given) {
-        long number = versions == null ? 1 : versions.number(given);
-        return new RetentionPolicy((int) Math.min(number, Integer.MAX_VALUE), age == null ? null : age.interval(given));
+    private RetentionPolicy policy(Parameters parameters) {
+        long number = versions == null ? 1 : versions.number(parameters);
+        return new RetentionPolicy(
+                (int) Math.min(number, Integer.MAX_VALUE), age == null ? null : age.interval(parameters));
     }
 }

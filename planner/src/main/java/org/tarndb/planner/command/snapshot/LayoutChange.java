@@ -14,18 +14,18 @@ import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.Snapshots;
 
 /**
- * Another way to lay out the files of a publication. The options name columns, which may be renamed.
+ * A change to a file layout option of a publication.
  *
- * @param option in lower case
- * @param value null to leave the option out
+ * @param option the option name in lower case
+ * @param value the new value, or null to remove the option
  */
 record LayoutChange(String option, @Nullable String value) {
     private static final List<String> OPTIONS = List.of("partition_by", "sort_by");
 
-    /** Whether an option is one of these; for one table alone it has its name behind a dot. */
+    /** Returns whether an option is a layout option, including the per-table form {@code "sort_by.orders"}. */
     static boolean is(Option option) {
         String name = nameOf(option);
-        return OPTIONS.stream().anyMatch(each -> name.equals(each) || name.startsWith(each + "."));
+        return OPTIONS.stream().anyMatch(prefix -> name.equals(prefix) || name.startsWith(prefix + "."));
     }
 
     static LayoutChange of(Option option) {
@@ -36,7 +36,7 @@ record LayoutChange(String option, @Nullable String value) {
         return option.name().text().toLowerCase(Locale.ROOT);
     }
 
-    /** @throws org.tarndb.storage.error.TarnException the provider's, where the tables can't be published like that */
+    /** Applies the changes and has the snapshot provider validate the resulting layout. */
     static PublicationDef apply(List<LayoutChange> changes, PublicationDef publication, Catalog catalog) {
         if (changes.isEmpty()) {
             return publication;

@@ -16,7 +16,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.snapshot.PublishedTable;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 
-/** PUBLISH TABLE: publishes the newest confirmed version of some tables; a row for each of them. */
+/** Publishes the latest confirmed version of the tables and returns one row per table. */
 record PublishPlan(List<QualifiedName> tables, String schema, SnapshotLocation to) implements CommandPlan {
     private static final List<ResultColumn> COLUMNS = List.of(
             ListRows.text("table"),
@@ -42,7 +42,7 @@ record PublishPlan(List<QualifiedName> tables, String schema, SnapshotLocation t
 
     @Override
     public @Nullable Rows run(SessionControl session) {
-        ReadOnlySessions.requireWritable(session, "PUBLISH TABLE");
+        session.requireWritable("PUBLISH TABLE");
         requireNoChanges(session);
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (PublishedTable table : publishNewest(session)) {
@@ -65,13 +65,13 @@ record PublishPlan(List<QualifiedName> tables, String schema, SnapshotLocation t
                 .tables();
     }
 
-    /** Who publishes after a change means the changed rows, and these are nobody's to see yet. */
+    /** Rejects a transaction with uncommitted changes, because the table snapshot would silently omit them. */
     private static void requireNoChanges(SessionControl session) {
         if (session.hasChanges()) {
             throw new TarnException(
-                    ErrorCode.ACTIVE_TRANSACTION,
-                    "PUBLISH TABLE publishes what is committed, and this transaction has changes that are not: they"
-                            + " would be left out; commit or roll back first");
+                            ErrorCode.ACTIVE_TRANSACTION,
+                            "PUBLISH TABLE cannot run in a transaction with uncommitted changes")
+                    .withHint("Commit or roll back the transaction first.");
         }
     }
 }

@@ -5,31 +5,35 @@ import org.tarndb.parser.ast.Expression;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** When publications run, and what they keep, as statements write it. */
+/** Binding and validation of the schedule and retention arguments of publications. */
 final class Schedules {
     static final Duration DEFAULT = Duration.ofHours(1);
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
     private Schedules() {}
 
-    static CommandValue every(Expression written) {
-        return CommandValue.interval("the time between two publications", written);
+    static CommandValue every(Expression node) {
+        return CommandValue.interval("publication interval", node);
     }
 
-    static CommandValue versions(Expression written) {
-        return CommandValue.number("the number of versions to RETAIN", written);
+    static CommandValue versions(Expression node) {
+        return CommandValue.number("number of versions to retain", node);
     }
 
-    static CommandValue age(Expression written) {
-        return CommandValue.interval("the time for which versions are to be RETAINed", written);
+    static CommandValue age(Expression node) {
+        return CommandValue.interval("retention period", node);
     }
 
-    /** @throws TarnException INVALID_PARAMETER_VALUE for less than a second */
+    /**
+     * Converts a publication interval to milliseconds.
+     *
+     * @throws TarnException INVALID_PARAMETER_VALUE if it is shorter than one second
+     */
     static long everyMillis(Duration every) {
-        if (every.compareTo(SHORTEST) < 0) {
+        if (every.compareTo(MIN_INTERVAL) < 0) {
             throw new TarnException(
                     ErrorCode.INVALID_PARAMETER_VALUE,
-                    "the time between two publications must be at least a second, not " + every.toMillis() + " ms");
+                    "publication interval must be at least 1 second, not " + every.toMillis() + " ms");
         }
         return every.toMillis();
     }

@@ -16,7 +16,7 @@ import org.tarndb.txn.snapshot.SnapshotInfo;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.Snapshots;
 
-/** SHOW SNAPSHOTS: the published versions of a table, a row for each, oldest first. */
+/** Returns one row per published version, oldest first. */
 record ShowSnapshotsPlan(SnapshotLocation from) implements CommandPlan {
     private static final List<ResultColumn> COLUMNS = List.of(
             ListRows.number("version"),

@@ -13,17 +13,16 @@ import org.tarndb.parser.ast.Statement;
 import org.tarndb.planner.analyzer.Locations;
 import org.tarndb.planner.exec.statement.CommandPlan;
 
-/** Turns the statements of this package into plans. Stateless, thread-safe. */
+/** Planner for the statements that manage table snapshots and publications. Stateless and thread-safe. */
 public final class SnapshotCommands {
     private SnapshotCommands() {}
 
     /**
-     * The plan of a command.
+     * Plans a snapshot or publication statement without contacting any store.
      *
-     * @param schema where unqualified names are looked up
-     * @return null for other statements
-     * @throws org.tarndb.storage.error.TarnException INVALID_PARAMETER_VALUE, SYNTAX_ERROR for what is wrong whatever
-     *     is published; FEATURE_NOT_SUPPORTED
+     * @param schema the schema for unqualified names
+     * @return the plan, or null for any other kind of statement
+     * @throws TarnException if a location, option or argument is invalid
      */
     public static @Nullable CommandPlan plan(Statement statement, String schema) {
         if (statement instanceof PublishTables node) {
@@ -44,7 +43,6 @@ public final class SnapshotCommands {
         return publication(statement, schema);
     }
 
-    /** Publications that a worker repeats. */
     private static @Nullable CommandPlan publication(Statement statement, String schema) {
         if (statement instanceof CreatePublication node) {
             return CreatePublicationPlan.of(node, schema);

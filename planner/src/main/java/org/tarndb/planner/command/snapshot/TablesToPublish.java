@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.snapshot;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,41 +21,40 @@ final class TablesToPublish {
     private TablesToPublish() {}
 
     /**
-     * Tables by their names, each with a location of its own below the given one.
+     * Resolves the tables to publish. Each table is stored below the location under its lower-case name.
      *
-     * @throws TarnException UNDEFINED_TABLE; WRONG_OBJECT_TYPE for a view; INVALID_PARAMETER_VALUE for two tables that would have
-     *     one location
+     * @throws TarnException UNDEFINED_TABLE for an unknown table; WRONG_OBJECT_TYPE for a system view;
+     *     INVALID_PARAMETER_VALUE if two tables would share a location
      */
-    static List<TableDef> resolve(List<QualifiedName> tables, String schema, Catalog catalog, SnapshotLocation to) {
-        List<TableDef> found = new ArrayList<>();
-        Map<String, TableName> places = new HashMap<>();
+    static List<TableDef> resolve(
+            List<QualifiedName> tables, String schema, Catalog catalog, SnapshotLocation location) {
+        List<TableDef> resolved = new ArrayList<>();
+        Map<String, TableName> tablesByDirectory = new HashMap<>();
         for (QualifiedName name : tables) {
             TableDef table = resolve(name, schema, catalog);
-            TableName other = places.put(table.name().name().toLowerCase(Locale.ROOT), table.name());
+            TableName other = tablesByDirectory.put(table.name().name().toLowerCase(Locale.ROOT), table.name());
             if (table.name().equals(other)) {
-                throw new TarnException(
-                        ErrorCode.INVALID_PARAMETER_VALUE,
-                        "the table " + other + " (at " + name.position() + ") is to be published twice; name it once");
+                throw errorAt(
+                        name, ErrorCode.INVALID_PARAMETER_VALUE, "table \"" + other + "\" specified more than once");
             }
             if (other != null) {
-                throw new TarnException(
-                        ErrorCode.INVALID_PARAMETER_VALUE,
-                        "the tables " + other + " and " + table.name() + " (at " + name.position()
-                                + ") would have one location below " + to.uri() + "; publish them with two statements,"
-                                + " to two locations");
+                throw errorAt(
+                                name,
+                                ErrorCode.INVALID_PARAMETER_VALUE,
+                                "tables \"" + other + "\" and \"" + table.name()
+                                        + "\" would be published to the same location under \"" + location.uri() + "\"")
+                        .withHint("Publish them to different locations with separate statements.");
             }
-            found.add(table);
+            resolved.add(table);
         }
-        return found;
+        return resolved;
     }
 
     private static TableDef resolve(QualifiedName name, String schema, Catalog catalog) {
         TableDef table = ObjectNames.find(name, schema, catalog);
         if (table == null) {
-            throw new TarnException(
-                    ErrorCode.WRONG_OBJECT_TYPE,
-                    "the tables of INFORMATION_SCHEMA can't be published (at " + name.position()
-                            + "); copy the rows with CREATE TABLE ... AS, and publish the copy");
+            throw errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "cannot publish system view \"" + name + "\"")
+                    .withHint("Copy the rows with CREATE TABLE AS and publish the copy.");
         }
         return table;
     }

@@ -11,13 +11,13 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 
-/** Deletes the rows that a plan names. */
+/** The plan for DELETE, which deletes the rows produced by a source plan. */
 public final class DeletePlan implements DmlPlan {
     private final TableDef table;
     private final Plan source;
     private final List<SqlType> parameterTypes;
 
-    /** @param source the row's key, the row's bytes; a row may be named more than once */
+    /** @param source produces the key and the encoded row of each row to delete; duplicates are ignored */
     public DeletePlan(TableDef table, Plan source, List<SqlType> parameterTypes) {
         this.table = table;
         this.source = source;
@@ -37,9 +37,9 @@ public final class DeletePlan implements DmlPlan {
                 context.cancellation().throwIfCancelled();
                 for (int row = 0; row < batch.size(); row++) {
                     int position = batch.position(row);
-                    boolean isFirst = scope.delete(
+                    boolean newlyDeleted = scope.delete(
                             table, UpdatePlan.bytes(batch, 0, position), UpdatePlan.bytes(batch, 1, position));
-                    deleted += isFirst ? 1 : 0;
+                    deleted += newlyDeleted ? 1 : 0;
                 }
             }
         }

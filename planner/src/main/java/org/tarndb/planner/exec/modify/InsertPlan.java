@@ -14,7 +14,10 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 
-/** Inserts the rows of a plan. It reads the statement's view, so a table can be inserted into itself. */
+/**
+ * The plan for INSERT from a query. The source does not see the statement's own inserts, so it may read the target
+ * table.
+ */
 public final class InsertPlan implements DmlPlan {
     private final RowAssembler assembler;
     private final Plan source;
@@ -23,9 +26,9 @@ public final class InsertPlan implements DmlPlan {
     private final List<SqlType> parameterTypes;
 
     /**
-     * @param source one column per target
-     * @param targets the ordinals of the columns that are given values, each once
-     * @param defaults for the columns that are not
+     * @param source produces one column for each target
+     * @param targets the distinct ordinals of the columns that the statement assigns
+     * @param defaults the defaults of the remaining columns
      */
     public InsertPlan(
             RowAssembler assembler, Plan source, int[] targets, TableDefaults defaults, List<SqlType> parameterTypes) {
@@ -57,11 +60,11 @@ public final class InsertPlan implements DmlPlan {
 
     private void insert(Batch batch, StatementScope scope, ExecutionContext execution) {
         List<SqlType> types = source.outputTypes();
-        TableDefaults.OfBatch others = defaults.evaluate(batch, execution);
+        TableDefaults.OfBatch batchDefaults = defaults.evaluate(batch, execution);
         ZoneId zone = execution.session().zone();
         for (int row = 0; row < batch.size(); row++) {
             int position = batch.position(row);
-            @Nullable Object[] values = others.valuesAt(position);
+            @Nullable Object[] values = batchDefaults.valuesAt(position);
             for (int i = 0; i < targets.length; i++) {
                 ColumnVector column = batch.column(i);
                 values[targets[i]] = assembler.assign(targets[i], column.get(position), types.get(i), zone);

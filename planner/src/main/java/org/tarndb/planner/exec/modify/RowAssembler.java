@@ -11,7 +11,10 @@ import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** Puts values into the columns of a table: store assignment and NOT NULL. Immutable, thread-safe. */
+/**
+ * Converter from values to a table's row format. It applies store assignment and enforces NOT NULL. Immutable and
+ * thread-safe.
+ */
 public final class RowAssembler {
     private final TableDef table;
     private final ColumnDef[] columns;
@@ -30,11 +33,11 @@ public final class RowAssembler {
     }
 
     /**
-     * The value as the column holds it.
+     * Converts a value to the type of a column.
      *
-     * @param zone the session's time zone
-     * @throws TarnException NOT_NULL_VIOLATION, STRING_TOO_LONG, NUMERIC_OUT_OF_RANGE, INVALID_CAST and the other errors
-     *     of store assignment, all naming table and column
+     * @param zone the session time zone
+     * @throws TarnException NOT_NULL_VIOLATION, or a conversion error such as STRING_TOO_LONG, NUMERIC_OUT_OF_RANGE or
+     *     INVALID_CAST
      */
     public @Nullable Object assign(int ordinal, @Nullable Object value, SqlType from, ZoneId zone) {
         ColumnDef column = columns[ordinal];
@@ -49,13 +52,18 @@ public final class RowAssembler {
                 : Casts.assign(value, from, column.type(), labels[ordinal], zone);
     }
 
-    /** Whether a constant may be assigned once and for all: the session's time zone does not matter. */
+    /**
+     * Returns whether the conversion is independent of the session time zone, so that a constant can be converted at
+     * planning time.
+     */
     public boolean isIndependentOfZone(int ordinal, SqlType from) {
         return (from.kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE)
                 == (columns[ordinal].type().kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE);
     }
 
-    /** Whether the value needs no look at it: equal types of which every value fits. */
+    /**
+     * Returns whether the value can be stored without conversion. This is a fast path and may return false negatives.
+     */
     private static boolean fits(Object value, SqlType from, SqlType to) {
         return from.kind() == to.kind()
                 && switch (to.kind()) {
@@ -66,7 +74,7 @@ public final class RowAssembler {
                 };
     }
 
-    /** The row's bytes; every value is of its column's type. */
+    /** Encodes a row whose values have already been converted with {@link #assign}. */
     public byte[] encode(@Nullable Object[] values) {
         return table.layout().encode(values);
     }
@@ -74,7 +82,7 @@ public final class RowAssembler {
     TarnException notNull(int ordinal) {
         return new TarnException(
                 ErrorCode.NOT_NULL_VIOLATION,
-                "column " + labels[ordinal] + " is NOT NULL and was given NULL"
-                        + (columns[ordinal].defaultSql() == null ? " or no value" : ""));
+                "null value in column \"" + columns[ordinal].name() + "\" of table \"" + table.name()
+                        + "\" violates not-null constraint");
     }
 }

@@ -16,40 +16,36 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.catalog.ColumnDef;
 
 /**
- * What the columns get that an INSERT gives no value: NULL, a constant, or the value of an expression, evaluated for each
- * row. Immutable, thread-safe.
+ * The default values for the columns that an INSERT omits. Constants are converted once, and other expressions are
+ * evaluated for each row. Immutable and thread-safe.
  */
 public final class TableDefaults {
     private static final ColumnVector[] NO_VECTORS = {};
 
     private final RowAssembler assembler;
-    /** A row of the constant defaults, of the columns' types; NULL where there is none. */
+    /** The constant defaults by column ordinal, converted to the column types. All other entries are null. */
     private final @Nullable Object[] constants;
 
     private final List<Computed> computed = new ArrayList<>();
-    /** A column that would get NULL and must not, or -1. */
-    private int missing = -1;
+    /** The ordinal of the first omitted NOT NULL column whose default is NULL, or -1. */
+    private int missingNotNullColumn = -1;
 
     private record Computed(int ordinal, CompiledExpr value) {}
 
-    /** Gives the expression of a column's default; it uses no columns and no parameters. */
+    /** A binder for default expressions, which reference no columns or parameters. */
     @FunctionalInterface
     public interface Binder {
-        /** @return NULL as a literal where the column has no default */
+        /** Returns the column's default, or a NULL literal if it has none. */
         Expr bind(ColumnDef column);
     }
 
-    /**
-     * The defaults of a table's columns.
-     *
-     * @param given ordinals of the columns that do not need one
-     */
-    public TableDefaults(RowAssembler assembler, BitSet given, Binder binder) {
+    /** @param assigned the ordinals of the columns that the statement assigns explicitly */
+    public TableDefaults(RowAssembler assembler, BitSet assigned, Binder binder) {
         this.assembler = assembler;
         List<ColumnDef> columns = assembler.table().columns();
         this.constants = new @Nullable Object[columns.size()];
         for (int i = 0; i < columns.size(); i++) {
-            if (!given.get(i)) {
+            if (!assigned.get(i)) {
                 add(i, columns.get(i), binder.bind(columns.get(i)));
             }
         }
@@ -57,8 +53,8 @@ public final class TableDefaults {
 
     private void add(int ordinal, ColumnDef column, Expr value) {
         if (value instanceof Literal literal && literal.value() == null) {
-            if (!column.nullable() && missing < 0) {
-                missing = ordinal;
+            if (!column.nullable() && missingNotNullColumn < 0) {
+                missingNotNullColumn = ordinal;
             }
         } else if (value instanceof Literal literal && assembler.isIndependentOfZone(ordinal, literal.type())) {
             constants[ordinal] = assembler.assign(ordinal, literal.value(), literal.type(), ZoneOffset.UTC);
@@ -67,10 +63,14 @@ public final class TableDefaults {
         }
     }
 
-    /** Evaluates the defaults for the rows of a batch; throws NOT_NULL_VIOLATION. */
+    /**
+     * Evaluates the defaults for every row of a batch.
+     *
+     * @throws TarnException NOT_NULL_VIOLATION if an omitted NOT NULL column has no default
+     */
     public OfBatch evaluate(Batch batch, EvaluationContext context) {
-        if (missing >= 0) {
-            throw assembler.notNull(missing);
+        if (missingNotNullColumn >= 0) {
+            throw assembler.notNull(missingNotNullColumn);
         }
         if (computed.isEmpty()) {
             return new OfBatch(NO_VECTORS, context.session().zone());
@@ -82,7 +82,7 @@ public final class TableDefaults {
         return new OfBatch(vectors, context.session().zone());
     }
 
-    /** The defaults of a batch's rows. */
+    /** The evaluated defaults of one batch. */
     public final class OfBatch {
         private final ColumnVector[] vectors;
         private final ZoneId zone;
@@ -92,7 +92,10 @@ public final class TableDefaults {
             this.zone = zone;
         }
 
-        /** The values of a new row with the defaults set, the other columns NULL. */
+        /**
+         * Returns a new row that contains the defaults for a batch position and null in the explicitly assigned
+         * columns.
+         */
         public @Nullable Object[] valuesAt(int position) {
             @Nullable Object[] values = constants.clone();
             for (int i = 0; i < vectors.length; i++) {

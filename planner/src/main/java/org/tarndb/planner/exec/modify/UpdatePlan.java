@@ -14,7 +14,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 
-/** Updates the rows that a plan names. */
+/** The plan for UPDATE, which updates the rows produced by a source plan. */
 public final class UpdatePlan implements DmlPlan {
     private static final int KEY = 0;
     private static final int ROW = 1;
@@ -26,9 +26,9 @@ public final class UpdatePlan implements DmlPlan {
     private final List<SqlType> parameterTypes;
 
     /**
-     * @param source the row's key, the row's bytes, then the new value of each target; of a row that is named
-     *     more than once the first counts
-     * @param targets the ordinals of the assigned columns, each once
+     * @param source produces the row key, the encoded row and the new value of each target; if a row occurs more than
+     *     once, the first occurrence wins
+     * @param targets the distinct ordinals of the assigned columns
      */
     public UpdatePlan(RowAssembler assembler, Plan source, int[] targets, List<SqlType> parameterTypes) {
         this.assembler = assembler;
@@ -57,7 +57,7 @@ public final class UpdatePlan implements DmlPlan {
         return updated;
     }
 
-    /** @return 1, or 0 when the statement has changed the row already: a join may name it more than once */
+    /** Updates one row. Returns 1, or 0 if the statement has already updated the row, which can happen with a join. */
     private int update(Batch batch, int position, StatementScope scope, ZoneId zone) {
         TableDef table = assembler.table();
         byte[] key = bytes(batch, KEY, position);
@@ -75,7 +75,7 @@ public final class UpdatePlan implements DmlPlan {
     }
 
     static byte[] bytes(Batch batch, int column, int position) {
-        return (byte[]) Objects.requireNonNull(batch.column(column).get(position), "a row has a key and bytes");
+        return (byte[]) Objects.requireNonNull(batch.column(column).get(position), "missing row key or row data");
     }
 
     @Override

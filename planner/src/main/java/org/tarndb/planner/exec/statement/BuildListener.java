@@ -2,16 +2,16 @@ package org.tarndb.planner.exec.statement;
 
 import org.tarndb.txn.indexbuild.BuildStatus;
 
-/** Told of the online index build that a statement waits for. */
+/** A listener for the progress of an online index build that a statement is waiting for. */
 @FunctionalInterface
 public interface BuildListener {
-    /** One that does nothing. */
+    /** A listener that ignores all updates. */
     BuildListener NONE = status -> {};
 
     /**
-     * Called by the thread that runs the statement: when the wait begins, at each change of the phase or of what the build
-     * waits for, at each further percent of the rows, and when it is over; several of these together when they come quickly.
-     * What it throws ends the statement; the build goes on.
+     * Reports progress on the statement's thread. Calls occur when the wait starts or ends, when the phase or wait
+     * reason changes, and after each percent of the rows. Rapid updates may be coalesced. An exception from this method
+     * fails the statement but does not stop the build.
      */
     void progressed(BuildStatus status);
 }

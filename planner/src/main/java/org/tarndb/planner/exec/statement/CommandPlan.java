@@ -5,18 +5,16 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Rows;
 
 /**
- * A statement that acts on its session, on the database as a whole, or on the schema. It looks everything up when it
- * runs, so it is right for any catalog.
+ * The plan for a DDL or utility statement. It resolves names at execution time, so it is valid for any catalog version.
  */
 public non-sealed interface CommandPlan extends StatementPlan {
-    /** @return the rows it gives, or null when {@link #columns()} is empty */
+    /** Executes the command. Returns its rows, or null if {@link #columns()} is empty. */
     @Nullable
     Rows run(SessionControl session);
 
-    /** The words that the statement begins with. */
+    /** Returns the command name, such as {@code CREATE TABLE}. */
     String command();
 
-    /** The command itself: there is nothing to choose. */
     @Override
     default List<String> explain() {
         return List.of(command());

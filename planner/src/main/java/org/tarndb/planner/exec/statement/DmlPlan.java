@@ -2,13 +2,13 @@ package org.tarndb.planner.exec.statement;
 
 import org.tarndb.txn.StatementScope;
 
-/** A statement that changes rows. */
+/** The plan for INSERT, UPDATE or DELETE. */
 public non-sealed interface DmlPlan extends StatementPlan {
     /**
-     * Makes the changes; may be called again with a newer scope when the statement is restarted.
+     * Executes the statement. If the statement is restarted, this method is called again with a new scope.
      *
-     * @param scope the catalog of its view is the one planned for
-     * @return the number of rows changed
+     * @param scope a scope whose catalog is the one used for planning
+     * @return the number of affected rows
      */
     long run(StatementScope scope, StatementContext context);
 }

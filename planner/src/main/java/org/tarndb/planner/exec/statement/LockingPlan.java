@@ -3,13 +3,13 @@ package org.tarndb.planner.exec.statement;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.txn.StatementScope;
 
-/** A query that locks the rows it gives: it reads, but runs as a statement that writes does. */
+/** The plan for a query that locks its result rows. It runs in a statement scope, like a write. */
 public non-sealed interface LockingPlan extends StatementPlan {
     /**
-     * Locks the rows and gives them, all of them locked on return; may be called again with a newer scope when the
-     * statement is restarted.
+     * Executes the query. All result rows are locked when this method returns. If the statement is restarted, this
+     * method is called again with a new scope.
      *
-     * @param scope the catalog of its view is the one planned for
+     * @param scope a scope whose catalog is the one used for planning
      */
     Rows open(StatementScope scope, StatementContext context);
 }

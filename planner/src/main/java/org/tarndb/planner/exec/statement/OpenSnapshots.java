@@ -8,7 +8,7 @@ import org.tarndb.txn.snapshot.SnapshotCall;
 import org.tarndb.txn.snapshot.SnapshotTable;
 import org.tarndb.txn.snapshot.Snapshots;
 
-/** The published tables that one execution has opened, each in one version. For the execution's thread alone. */
+/** The table snapshots opened by one execution. Each source resolves to a single version for the whole execution. */
 final class OpenSnapshots {
     private final SnapshotCall call;
     private final ZoneId zone;
@@ -19,7 +19,7 @@ final class OpenSnapshots {
         this.zone = zone;
     }
 
-    /** As {@link org.tarndb.planner.exec.Versions#published}. */
+    /** Returns the table snapshot for a source, opening it on first use. */
     SnapshotTable table(SnapshotSource source) {
         SnapshotTable table = tables.get(source);
         if (table == null) {
@@ -29,7 +29,7 @@ final class OpenSnapshots {
         return table;
     }
 
-    /** Closes all, also when one of them can't be; the first failure is thrown. */
+    /** Closes every table snapshot and then rethrows the first failure, if any. */
     void close() {
         RuntimeException failure = null;
         for (SnapshotTable table : tables.values()) {

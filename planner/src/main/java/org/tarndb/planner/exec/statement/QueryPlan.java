@@ -3,19 +3,19 @@ package org.tarndb.planner.exec.statement;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.txn.view.ReadView;
 
-/** A statement that reads. */
+/** The plan for a read-only query. */
 public non-sealed interface QueryPlan extends StatementPlan {
     /**
-     * Starts reading.
+     * Starts the query.
      *
-     * @param view its catalog is the one planned for; the rows hold on to it, so they stay readable when the transaction
-     *     has ended
+     * @param view a view whose catalog is the one used for planning; the result retains the view, so it stays readable
+     *     after the transaction ends
      */
     Rows open(ReadView view, StatementContext context);
 
     /**
-     * Whether it touches a bounded number of rows and needs the parameters alone from its context: such a query is too
-     * short for a time-out.
+     * Returns whether the query reads a bounded number of rows and uses only the parameters of its context. Such a
+     * query does not need a timeout timer.
      */
     default boolean isInstant() {
         return false;

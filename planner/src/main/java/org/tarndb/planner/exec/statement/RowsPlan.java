@@ -9,7 +9,7 @@ import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
-/** A query that operators run. */
+/** A query plan that runs an operator tree. */
 public record RowsPlan(Plan plan, List<ResultColumn> columns, List<SqlType> parameterTypes) implements QueryPlan {
     public RowsPlan {
         columns = List.copyOf(columns);

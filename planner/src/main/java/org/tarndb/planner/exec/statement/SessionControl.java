@@ -5,81 +5,100 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.TransactionModes;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.view.ReadView;
 
-/** The session that runs a command, as the command sees it. For the session's thread, while the command runs. */
+/**
+ * The session operations available to a running command. Valid only on the session's thread and for the duration of the
+ * command.
+ */
 public interface SessionControl {
     Database database();
 
-    /** Cancelled by a cancel of the statement or its time-out. */
+    /** Returns the signal that is set when the statement is canceled or times out. */
     Cancellation cancellation();
 
-    /** Told of an online index build that the command waits for. */
+    /** Returns the listener for online index builds that the command waits for. */
     BuildListener buildListener();
 
-    /** What a query would read now. */
+    /** Returns the view that a query in this session would read now. */
     ReadView view();
 
-    /** The command's parameters and the rest of what it runs in. */
+    /** Returns the execution context, which includes the parameter values. */
     StatementContext context();
 
-    /** Runs changes in the session's transaction, or in one of their own in auto-commit mode; perhaps more than once. */
+    /**
+     * Runs {@code body} in the session's transaction, or in a new one in auto-commit mode. The body runs again if the
+     * statement is restarted.
+     */
     void write(Consumer<StatementScope> body);
 
-    /** Whether a transaction is open, with or without changes. */
+    /** Returns whether a transaction is open. */
     boolean inTransaction();
 
-    /** Whether what a statement changes is committed when it ends: no transaction is open, and none begins with it. */
+    /** Returns whether the statement commits on completion: auto-commit is on and no transaction is open. */
     boolean autoCommits();
 
-    /** Whether the current transaction, or the next one, may change nothing. */
+    /** Returns whether the current transaction, or the next one if none is open, is read-only. */
     boolean readOnly();
 
-    /** Whether the open transaction has changes that are not committed. */
+    /** Throws READ_ONLY_TRANSACTION, naming the statement, if the session is read-only. */
+    default void requireWritable(String statement) {
+        if (readOnly()) {
+            throw new TarnException(
+                    ErrorCode.READ_ONLY_TRANSACTION, "cannot execute " + statement + " in a read-only transaction");
+        }
+    }
+
+    /** Returns whether the open transaction has uncommitted changes. */
     boolean hasChanges();
 
-    /** Starts a transaction that lasts until COMMIT or ROLLBACK; throws ACTIVE_TRANSACTION inside one. */
+    /** Starts an explicit transaction. Throws ACTIVE_TRANSACTION if one is already open. */
     void begin(TransactionModes modes);
 
     void commit();
 
     void rollback();
 
-    /** Sets a savepoint; one of the same name goes. */
+    /** Sets a savepoint, replacing any savepoint with the same name. */
     void setSavepoint(String name);
 
-    /** Throws INVALID_SAVEPOINT. */
+    /** Rolls back to a savepoint. Throws INVALID_SAVEPOINT if it does not exist. */
     void rollbackTo(String savepoint);
 
-    /** Throws INVALID_SAVEPOINT. */
+    /** Releases a savepoint. Throws INVALID_SAVEPOINT if it does not exist. */
     void release(String savepoint);
 
-    /** For the next transaction alone; throws ACTIVE_TRANSACTION once a statement of the current one has run. */
+    /**
+     * Sets the modes of the next transaction only. Throws ACTIVE_TRANSACTION if the current transaction has already run
+     * a statement.
+     */
     void setNextModes(TransactionModes modes);
 
-    /** For all following transactions. */
+    /** Sets the default modes for subsequent transactions. */
     void setSessionModes(TransactionModes modes);
 
-    /** Throws UNDEFINED_SCHEMA. */
+    /** Sets the schema for unqualified names. Throws UNDEFINED_SCHEMA if it does not exist. */
     void setSchema(String schema);
 
-    /** The value of a session variable as text, or null when there is none of this name. */
+    /** Returns the value of a session variable, or null if the variable does not exist. */
     @Nullable
     String variable(String name);
 
-    /** The names of all session variables, in order. */
+    /** Returns the names of all session variables in alphabetical order. */
     List<String> variables();
 
     /**
      * Sets a session variable.
      *
-     * @param value as text; null for its default
-     * @throws org.tarndb.storage.error.TarnException UNDEFINED_OBJECT, INVALID_PARAMETER_VALUE
+     * @param value the new value, or null to restore the default
+     * @throws TarnException UNDEFINED_OBJECT for an unknown variable; INVALID_PARAMETER_VALUE for an invalid value
      */
     void setVariable(String name, @Nullable String value);
 
-    /** Runs what SHUTDOWN does: the whole database closes. */
+    /** Closes the database for all sessions. */
     void shutdown();
 }

@@ -24,7 +24,9 @@ import org.tarndb.txn.snapshot.SnapshotTable;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.VersionReadView;
 
-/** What differs between two executions of a plan. One per execution, also when it is restarted; for its thread alone. */
+/**
+ * The state of one execution of a plan. It is reused if the statement is restarted. Confined to the executing thread.
+ */
 public final class StatementContext implements EvaluationContext, Versions {
     private final Env env;
     private final SessionInfo session;
@@ -36,7 +38,7 @@ public final class StatementContext implements EvaluationContext, Versions {
     private @Nullable Map<PointInTime, ReadView> versions;
     private @Nullable OpenSnapshots snapshots;
 
-    /** @param warnings told of what went wrong and did no harm */
+    /** @param warnings receives the statement's warning messages */
     public StatementContext(
             Database database,
             SessionInfo session,
@@ -65,7 +67,7 @@ public final class StatementContext implements EvaluationContext, Versions {
         return session;
     }
 
-    /** The same on each call. */
+    /** Returns the statement timestamp, which is fixed by the first call. */
     @Override
     public Instant statementTime() {
         Instant time = statementTime;
@@ -81,13 +83,13 @@ public final class StatementContext implements EvaluationContext, Versions {
         return env.entropy();
     }
 
-    /** Nothing is bound outside a plan's operators. */
+    /** Always fails, because correlation variables exist only inside an operator tree. */
     @Override
     public @Nullable Object correlation(int correlationId, int index) {
         throw TarnException.internal("correlation variable " + correlationId + " is used outside a plan");
     }
 
-    /** What operators and expressions run in; each call starts with the whole memory budget. */
+    /** Creates an operator context with a fresh memory budget. */
     public ExecutionContext execution(ReadView view) {
         return new ExecutionContext(
                 view,
@@ -100,28 +102,28 @@ public final class StatementContext implements EvaluationContext, Versions {
                 this);
     }
 
-    /** Looked up when it is first asked for, and the same for all of the statement. */
+    /** Resolves an AS OF point on first use and returns the same version for the rest of the execution. */
     @Override
     public ReadView at(PointInTime point, ReadView current) {
         if (!point.isGiven(parameters)) {
             return current;
         }
-        Map<PointInTime, ReadView> known = versions;
-        if (known == null) {
-            known = new IdentityHashMap<>();
-            versions = known;
+        Map<PointInTime, ReadView> resolved = versions;
+        if (resolved == null) {
+            resolved = new IdentityHashMap<>();
+            versions = resolved;
         }
-        ReadView view = known.get(point);
+        ReadView view = resolved.get(point);
         if (view == null) {
             long value = point.evaluate(execution(current));
             view = VersionReadView.of(
                     point.kind() == PointInTime.Kind.CSN ? history.atCsn(value) : history.atTime(value));
-            known.put(point, view);
+            resolved.put(point, view);
         }
         return view;
     }
 
-    /** What calls of the provider of snapshots run in. */
+    /** Creates the context for a call to the snapshot provider. */
     public SnapshotCall snapshotCall() {
         return new SnapshotCall(env, warnings, cancellation);
     }
@@ -136,12 +138,12 @@ public final class StatementContext implements EvaluationContext, Versions {
         return open.table(source);
     }
 
-    /** Whether published tables are open, so that {@link #close} has something to do. */
+    /** Returns whether the execution has open table snapshots that {@link #close} must release. */
     public boolean holdsSnapshots() {
         return snapshots != null;
     }
 
-    /** Ends the execution: gives back what it has opened outside the database. A second call does nothing. */
+    /** Closes the table snapshots opened by this execution. Idempotent. */
     public void close() {
         OpenSnapshots open = snapshots;
         if (open != null) {

@@ -7,30 +7,30 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * A statement ready to run, planned for one {@link org.tarndb.storage.catalog.Catalog} object and valid for that one
- * only. Immutable, thread-safe.
+ * An executable statement. It is valid only for the {@link org.tarndb.storage.catalog.Catalog} instance used for
+ * planning. Immutable and thread-safe.
  */
 public sealed interface StatementPlan permits QueryPlan, LockingPlan, DmlPlan, CommandPlan {
-    /** The columns of the rows it gives; empty when it gives none. */
+    /** Returns the result columns, or an empty list if the statement returns no rows. */
     default List<ResultColumn> columns() {
         return List.of();
     }
 
-    /** The type of each parameter, as inferred from where it stands. */
+    /** Returns the inferred type of each parameter. */
     default List<SqlType> parameterTypes() {
         return List.of();
     }
 
-    /** Whether it runs only when each parameter has a value. */
+    /** Returns whether execution requires a value for every parameter. */
     default boolean needsParameters() {
         return true;
     }
 
-    /** The operators that read for it, where it has any. */
+    /** Returns the operator tree, or null if the statement has none. */
     default @Nullable Plan operators() {
         return null;
     }
 
-    /** What EXPLAIN shows, a line each. */
+    /** Returns the lines of EXPLAIN output. */
     List<String> explain();
 }

@@ -22,14 +22,14 @@ import org.tarndb.txn.ddl.TableSpec;
 class TableBuilderTest {
     private static TableSpec build(String sql) {
         CreateTable node = (CreateTable) new SqlParser().parse(sql);
-        return new TableBuilder(new TableName("PUBLIC", "T"), Catalog.empty(), "PUBLIC").build(node);
+        return new TableBuilder(new TableName("public", "t"), Catalog.empty(), "public").build(node);
     }
 
     @Test
-    void takesColumnsAndKeys() {
+    void makesPrimaryKeyColumnsNotNull() {
         TableSpec spec = build("CREATE TABLE t (a INT, b VARCHAR(5) NOT NULL, c BIGINT NULL, PRIMARY KEY (b, a))");
         assertEquals(List.of(1, 0), spec.primaryKey());
-        assertEquals("T_PKEY", spec.primaryKeyName());
+        assertEquals("t_pkey", spec.primaryKeyName());
         assertFalse(spec.columns().get(0).nullable());
         assertFalse(spec.columns().get(1).nullable());
         assertTrue(spec.columns().get(2).nullable());
@@ -40,7 +40,7 @@ class TableBuilderTest {
         TableSpec spec =
                 build("CREATE TABLE t (a INT UNIQUE, b INT, UNIQUE (a), CONSTRAINT x UNIQUE (a, b), UNIQUE (b, a))");
         assertEquals(
-                List.of("T_A_KEY", "T_A_KEY1", "X", "T_B_A_KEY"),
+                List.of("t_a_key", "t_a_key1", "x", "t_b_a_key"),
                 spec.uniqueConstraints().stream().map(IndexSpec::name).toList());
         assertTrue(spec.uniqueConstraints().stream().allMatch(index -> index.unique() && index.constraint()));
     }
@@ -68,13 +68,13 @@ class TableBuilderTest {
                 "CREATE TABLE t (a INT DEFAULT (SELECT 1)); FEATURE_NOT_SUPPORTED",
                 "CREATE TABLE t (a INT DEFAULT b, b INT); FEATURE_NOT_SUPPORTED"
             })
-    void refuses(String sql, ErrorCode code) {
+    void rejectsInvalidDefinition(String sql, ErrorCode code) {
         TarnException e = assertThrows(TarnException.class, () -> build(sql));
         assertEquals(code, e.code(), e::getMessage);
     }
 
     @Test
-    void aTableWithoutConstraintsHasNone() {
+    void buildsTableWithoutConstraints() {
         TableSpec spec = build("CREATE TABLE t (a INT DEFAULT 5, b TIME WITHOUT TIME ZONE)");
         assertEquals(List.of(), spec.primaryKey());
         assertEquals(List.of(), spec.uniqueConstraints());
