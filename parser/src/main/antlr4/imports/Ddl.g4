@@ -1,4 +1,4 @@
-/* Statements that change the catalog. */
+/* Data definition statements. */
 parser grammar Ddl;
 
 createTable
@@ -18,7 +18,8 @@ columnDefinition
     : identifier typeName columnOption*
     ;
 
-// NOT NULL after a default would read as the start of NOT BETWEEN, hence value: a condition needs parentheses.
+// DEFAULT takes a value rather than an expression, so that a following NOT NULL is not parsed as the start of NOT
+// BETWEEN. A predicate used as a default needs parentheses.
 columnOption
     : DEFAULT value                                              # defaultOption
     | GENERATED (ALWAYS | BY DEFAULT) AS IDENTITY identityOptions?  # identityOption
@@ -140,7 +141,7 @@ createIndex
         ((ONLINE NOWAIT?)? (WITH optionList)? | WITH optionList ONLINE NOWAIT?)
     ;
 
-// How a build beside the writers is to run.
+// Requests a build that does not block writes.
 onlineClause
     : ONLINE NOWAIT? (WITH optionList)?
     ;

@@ -1,4 +1,4 @@
-/* Statements that change rows. */
+/* Data manipulation statements. */
 parser grammar Dml;
 
 insert

@@ -1,4 +1,4 @@
-/* Expressions, from the operator that binds least to the one that binds most, and data types. */
+/* Expressions, from lowest to highest precedence, and data types. */
 parser grammar Expressions;
 
 expression
@@ -13,7 +13,7 @@ negation
     : NOT* predicate
     ;
 
-// Comparisons do not chain: a < b < c is an error.
+// Comparison operators are non-associative: a < b < c is an error.
 predicate
     : rangePredicate (comparisonOperator (rangePredicate | quantifiedQuery))? truthTest*
     ;
@@ -96,7 +96,7 @@ exists
     : EXISTS subquery
     ;
 
-// One expression in parentheses is itself; several are a row.
+// A parenthesized expression, or a row constructor if there are several expressions.
 parenthesized
     : LPAREN expressionList RPAREN
     ;

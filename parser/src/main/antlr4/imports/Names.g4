@@ -1,4 +1,4 @@
-/* Names, and the words that may be names. */
+/* Identifiers and non-reserved keywords. */
 parser grammar Names;
 
 qualifiedName
@@ -15,7 +15,7 @@ identifierList
     : LPAREN identifier (COMMA identifier)* RPAREN
     ;
 
-// A function that has no syntax of its own. LEFT and RIGHT are reserved, but functions of these names are well known.
+// The name in an ordinary function call. LEFT and RIGHT are reserved but are also common function names.
 functionName
     : (identifier DOT)+ identifier
     | IDENTIFIER
@@ -30,7 +30,7 @@ nonReserved
     | callWord
     ;
 
-// Words whose calls have a syntax of their own, as in TRIM(BOTH FROM s).
+// Functions with special call syntax, such as TRIM(BOTH FROM s).
 callWord
     : EXTRACT | OVERLAY | POSITION | ROW | SUBSTRING | TRIM
     ;

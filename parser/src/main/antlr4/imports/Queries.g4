@@ -1,4 +1,4 @@
-/* Queries and what they read from. */
+/* Queries and table references. */
 parser grammar Queries;
 
 query
@@ -36,7 +36,7 @@ values
     : VALUES valuesRow (COMMA valuesRow)*
     ;
 
-// The second form: a row of one value, which is a query.
+// The second alternative is a row that consists of one scalar subquery.
 valuesRow
     : ROW? LPAREN assignable (COMMA assignable)* RPAREN
     | subquery

@@ -1,4 +1,4 @@
-/* Transactions, the session, and the care of the database. */
+/* Transaction control, session and maintenance statements. */
 parser grammar Session;
 
 startTransaction

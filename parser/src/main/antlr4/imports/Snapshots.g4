@@ -1,4 +1,4 @@
-/* Published snapshots. */
+/* Table snapshot and publication statements. */
 parser grammar Snapshots;
 
 publishTables
@@ -10,7 +10,7 @@ createPublication
         (EVERY every=value)? (RETAIN retention)? (WITH optionList)?
     ;
 
-// The newest versions, and those of the last time.
+// Retention by version count, by age, or both.
 retention
     : versions=value VERSIONS (AND age=value)?
     | age=value

@@ -9,15 +9,15 @@ import org.tarndb.parser.grammar.Keywords;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.TarnParser;
 
-/** What could stand at a place, in few words. */
+/** A short description of the tokens that are valid at the position of a syntax error. */
 final class Expectation {
 
-    private static final int MAX_WORDS = 5;
+    private static final int MAX_ALTERNATIVES = 5;
 
-    private static final IntervalSet VALUE_STARTS = starts(TarnParser.RULE_value);
-    private static final IntervalSet STATEMENT_STARTS = starts(TarnParser.RULE_statement);
+    private static final IntervalSet VALUE_STARTS = firstTokens(TarnParser.RULE_value);
+    private static final IntervalSet STATEMENT_STARTS = firstTokens(TarnParser.RULE_statement);
 
-    /** What can follow any operand, and so helps nobody. */
+    /** Tokens that can follow any operand. Listing them would not help the user. */
     private static final IntervalSet OPERATORS = new IntervalSet(
             TarnLexer.EQUAL,
             TarnLexer.NOT_EQUAL,
@@ -50,7 +50,7 @@ final class Expectation {
 
     private static final IntervalSet ALWAYS_POSSIBLE = new IntervalSet(TarnLexer.SEMICOLON, TarnLexer.DOT);
 
-    /** Named first. */
+    /** The tokens most likely to be missing, which are listed first. */
     private static final int[] LIKELY = {
         TarnLexer.COMMA,
         TarnLexer.RPAREN,
@@ -68,11 +68,11 @@ final class Expectation {
 
     private Expectation() {}
 
-    private static IntervalSet starts(int rule) {
+    private static IntervalSet firstTokens(int rule) {
         return TarnParser._ATN.nextTokens(TarnParser._ATN.ruleToStartState[rule]);
     }
 
-    /** For example {@code "," or FROM}. */
+    /** Returns a phrase such as {@code "," or FROM}. */
     static String describe(IntervalSet expected) {
         if (STATEMENT_STARTS.subtract(expected).isNil()) {
             return "a statement";
@@ -81,14 +81,17 @@ final class Expectation {
             return expected.contains(TarnLexer.RPAREN) ? "an expression or \")\"" : "an expression";
         }
         List<String> words = new ArrayList<>();
-        IntervalSet rest = nameOrAlias(expected, words).subtract(ALWAYS_POSSIBLE);
-        boolean behindOperand = expected.contains(TarnLexer.PLUS);
-        addAll(words, behindOperand ? rest.subtract(OPERATORS) : rest);
-        return join(words.size() > MAX_WORDS ? words.subList(0, MAX_WORDS) : words);
+        IntervalSet rest = collapseNames(expected, words).subtract(ALWAYS_POSSIBLE);
+        boolean afterOperand = expected.contains(TarnLexer.PLUS);
+        addAll(words, afterOperand ? rest.subtract(OPERATORS) : rest);
+        return join(words.size() > MAX_ALTERNATIVES ? words.subList(0, MAX_ALTERNATIVES) : words);
     }
 
-    /** Takes out the many words that can be a name, and an alias altogether: it is never what is missing. */
-    private static IntervalSet nameOrAlias(IntervalSet expected, List<String> words) {
+    /**
+     * Replaces all identifier-like tokens with the phrase "a name". An optional alias is not mentioned, because it is
+     * never the missing token.
+     */
+    private static IntervalSet collapseNames(IntervalSet expected, List<String> words) {
         if (!expected.contains(TarnLexer.IDENTIFIER)) {
             return expected;
         }
@@ -131,12 +134,12 @@ final class Expectation {
             case Token.EOF -> "the end of the statement";
             case TarnLexer.STRING -> "a string";
             case TarnLexer.EXACT_NUMBER -> "a number";
-            case TarnLexer.QUERY_LPAREN -> wordOrSign(TarnLexer.LPAREN);
-            default -> wordOrSign(type);
+            case TarnLexer.QUERY_LPAREN -> displayText(TarnLexer.LPAREN);
+            default -> displayText(type);
         };
     }
 
-    private static @Nullable String wordOrSign(int type) {
+    private static @Nullable String displayText(int type) {
         String word = Keywords.word(type);
         return word == null || Keywords.isKeyword(type) ? word : '"' + word + '"';
     }

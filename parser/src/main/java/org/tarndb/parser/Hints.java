@@ -2,6 +2,7 @@ package org.tarndb.parser;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import org.antlr.v4.runtime.Token;
@@ -12,7 +13,7 @@ import org.tarndb.parser.error.Suggestions;
 import org.tarndb.parser.grammar.Keywords;
 import org.tarndb.parser.grammar.TarnLexer;
 
-/** Guesses what the author of a wrong text meant. */
+/** Heuristics that suggest a fix for a syntax error. */
 final class Hints {
 
     private static final Set<Integer> COMPARISONS = Set.of(
@@ -23,8 +24,8 @@ final class Hints {
             TarnLexer.GREATER,
             TarnLexer.GREATER_OR_EQUAL);
 
-    /** Words so much part of the frame of a statement that nobody takes them for a name. */
-    private static final Set<Integer> FRAME = Set.of(
+    /** Reserved words that users are unlikely to have meant as identifiers. */
+    private static final Set<Integer> STRUCTURAL_KEYWORDS = Set.of(
             TarnLexer.SELECT,
             TarnLexer.FROM,
             TarnLexer.WHERE,
@@ -42,8 +43,8 @@ final class Hints {
     private final IntervalSet expected;
 
     /**
-     * @param tokens what the grammar sees, with EOF at the end
-     * @param prefix what of it was accepted
+     * @param tokens the tokens without comments and whitespace, ending with EOF
+     * @param prefix the longest valid prefix of the tokens
      */
     Hints(Source source, List<Token> tokens, ViablePrefix prefix) {
         this.source = source;
@@ -55,50 +56,52 @@ final class Hints {
 
     static @Nullable String forCharacter(String character) {
         return switch (character) {
-            case "`", "[", "]" -> "names are quoted with double quotes";
-            case "\u2018", "\u2019", "\u201c", "\u201d" -> "use the plain quotes ' and \"";
-            case "&" -> "logical and is written AND";
-            case "|" -> "logical or is written OR, concatenation ||";
-            case "!" -> "not equal is written <>, negation NOT";
-            case "$", ":", "@" -> "parameters are written ?";
+            case "`", "[", "]" -> "Quote identifiers with double quotes.";
+            case "\u2018", "\u2019", "\u201c", "\u201d" -> "Use straight quotes instead of typographic quotes.";
+            case "&" -> "Use AND for logical conjunction.";
+            case "|" -> "Use OR for logical disjunction and || for concatenation.";
+            case "!" -> "Use <> for inequality and NOT for negation.";
+            case "$", ":", "@" -> "Use ? as the parameter marker.";
             default -> null;
         };
     }
 
     boolean isSecondStatement() {
-        return before() == TarnLexer.SEMICOLON;
+        return previousType() == TarnLexer.SEMICOLON;
     }
 
     @Nullable
     String best() {
-        String hint = aboutParentheses();
+        String hint = parenthesisHint();
         if (hint == null) {
-            hint = aboutOperators();
+            hint = operatorHint();
         }
         if (hint == null) {
-            hint = aboutComma();
+            hint = extraCommaHint();
         }
         if (hint == null) {
-            hint = aboutWords();
+            hint = keywordHint();
         }
-        return hint != null ? hint : aboutMissingComma();
+        return hint != null ? hint : missingCommaHint();
     }
 
-    private @Nullable String aboutParentheses() {
-        Token open = lastOpen();
-        if (found().getType() == Token.EOF && open != null) {
-            return "the ( at " + place(open) + " is not closed";
+    private @Nullable String parenthesisHint() {
+        Token open = unclosedParenthesis();
+        if (errorToken().getType() == Token.EOF && open != null) {
+            return "The parenthesis at " + describePosition(open) + " is not closed.";
         }
-        return found().getType() == TarnLexer.RPAREN && open == null ? "there is no ( that belongs to it" : null;
+        return errorToken().getType() == TarnLexer.RPAREN && open == null
+                ? "There is no matching opening parenthesis."
+                : null;
     }
 
-    private String place(Token token) {
+    private String describePosition(Token token) {
         return "line " + source.position(token).line() + ", column "
                 + source.position(token).column();
     }
 
-    /** The innermost parenthesis open at the error. */
-    private @Nullable Token lastOpen() {
+    /** Returns the innermost parenthesis that is still open at the error, or null. */
+    private @Nullable Token unclosedParenthesis() {
         int closed = 0;
         for (int i = index - 1; i >= 0; i--) {
             int type = tokens.get(i).getType();
@@ -114,72 +117,78 @@ final class Hints {
         return null;
     }
 
-    private @Nullable String aboutOperators() {
-        int type = found().getType();
-        if (type == TarnLexer.EQUAL && before() == TarnLexer.EQUAL) {
-            return "equality is written with one =";
+    private @Nullable String operatorHint() {
+        int type = errorToken().getType();
+        if (type == TarnLexer.EQUAL && previousType() == TarnLexer.EQUAL) {
+            return "Use a single = to test for equality.";
         }
-        boolean afterOperand = !COMPARISONS.contains(before());
+        boolean afterOperand = !COMPARISONS.contains(previousType());
         return COMPARISONS.contains(type) && afterOperand && expected.contains(TarnLexer.AND)
-                ? "comparisons do not chain: join them with AND"
+                ? "Comparisons cannot be chained. Combine them with AND."
                 : null;
     }
 
-    private @Nullable String aboutComma() {
-        return before() == TarnLexer.COMMA && !Keywords.mayBeName(found().getType()) && isBoundary()
-                ? "there is a comma too many before it"
+    private @Nullable String extraCommaHint() {
+        return previousType() == TarnLexer.COMMA
+                        && !Keywords.mayBeName(errorToken().getType())
+                        && isBoundary()
+                ? "Remove the extra comma."
                 : null;
     }
 
     private boolean isBoundary() {
-        int type = found().getType();
+        int type = errorToken().getType();
         return type == Token.EOF
                 || type == TarnLexer.RPAREN
                 || type == TarnLexer.SEMICOLON
                 || type == TarnLexer.COMMA
-                || (Keywords.isReserved(type) && FRAME.contains(type));
+                || (Keywords.isReserved(type) && STRUCTURAL_KEYWORDS.contains(type));
     }
 
-    private @Nullable String aboutWords() {
-        Token token = found();
+    private @Nullable String keywordHint() {
+        Token token = errorToken();
         int type = token.getType();
         if (type == TarnLexer.STRING && expected.contains(TarnLexer.QUOTED_IDENTIFIER)) {
-            return "names are quoted with double quotes, not single ones";
+            return "Quote identifiers with double quotes, not single quotes.";
         }
-        String reserved = aboutReserved(index);
+        String reserved = reservedWordHint(index);
         if (reserved == null && index > 0 && type != Token.EOF) {
-            reserved = aboutReserved(index - 1);
+            reserved = reservedWordHint(index - 1);
         }
         if (reserved != null) {
             return reserved;
         }
-        String misspelt =
+        String suggestion =
                 type == TarnLexer.IDENTIFIER ? Suggestions.didYouMean(token.getText(), expectedWords()) : null;
-        return misspelt == null ? aboutWordBefore() : misspelt;
+        return suggestion == null ? previousWordHint() : suggestion;
     }
 
-    /** In {@code SELECT a FORM t} the misspelt word passes for an alias, and the error comes behind it. */
-    private @Nullable String aboutWordBefore() {
-        if (before() != TarnLexer.IDENTIFIER) {
+    /**
+     * Detects a misspelled keyword just before the error. In {@code SELECT a FORM t}, FORM parses as an alias and the
+     * error occurs at {@code t}.
+     */
+    private @Nullable String previousWordHint() {
+        if (previousType() != TarnLexer.IDENTIFIER) {
             return null;
         }
         String word = Suggestions.nearest(tokens.get(index - 1).getText(), Keywords.reserved());
         if (word == null) {
             return null;
         }
-        String written = tokens.get(index - 1).getText();
+        String text = tokens.get(index - 1).getText();
         return prefix.acceptsInstead(withFollowing(Keywords.type(word), index))
-                ? "did you mean " + word + " instead of " + written + "?"
+                ? "Did you mean " + word + " instead of " + text + "?"
                 : null;
     }
 
-    private @Nullable String aboutReserved(int place) {
-        int type = tokens.get(place).getType();
-        if (!Keywords.isReserved(type) || FRAME.contains(type) || !fitsAsName(place)) {
+    private @Nullable String reservedWordHint(int tokenIndex) {
+        int type = tokens.get(tokenIndex).getType();
+        if (!Keywords.isReserved(type) || STRUCTURAL_KEYWORDS.contains(type) || !fitsAsName(tokenIndex)) {
             return null;
         }
         String word = Objects.requireNonNull(Keywords.word(type));
-        return word + " is a reserved word: as a name it is written \"" + word + '"';
+        return word + " is a reserved word. To use it as an identifier, write \"" + word.toLowerCase(Locale.ROOT)
+                + "\".";
     }
 
     private List<String> expectedWords() {
@@ -190,20 +199,18 @@ final class Hints {
                 .toList();
     }
 
-    /** Whether the text would be right beyond the error if the token at this place were a name. */
-    private boolean fitsAsName(int place) {
-        List<Integer> types = withFollowing(TarnLexer.IDENTIFIER, place + 1);
-        return place == index ? prefix.accepts(types) : prefix.acceptsInstead(types);
+    /** Returns whether parsing would continue past the error if the token at this index were an identifier. */
+    private boolean fitsAsName(int tokenIndex) {
+        List<Integer> types = withFollowing(TarnLexer.IDENTIFIER, tokenIndex + 1);
+        return tokenIndex == index ? prefix.accepts(types) : prefix.acceptsInstead(types);
     }
 
-    private @Nullable String aboutMissingComma() {
-        boolean possible = expected.contains(TarnLexer.COMMA) && found().getType() != Token.EOF;
-        return possible && prefix.accepts(withFollowing(TarnLexer.COMMA, index))
-                ? "is a comma missing before it?"
-                : null;
+    private @Nullable String missingCommaHint() {
+        boolean possible = expected.contains(TarnLexer.COMMA) && errorToken().getType() != Token.EOF;
+        return possible && prefix.accepts(withFollowing(TarnLexer.COMMA, index)) ? "A comma may be missing." : null;
     }
 
-    /** A type, and those of the tokens from a place to the one behind the error. */
+    /** Returns {@code type} followed by the token types from index {@code from} through the token after the error. */
     private List<Integer> withFollowing(int type, int from) {
         List<Integer> types = new ArrayList<>();
         types.add(type);
@@ -213,12 +220,12 @@ final class Hints {
         return types;
     }
 
-    private Token found() {
+    private Token errorToken() {
         return tokens.get(index);
     }
 
-    /** The type of the token before the error; EOF if there is none. */
-    private int before() {
+    /** Returns the type of the token before the error, or EOF if there is none. */
+    private int previousType() {
         return index == 0 ? Token.EOF : tokens.get(index - 1).getType();
     }
 }

@@ -17,16 +17,16 @@ import org.tarndb.parser.grammar.QueryParentheses;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.Tokenizer;
 
-/** Parses SQL. Safe for use by many threads at once. */
+/** A parser that turns SQL text into a syntax tree. Thread-safe. */
 public final class SqlParser {
 
-    private static final String TOO_DEEP = "the statement is nested too deeply";
-    private static final String TOO_DEEP_HINT = "split it, or give names to its parts in a WITH clause";
+    private static final String TOO_DEEP = "statement is nested too deeply";
+    private static final String TOO_DEEP_HINT = "Split the statement, or move subqueries into a WITH clause.";
 
     /**
-     * Parses one statement; a semicolon may follow.
+     * Parses one statement, optionally followed by semicolons.
      *
-     * @throws ParseException if the text is not exactly one statement
+     * @throws ParseException if the text is not exactly one valid statement
      */
     public Statement parse(String sql) {
         return parse(sql, TarnParser.RULE_singleStatement, (source, parser) -> {
@@ -36,9 +36,9 @@ public final class SqlParser {
     }
 
     /**
-     * Parses an expression, for example a stored default.
+     * Parses one expression, such as a column default stored in the catalog.
      *
-     * @throws ParseException if the text is not exactly one expression
+     * @throws ParseException if the text is not exactly one valid expression
      */
     public Expression parseExpression(String sql) {
         return parse(sql, TarnParser.RULE_singleExpression, (source, parser) -> {
@@ -61,19 +61,19 @@ public final class SqlParser {
         errors.checkTokens();
         QueryParentheses.mark(visible);
         try {
-            return parseFastThenFully(tokens, source, production);
+            return parseTwoStage(tokens, source, production);
         } catch (ParseCancellationException e) {
             throw errors.explain(startRule);
         } catch (NestingException e) {
             throw source.error(e.token(), TOO_DEEP, TOO_DEEP_HINT);
         } catch (StackOverflowError e) {
-            // The limits of the grammar fit a stack of usual size; this one was smaller, or nearly used up.
+            // The nesting limit assumes a default-sized stack, but this thread's stack is smaller or nearly full.
             throw new ParseException(new Position(1, 1, 0), TOO_DEEP, TOO_DEEP_HINT);
         }
     }
 
-    /** SLL prediction accepts nearly every valid text and is fast; what it refuses is for LL to judge. */
-    private static <T> T parseFastThenFully(CommonTokenStream tokens, Source source, Production<T> production) {
+    /** Uses ANTLR's two-stage strategy: fast SLL prediction first, and full LL prediction only if that fails. */
+    private static <T> T parseTwoStage(CommonTokenStream tokens, Source source, Production<T> production) {
         TarnParser parser = new TarnParser(tokens);
         parser.removeErrorListeners();
         parser.setErrorHandler(new BailErrorStrategy());

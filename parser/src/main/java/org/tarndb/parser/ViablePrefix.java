@@ -17,15 +17,16 @@ import org.antlr.v4.runtime.misc.IntervalSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the first token that no valid text could have after those before it, and what could stand there instead.
+ * The longest prefix of a token sequence that can begin a valid input, and the tokens that may follow it.
  *
- * <p>A predicting parser knows neither exactly: it fails somewhere inside a decision, having thrown away the
- * alternatives it ruled out earlier. So for messages the grammar's automaton is run again, all alternatives at once, each
- * with its own stack of rules. Stacks share their lower parts; equal ones are the same object.
+ * <p>ANTLR's own error position and expected set are imprecise, because prediction fails inside a decision after it has
+ * discarded alternatives. This class simulates the grammar's automaton (ATN) again and tracks all alternatives in
+ * parallel, each with its own rule stack. Stacks share their tails and are interned, so they can be compared by
+ * identity.
  */
 final class ViablePrefix {
 
-    /** A stack of states to return to; the empty one is null. */
+    /** An immutable stack of return states. Null represents the empty stack. */
     private record Stack(@Nullable Stack below, ATNState top) {
         @Override
         public boolean equals(@Nullable Object other) {
@@ -57,10 +58,10 @@ final class ViablePrefix {
     private int index;
 
     /**
-     * Runs the automaton up to the first token that it does not accept.
+     * Runs the automaton until it rejects a token.
      *
-     * @param startRule index of the rule that the text should match
-     * @param tokenTypes the tokens the grammar sees, with EOF at the end
+     * @param startRule the index of the grammar rule to match
+     * @param tokenTypes the token types without comments and whitespace, ending with EOF
      */
     ViablePrefix(ATN atn, int startRule, List<Integer> tokenTypes) {
         this.atn = atn;
@@ -76,22 +77,22 @@ final class ViablePrefix {
         }
     }
 
-    /** Place of the token that was not accepted; the number of tokens if all were. */
+    /** Returns the index of the rejected token, or the token count if all were accepted. */
     int index() {
         return index;
     }
 
-    /** The types of token that could stand there. */
+    /** Returns the token types that may follow the prefix. */
     IntervalSet expected() {
         return expected(last);
     }
 
-    /** Whether these tokens could stand there, one after the other. */
+    /** Returns whether a token sequence may follow the prefix. */
     boolean accepts(List<Integer> tokenTypes) {
         return accepts(last, tokenTypes);
     }
 
-    /** Whether these tokens could stand one place earlier, instead of the last one accepted. */
+    /** Returns whether a token sequence may replace the last token of the prefix. */
     boolean acceptsInstead(List<Integer> tokenTypes) {
         return accepts(beforeLast, tokenTypes);
     }
@@ -121,7 +122,7 @@ final class ViablePrefix {
         Deque<Configuration> work = new ArrayDeque<>(start);
         while (!work.isEmpty()) {
             Configuration configuration = work.pop();
-            for (Configuration next : withoutInput(configuration)) {
+            for (Configuration next : epsilonSuccessors(configuration)) {
                 if (reached.add(next)) {
                     work.push(next);
                 }
@@ -130,7 +131,7 @@ final class ViablePrefix {
         return reached;
     }
 
-    private List<Configuration> withoutInput(Configuration configuration) {
+    private List<Configuration> epsilonSuccessors(Configuration configuration) {
         Stack stack = configuration.stack;
         if (configuration.state instanceof RuleStopState) {
             return stack == null ? List.of() : List.of(new Configuration(stack.top, stack.below));

@@ -1,7 +1,8 @@
 /**
- * SQL text to syntax tree: {@link org.tarndb.parser.SqlParser} is all that most callers need. The tree is in {@code ast},
- * back to text goes {@code print}, errors are in {@code error}, and what a shell needs is in {@code script}. ANTLR is
- * seen here, in {@code grammar}, {@code build} and {@code script}, and by nobody who uses this module.
+ * The SQL parser. {@link org.tarndb.parser.SqlParser} is the entry point.
+ *
+ * <p>The {@code ast} packages define the syntax tree, {@code print} converts it back to SQL, and {@code script} has
+ * lexical tools for shells. Users of these APIs do not depend on ANTLR.
  */
 @NullMarked
 package org.tarndb.parser;

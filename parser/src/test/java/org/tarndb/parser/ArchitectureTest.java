@@ -1,5 +1,6 @@
 package org.tarndb.parser;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -9,7 +10,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 
-/** The order of the packages of this module. */
+/** Enforces the package dependencies of the parser module. */
 class ArchitectureTest {
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
@@ -17,36 +18,41 @@ class ArchitectureTest {
             .importPackages("org.tarndb.parser");
 
     @Test
-    void packagesFormNoCycle() {
+    void hasNoPackageCycles() {
         slices().matching("org.tarndb.parser.(*)..").should().beFreeOfCycles().check(CLASSES);
-        slices().matching("org.tarndb.(**)").should().beFreeOfCycles().check(CLASSES);
+        // Statements, queries and expressions contain each other, so the syntax tree counts as one package.
+        slices().matching("org.tarndb.(**)")
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(resideInAPackage("..ast.."), resideInAPackage("..ast.."))
+                .check(CLASSES);
     }
 
     @Test
-    void antlrStaysInside() {
+    void publicApiDoesNotDependOnAntlr() {
         noClasses()
                 .that()
-                .resideInAnyPackage("..parser.ast", "..parser.print", "..parser.error")
+                .resideInAnyPackage("..parser.ast..", "..parser.print", "..parser.error")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.antlr..")
-                .because("who uses the tree must not see how it was made")
+                .because("ANTLR is an implementation detail of the parser")
                 .check(CLASSES);
     }
 
     @Test
-    void theTreeDependsOnNothing() {
+    void syntaxTreeIsSelfContained() {
         classes()
                 .that()
-                .resideInAPackage("..parser.ast")
+                .resideInAPackage("..parser.ast..")
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("..parser.ast", "java..", "org.jspecify..")
+                .resideInAnyPackage("..parser.ast..", "java..", "org.jspecify..")
                 .check(CLASSES);
     }
 
     @Test
-    void nothingElseOfTarnIsNeeded() {
+    void dependsOnNoOtherTarnModule() {
         classes()
                 .should()
                 .onlyDependOnClassesThat()

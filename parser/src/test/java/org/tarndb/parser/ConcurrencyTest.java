@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.tarndb.parser.testkit.Samples;
 import org.tarndb.parser.testkit.Trees;
 
-/** One parser serves many threads. */
+/** Tests that a parser can be shared between threads. */
 class ConcurrencyTest {
 
     @Test
-    void threadsDoNotDisturbEachOther() throws Exception {
+    void parsesConcurrently() throws Exception {
         SqlParser parser = new SqlParser();
         List<String> statements = Samples.statements();
         List<String> expected =

@@ -18,14 +18,14 @@ import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.Keywords;
 import org.tarndb.parser.testkit.Trees;
 
-/** Words that are not reserved are names wherever a name can stand; reserved ones need quotes. */
+/** Tests that non-reserved keywords work as identifiers and that reserved keywords need quotes. */
 class KeywordTest {
 
     private static final SqlParser PARSER = new SqlParser();
-    private static final String NAME = "zzz";
+    private static final String PLACEHOLDER = "zzz";
 
-    /** The name in every place where one can stand. */
-    private static final List<String> PLACES = List.of(
+    /** Statements that use the placeholder {@code zzz} in every position where an identifier is allowed. */
+    private static final List<String> TEMPLATES = List.of(
             "SELECT zzz FROM zzz",
             "SELECT zzz.zzz, zzz.* FROM zzz.zzz AS zzz (zzz), u zzz, (SELECT 1) zzz",
             "SELECT a AS zzz, b zzz, 1 + c zzz, f(d) zzz, 'e' AS zzz FROM t",
@@ -100,19 +100,19 @@ class KeywordTest {
 
     @ParameterizedTest
     @MethodSource("nonReserved")
-    void isANameInEveryPlace(String word) {
-        for (String place : PLACES) {
-            String expected = Trees.show(PARSER.parse(place)).replace(NAME.toUpperCase(Locale.ROOT), word);
-            String sql = place.replace(NAME, word.toLowerCase(Locale.ROOT));
+    void acceptsNonReservedKeywordAsIdentifier(String word) {
+        for (String template : TEMPLATES) {
+            String expected = Trees.show(PARSER.parse(template)).replace(PLACEHOLDER, word.toLowerCase(Locale.ROOT));
+            String sql = template.replace(PLACEHOLDER, word.toLowerCase(Locale.ROOT));
             assertEquals(expected, Trees.show(PARSER.parse(sql)), sql);
         }
     }
 
     @ParameterizedTest
     @MethodSource("reserved")
-    void isNoNameWithoutQuotes(String word) {
+    void requiresQuotesForReservedKeyword(String word) {
         String expected =
-                Trees.show(PARSER.parse("CREATE TABLE \"zzz\" (\"zzz\" INT)")).replace(NAME, word);
+                Trees.show(PARSER.parse("CREATE TABLE \"zzz\" (\"zzz\" INT)")).replace(PLACEHOLDER, word);
         assertEquals(expected, Trees.show(PARSER.parse("CREATE TABLE \"" + word + "\" (\"" + word + "\" INT)")));
         ParseException error =
                 assertThrows(ParseException.class, () -> PARSER.parse("CREATE TABLE " + word + " (a INT)"));
@@ -120,34 +120,34 @@ class KeywordTest {
     }
 
     @Test
-    void theWordsOfEverydaySchemasAreNotReserved() {
+    void doesNotReserveCommonColumnNames() {
         Set<String> reserved = Keywords.reserved();
-        List<String> everyday = List.of(
+        List<String> commonNames = List.of(
                 "value user year month day hour minute second date time timestamp key type name text data first last next row"
                         .split(" "));
-        List<String> more = List.of(
+        List<String> moreNames = List.of(
                 "rows online nowait checkpoint comment role session position language size index status level count start end"
                         .split(" "));
-        for (List<String> words : List.of(everyday, more)) {
+        for (List<String> words : List.of(commonNames, moreNames)) {
             for (String word : words) {
                 assertTrue(!reserved.contains(word.toUpperCase(Locale.ROOT)), word);
-                isANameInEveryPlace(word.toUpperCase(Locale.ROOT));
+                acceptsNonReservedKeywordAsIdentifier(word.toUpperCase(Locale.ROOT));
             }
         }
     }
 
     @Test
-    void thePageOfKeywordsIsRight() throws IOException {
+    void referencePageListsAllKeywords() throws IOException {
         String page = Files.readString(Path.of("../docs/reference/sql-keywords.md"));
         assertEquals(paragraph(Keywords.reserved()), section(page, "## Reserved"));
-        assertEquals(paragraph(Keywords.nonReserved()), section(page, "## Not reserved"));
+        assertEquals(paragraph(Keywords.nonReserved()), section(page, "## Non-reserved"));
     }
 
     private static String paragraph(Collection<String> words) {
         return String.join(" ", words);
     }
 
-    /** The words of the block of code under a heading, on one line. */
+    /** Returns the contents of the first code block after a heading, joined into one line. */
     private static String section(String page, String heading) {
         String[] parts = page.substring(page.indexOf(heading + "\n")).split("```");
         return parts[1].replace("text\n", "").strip().replaceAll("\\s+", " ");

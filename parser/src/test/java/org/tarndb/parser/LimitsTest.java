@@ -18,13 +18,13 @@ import org.tarndb.parser.ast.Values;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.print.SqlPrinter;
 
-/** Long texts parse; texts that nest without bound are refused, and never overflow the stack. */
+/** Tests that long statements parse and that excessive nesting is rejected without a stack overflow. */
 class LimitsTest {
 
     private static final SqlParser PARSER = new SqlParser();
 
     @Test
-    void aChainOfTwoThousandConditionsIsOneNode() {
+    void flattensLongOrChain() {
         String sql = String.join(" OR ", Collections.nCopies(2_000, "a = 1"));
         LogicalExpression or = assertInstanceOf(LogicalExpression.class, PARSER.parseExpression(sql));
         assertEquals(2_000, or.operands().size());
@@ -32,7 +32,7 @@ class LimitsTest {
 
     @ParameterizedTest
     @MethodSource("chains")
-    void aLongChainParsesAndPrints(String operand, String operator) {
+    void roundTripsLongOperatorChain(String operand, String operator) {
         String sql = "SELECT " + String.join(operator, Collections.nCopies(2_000, operand));
         assertEquals(sql, SqlPrinter.print(PARSER.parse(sql)));
     }
@@ -41,27 +41,27 @@ class LimitsTest {
         return List.of(
                 new Object[] {"1", " + "},
                 new Object[] {"1", " * "},
-                new Object[] {"A", " || "},
-                new Object[] {"A", " AND "},
+                new Object[] {"a", " || "},
+                new Object[] {"a", " AND "},
                 new Object[] {"1", " UNION ALL SELECT "},
                 new Object[] {"1", " INTERSECT SELECT "});
     }
 
     @Test
-    void aLongJoinParsesAndPrints() {
-        String sql = "SELECT * FROM T" + " JOIN U ON TRUE".repeat(1_000);
+    void roundTripsLongJoinChain() {
+        String sql = "SELECT * FROM t" + " JOIN u ON TRUE".repeat(1_000);
         assertEquals(sql, SqlPrinter.print(PARSER.parse(sql)));
     }
 
     @Test
-    void aListOfTenThousandValuesParses() {
+    void parsesLargeInList() {
         String sql = "a IN (" + String.join(", ", Collections.nCopies(10_000, "1")) + ")";
         InList list = assertInstanceOf(InList.class, PARSER.parseExpression(sql));
         assertEquals(10_000, list.values().size());
     }
 
     @Test
-    void tenThousandRowsParse() {
+    void parsesLargeValuesList() {
         String sql = "INSERT INTO t VALUES " + String.join(", ", Collections.nCopies(10_000, "(1, 'a', NULL, -2.5)"));
         Insert insert = assertInstanceOf(Insert.class, PARSER.parse(sql));
         assertEquals(
@@ -69,7 +69,7 @@ class LimitsTest {
     }
 
     @Test
-    void anErrorAtTheEndOfALongTextIsFound() {
+    void locatesErrorAtEndOfLongStatement() {
         String sql = "INSERT INTO t VALUES " + String.join(", ", Collections.nCopies(2_000, "(1, 'a')")) + " x";
         ParseException error = assertThrows(ParseException.class, () -> PARSER.parse(sql));
         assertEquals(sql.length() - 1, error.offset());
@@ -77,18 +77,18 @@ class LimitsTest {
 
     @ParameterizedTest
     @MethodSource("nested")
-    void fiftyLevelsParse(String open, String middle, String close) {
+    void parsesFiftyNestingLevels(String open, String middle, String close) {
         PARSER.parseExpression(open.repeat(50) + middle + close.repeat(50));
     }
 
     @ParameterizedTest
     @MethodSource("nested")
-    void endlessNestingIsRefused(String open, String middle, String close) {
+    void rejectsExcessiveNesting(String open, String middle, String close) {
         for (int depth : new int[] {1_000, 20_000}) {
             ParseException error = assertThrows(
                     ParseException.class,
                     () -> PARSER.parseExpression(open.repeat(depth) + middle + close.repeat(depth)));
-            assertTrue(error.problem().contains("nested too deeply"), error.getMessage());
+            assertTrue(error.primaryMessage().contains("nested too deeply"), error.getMessage());
         }
     }
 
@@ -113,13 +113,13 @@ class LimitsTest {
     }
 
     @Test
-    void unclosedNestingIsRefused() {
+    void rejectsExcessiveUnclosedNesting() {
         assertThrows(ParseException.class, () -> PARSER.parseExpression("(".repeat(100_000)));
         assertThrows(ParseException.class, () -> PARSER.parse("SELECT * FROM " + "(".repeat(100_000)));
     }
 
     @Test
-    void aSmallStackGivesTheSameError() throws InterruptedException {
+    void reportsParseErrorOnSmallStack() throws InterruptedException {
         Throwable[] thrown = new @Nullable Throwable[1];
         Thread thread = new Thread(null, () -> parseDeep(thrown), "small stack", 160 * 1024);
         thread.start();
@@ -136,9 +136,9 @@ class LimitsTest {
     }
 
     @Test
-    void aChainBeyondTheLimitIsRefused() {
+    void rejectsOverlongOperatorChain() {
         String sql = String.join(" + ", Collections.nCopies(100_000, "1"));
         ParseException error = assertThrows(ParseException.class, () -> PARSER.parseExpression(sql));
-        assertTrue(error.problem().startsWith("nested too deeply"), error.getMessage());
+        assertTrue(error.primaryMessage().startsWith("statement is nested too deeply"), error.getMessage());
     }
 }

@@ -19,7 +19,7 @@ import org.tarndb.parser.ast.UnaryExpression;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.testkit.Trees;
 
-/** Literals carry the value that the standard gives them. */
+/** Tests the values of parsed literals and the numbering of parameters. */
 class LiteralTest {
 
     private static final SqlParser PARSER = new SqlParser();
@@ -33,18 +33,18 @@ class LiteralTest {
         "007, 7",
         "99999999999999999999999999999999999999, 99999999999999999999999999999999999999"
     })
-    void anExactNumberKeepsItsScale(String sql, BigDecimal expected) {
+    void preservesScaleOfExactNumber(String sql, BigDecimal expected) {
         assertEquals(expected, literal(sql, Literal.ExactNumber.class).value());
     }
 
     @ParameterizedTest
     @CsvSource({"1e0, 1", "1.5E3, 1500", "25e-2, 0.25", ".5e1, 5", "1e-400, 0"})
-    void aNumberWithAnExponentIsApproximate(String sql, double expected) {
+    void parsesExponentAsApproximateNumber(String sql, double expected) {
         assertEquals(expected, literal(sql, Literal.ApproximateNumber.class).value());
     }
 
     @Test
-    void aSignIsAnOperator() {
+    void parsesSignAsUnaryOperator() {
         UnaryExpression minus = assertInstanceOf(UnaryExpression.class, PARSER.parseExpression("-9223372036854775808"));
         assertEquals(
                 new BigDecimal("9223372036854775808"),
@@ -52,7 +52,7 @@ class LiteralTest {
     }
 
     @Test
-    void quotesInStringsAreWrittenTwice() {
+    void unescapesDoubledQuotes() {
         assertEquals("it's", literal("'it''s'", Literal.StringLiteral.class).value());
         assertEquals("", literal("''", Literal.StringLiteral.class).value());
         assertEquals("'", literal("''''", Literal.StringLiteral.class).value());
@@ -61,7 +61,7 @@ class LiteralTest {
     }
 
     @Test
-    void bytesAreHexadecimal() {
+    void parsesHexString() {
         Literal.BinaryLiteral bytes = literal("x'00 fF7f'", Literal.BinaryLiteral.class);
         assertArrayEquals(new byte[] {0, -1, 127}, bytes.value());
         assertNotSame(bytes.value(), bytes.value());
@@ -69,7 +69,7 @@ class LiteralTest {
     }
 
     @Test
-    void timesKeepTheirText() {
+    void preservesDateTimeText() {
         assertEquals(
                 "DateTimeLiteral(TIMESTAMP, false, '2024-02-29 12:00:00')",
                 Trees.show(PARSER.parseExpression("timestamp '2024-02-29 12:00:00'")));
@@ -79,7 +79,7 @@ class LiteralTest {
     }
 
     @Test
-    void intervalsKeepTheirTextAndUnit() {
+    void preservesIntervalTextAndQualifier() {
         Literal.IntervalLiteral interval =
                 literal("INTERVAL -'1 2' DAY(3) TO SECOND(6)", Literal.IntervalLiteral.class);
         assertEquals("1 2", interval.text());
@@ -94,7 +94,7 @@ class LiteralTest {
     }
 
     @Test
-    void parametersAreNumberedAsTheyAreRead() {
+    void numbersParametersInTextualOrder() {
         String sql = "SELECT ? FROM t WHERE a = ? AND b IN (?, ?) ORDER BY ? LIMIT ? OFFSET ?";
         List<Integer> numbers = Trees.nodes(PARSER.parse(sql)).stream()
                 .filter(Parameter.class::isInstance)
@@ -107,7 +107,7 @@ class LiteralTest {
     }
 
     @Test
-    void aNumberHasALimit() {
+    void rejectsOverlongNumber() {
         assertThrows(ParseException.class, () -> PARSER.parseExpression("1".repeat(1_001)));
     }
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.parser.testkit.Trees;
 
-/** Operators bind as the SQL standard says; where it says nothing, as in PostgreSQL. */
+/** Tests operator precedence, which follows the SQL standard and otherwise PostgreSQL. */
 class PrecedenceTest {
 
     private static final SqlParser PARSER = new SqlParser();
@@ -63,8 +63,8 @@ class PrecedenceTest {
                 "CASE WHEN a OR b THEN c END OR d # (CASE WHEN (a OR b) THEN c END) OR d",
                 "a = ANY (SELECT 1) OR b     # (a = ANY (SELECT 1)) OR b",
             })
-    void bindsLikeTheParenthesisedForm(String plain, String parenthesised) {
-        assertEquals(show(parenthesised), show(plain));
+    void matchesParenthesizedExpression(String plain, String parenthesized) {
+        assertEquals(show(parenthesized), show(plain));
     }
 
     @ParameterizedTest
@@ -78,8 +78,8 @@ class PrecedenceTest {
                 "- a + b       | - (a + b)",
                 "- a::INT      | (- a)::INT",
             })
-    void parenthesesChangeTheTree(String plain, String parenthesised) {
-        assertNotEquals(show(parenthesised), show(plain));
+    void parenthesesOverridePrecedence(String plain, String parenthesized) {
+        assertNotEquals(show(parenthesized), show(plain));
     }
 
     @ParameterizedTest
@@ -95,8 +95,8 @@ class PrecedenceTest {
                 "SELECT * FROM a JOIN b JOIN c ON y ON x    | SELECT * FROM a JOIN (b JOIN c ON y) ON x",
                 "SELECT * FROM a CROSS JOIN b NATURAL JOIN c | SELECT * FROM (a CROSS JOIN b) NATURAL JOIN c",
             })
-    void queriesAndJoinsBindLikeTheParenthesisedForm(String plain, String parenthesised) {
-        assertEquals(Trees.show(PARSER.parse(parenthesised)), Trees.show(PARSER.parse(plain)));
+    void matchesParenthesizedQuery(String plain, String parenthesized) {
+        assertEquals(Trees.show(PARSER.parse(parenthesized)), Trees.show(PARSER.parse(plain)));
     }
 
     private static String show(String expression) {

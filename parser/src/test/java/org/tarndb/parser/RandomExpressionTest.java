@@ -11,13 +11,16 @@ import org.tarndb.parser.testkit.RandomExpressions;
 import org.tarndb.parser.testkit.Samples;
 import org.tarndb.parser.testkit.Trees;
 
-/** Random trees survive printing and parsing; random damage to a text gives a tree or a ParseException, nothing else. */
+/**
+ * Randomized tests: generated expressions survive a print-parse round trip, and mutated SQL fails only with
+ * {@link ParseException}.
+ */
 class RandomExpressionTest {
 
     private static final SqlParser PARSER = new SqlParser();
 
     @Test
-    void aRandomTreeIsPrintedAndParsedToItself() {
+    void roundTripsRandomExpressions() {
         for (long seed = 0; seed < 1_000; seed++) {
             Expression expression = new RandomExpressions(new Random(seed)).expression(5);
             String printed = SqlPrinter.print(expression);
@@ -35,24 +38,24 @@ class RandomExpressionTest {
     }
 
     @Test
-    void damagedTextIsParsedOrRefused() {
+    void parsesOrRejectsMutatedSql() {
         for (String sql : Samples.statements()) {
             Random random = new Random(sql.hashCode());
             for (int i = 0; i < 5; i++) {
-                String damaged = damage(sql, random);
+                String mutated = mutate(sql, random);
                 try {
-                    PARSER.parse(damaged);
+                    PARSER.parse(mutated);
                 } catch (ParseException e) {
-                    assertPlace(damaged, e);
+                    assertValidPosition(mutated, e);
                 } catch (RuntimeException e) {
-                    throw new AssertionError(damaged, e);
+                    throw new AssertionError(mutated, e);
                 }
             }
         }
     }
 
-    /** The place of an error is in the text or at its end. */
-    private static void assertPlace(String sql, ParseException error) {
+    /** Asserts that the error's offset is within the text and agrees with its line and column. */
+    private static void assertValidPosition(String sql, ParseException error) {
         int line = 1
                 + (int) sql.substring(0, error.offset())
                         .chars()
@@ -62,10 +65,10 @@ class RandomExpressionTest {
         assertEquals(error.offset() - sql.lastIndexOf('\n', error.offset() - 1), error.column(), sql);
     }
 
-    private static String damage(String sql, Random random) {
+    private static String mutate(String sql, Random random) {
         int from = random.nextInt(sql.length());
         int to = Math.min(sql.length(), from + random.nextInt(8));
-        String[] pieces = {"", " ", ",", "(", ")", "'", "SELECT ", " FROM ", "1", "a", ";", "/*", "=", "NOT ", "?"};
-        return sql.substring(0, from) + pieces[random.nextInt(pieces.length)] + sql.substring(to);
+        String[] fragments = {"", " ", ",", "(", ")", "'", "SELECT ", " FROM ", "1", "a", ";", "/*", "=", "NOT ", "?"};
+        return sql.substring(0, from) + fragments[random.nextInt(fragments.length)] + sql.substring(to);
     }
 }

@@ -15,7 +15,7 @@ import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.testkit.Samples;
 import org.tarndb.parser.testkit.Trees;
 
-/** What is printed parses to the same tree. */
+/** Tests that printed SQL parses back to the same tree. */
 class RoundTripTest {
 
     private static final SqlParser PARSER = new SqlParser();
@@ -26,17 +26,17 @@ class RoundTripTest {
 
     @ParameterizedTest
     @MethodSource("statements")
-    void aPrintedStatementParsesToTheSameTree(String sql) {
+    void roundTripsStatement(String sql) {
         Statement statement = PARSER.parse(sql);
         String printed = SqlPrinter.print(statement);
-        Statement again = PARSER.parse(printed);
-        assertEquals(Trees.show(statement), Trees.show(again), printed);
-        assertEquals(printed, SqlPrinter.print(again));
+        Statement reparsed = PARSER.parse(printed);
+        assertEquals(Trees.show(statement), Trees.show(reparsed), printed);
+        assertEquals(printed, SqlPrinter.print(reparsed));
     }
 
     @ParameterizedTest
     @MethodSource("statements")
-    void everyNodeLiesInsideTheText(String sql) {
+    void recordsConsistentNodePositions(String sql) {
         String[] lines = sql.split("\n", -1);
         for (Node node : Trees.nodes(PARSER.parse(sql))) {
             Position position = node.position();
@@ -54,24 +54,24 @@ class RoundTripTest {
             delimiter = '|',
             quoteCharacter = '~',
             value = {
-                "select a,b c from t where(a=1)and((b))  | SELECT A, B AS C FROM T WHERE A = 1 AND B",
-                "SELECT a AS \"b\" FROM \"t\"            | SELECT A AS \"b\" FROM \"t\"",
-                "SELECT ((a + b)) * c, a + (b * c)       | SELECT (A + B) * C, A + B * C",
-                "SELECT a::int, 1.50, 'it''s', x'ff'     | SELECT CAST(A AS INTEGER), 1.50, 'it''s', X'FF'",
-                "SELECT - - a                            | SELECT - -A",
-                "SELECT 1 FROM a, b left outer join c using(d) | SELECT 1 FROM A, B LEFT JOIN C USING (D)",
+                "select a,b c from t where(a=1)and((b))  | SELECT a, b AS c FROM t WHERE a = 1 AND b",
+                "SELECT a AS \"b\" FROM \"t\"            | SELECT a AS \"b\" FROM \"t\"",
+                "SELECT ((a + b)) * c, a + (b * c)       | SELECT (a + b) * c, a + b * c",
+                "SELECT a::int, 1.50, 'it''s', x'ff'     | SELECT CAST(a AS INTEGER), 1.50, 'it''s', X'FF'",
+                "SELECT - - a                            | SELECT - -a",
+                "SELECT 1 FROM a, b left outer join c using(d) | SELECT 1 FROM a, b LEFT JOIN c USING (d)",
                 "SELECT 1 OFFSET 2 ROWS FETCH NEXT 3 ROWS ONLY | SELECT 1 LIMIT 3 OFFSET 2",
-                "DELETE FROM t x WHERE x.a IN (1,2)      | DELETE FROM T AS X WHERE X.A IN (1, 2)",
-                "INSERT INTO t(a) VALUES(default)        | INSERT INTO T (A) VALUES (DEFAULT)",
-                "create table t(a int primary key)       | CREATE TABLE T (A INTEGER PRIMARY KEY)",
+                "DELETE FROM t x WHERE x.a IN (1,2)      | DELETE FROM t AS x WHERE x.a IN (1, 2)",
+                "INSERT INTO t(a) VALUES(default)        | INSERT INTO t (a) VALUES (DEFAULT)",
+                "create table t(a int primary key)       | CREATE TABLE t (a INTEGER PRIMARY KEY)",
                 "begin                                   | START TRANSACTION",
             })
-    void printsInOneForm(String sql, String expected) {
+    void printsCanonicalForm(String sql, String expected) {
         assertEquals(expected, SqlPrinter.print(PARSER.parse(sql)));
     }
 
     @Test
-    void anExpressionPrintsAlone() {
-        assertEquals("A + ? * 2", SqlPrinter.print(PARSER.parseExpression("a + ? * 2")));
+    void printsStandaloneExpression() {
+        assertEquals("a + ? * 2", SqlPrinter.print(PARSER.parseExpression("a + ? * 2")));
     }
 }

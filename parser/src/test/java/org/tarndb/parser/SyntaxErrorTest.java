@@ -15,12 +15,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.parser.error.ParseException;
 
-/** Every error says where, what was found, what was expected, and where possible what to do. */
+/** Tests the position, message, detail and hint of syntax errors. */
 class SyntaxErrorTest {
 
     private static final SqlParser PARSER = new SqlParser();
 
-    /** Blocks of the text, the place with the problem, and perhaps a hint. */
+    /**
+     * Reads the cases in {@code errors.txt}. Each block has the SQL, the position and message, and an optional detail
+     * and hint.
+     */
     static Stream<String> errors() throws IOException {
         try (InputStream in = SyntaxErrorTest.class.getResourceAsStream("errors.txt")) {
             String text = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
@@ -30,52 +33,55 @@ class SyntaxErrorTest {
 
     @ParameterizedTest
     @MethodSource("errors")
-    void reports(String block) {
+    void reportsExpectedError(String block) {
         String sql = block.lines().findFirst().orElseThrow();
         ParseException error = assertThrows(ParseException.class, () -> PARSER.parse(sql));
+        String detail = error.detail() == null ? "" : "\ndetail: " + error.detail();
         String hint = error.hint() == null ? "" : "\nhint: " + error.hint();
-        assertEquals(block, sql + "\n" + error.line() + ":" + error.column() + " " + error.problem() + hint);
+        assertEquals(
+                block, sql + "\n" + error.line() + ":" + error.column() + " " + error.primaryMessage() + detail + hint);
         assertEquals(error.column() - 1, error.offset());
         assertEquals("42601", error.sqlState());
     }
 
     @Test
-    void theMessageHoldsEverything() {
+    void reportsPositionInMultilineStatement() {
         ParseException error = assertThrows(ParseException.class, () -> PARSER.parse("SELECT *\nFORM t"));
-        assertEquals(
-                "syntax error at line 2, column 1: found FORM, expected \",\", FROM, WHERE, GROUP or ORDER"
-                        + " (did you mean FROM?)",
-                error.getMessage());
+        assertEquals("syntax error at or near \"FORM\" (line 2, column 1)", error.getMessage());
+        assertEquals("Expected \",\", FROM, WHERE, GROUP or ORDER.", error.detail());
+        assertEquals("Did you mean FROM?", error.hint());
         assertEquals(9, error.offset());
     }
 
     @Test
-    void anEmptyTextIsAnError() {
+    void rejectsEmptyStatement() {
         for (String sql : new String[] {"", " \n", ";", "/* nothing */"}) {
             ParseException error = assertThrows(ParseException.class, () -> PARSER.parse(sql));
-            assertEquals("the statement is empty", error.problem());
+            assertEquals("statement is empty", error.primaryMessage());
         }
     }
 
     @Test
-    void offsetsCountCharactersAlsoBehindOnesOutsideTheBasicPlane() {
+    void countsSurrogatePairsInOffset() {
         String sql = "SELECT '\uD83D\uDC18', FROM t";
         ParseException error = assertThrows(ParseException.class, () -> PARSER.parse(sql));
         assertEquals(sql.indexOf("FROM"), error.offset());
     }
 
     @Test
-    void aLongTokenIsCutInTheMessage() {
+    void truncatesLongToken() {
         ParseException error = assertThrows(
                 ParseException.class, () -> PARSER.parse("SELECT a FROM t WHERE a '" + "x".repeat(1_000) + "'"));
-        assertEquals("found '" + "x".repeat(39) + "..., expected AND, GROUP, ORDER, EXCEPT or FETCH", error.problem());
+        assertEquals("syntax error at or near \"'" + "x".repeat(39) + "...\"", error.primaryMessage());
+        assertEquals("Expected AND, GROUP, ORDER, EXCEPT or FETCH.", error.detail());
         assertNull(error.hint());
     }
 
     @Test
-    void anExpressionIsNotAStatement() {
+    void rejectsIncompleteExpression() {
         ParseException error = assertThrows(ParseException.class, () -> PARSER.parseExpression("a +"));
-        assertEquals("found the end of the text, expected an expression", error.problem());
+        assertEquals("syntax error at end of input", error.primaryMessage());
+        assertEquals("Expected an expression.", error.detail());
         assertEquals(4, error.column());
     }
 }

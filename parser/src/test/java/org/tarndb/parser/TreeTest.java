@@ -20,7 +20,10 @@ import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.RowConstructor;
 import org.tarndb.parser.testkit.Trees;
 
-/** Texts and the trees they stand for, written by hand: what round trips cannot see. */
+/**
+ * Compares parsed statements with the hand-written trees in {@code trees.txt}. This catches errors that the parser and
+ * the printer share, which round-trip tests miss.
+ */
 class TreeTest {
 
     static Stream<String> trees() throws IOException {
@@ -32,13 +35,13 @@ class TreeTest {
 
     @ParameterizedTest
     @MethodSource("trees")
-    void aTextHasItsTree(String block) {
+    void buildsExpectedTree(String block) {
         String[] lines = block.split("\n");
         assertEquals(lines[1], Trees.show(new SqlParser().parse(lines[0])));
     }
 
     @Test
-    void aTreeDoesNotChangeWithTheListItWasMadeFrom() {
+    void copiesListsDefensively() {
         List<Expression> values = new ArrayList<>(List.of(new Literal.NullLiteral(Position.NONE)));
         RowConstructor row = new RowConstructor(values, Position.NONE);
         values.clear();

@@ -1,4 +1,4 @@
--- Statements that must parse, and come back from the printer as the same tree.
+-- Valid statements. Printing and reparsing each one must yield the same tree.
 
 -- queries
 SELECT 1;
@@ -107,7 +107,7 @@ SELECT "a b", "Select", "x""y".z, "ü" AS "é", straße, _x, a$b, größe FROM "
 SELECT/* comment /* nested */ still */1--end
 ;
 
--- changing rows
+-- DML
 INSERT INTO t VALUES (1, 'a', DEFAULT), (?, NULL, 2 + 3);
 INSERT INTO s.t (a, b) VALUES (1, 2);
 INSERT INTO t AS x (a) VALUES (1) RETURNING a, x.b AS c, *;
@@ -198,7 +198,7 @@ DROP SCHEMA IF EXISTS s CASCADE;
 TRUNCATE t;
 TRUNCATE TABLE s.t, u;
 
--- transactions, session, care
+-- transactions, session, maintenance
 START TRANSACTION;
 START TRANSACTION ISOLATION LEVEL SERIALIZABLE, READ ONLY;
 BEGIN;
@@ -266,3 +266,4 @@ DROP TAG IF EXISTS monday ON 'file:///t' WITH (a = 'b');
 EXPIRE SNAPSHOTS FROM 'file:///t' RETAIN 3 VERSIONS AND INTERVAL '1' DAY WITH (a = 1);
 EXPIRE SNAPSHOTS FROM 'file:///t' RETAIN INTERVAL '1' DAY;
 SELECT a FROM snapshot('file:///t', 3) AS s WHERE b;
+DROP PUBLICATION p FORCE;

@@ -1,9 +1,6 @@
 /*
- * The words and signs of Tarn's SQL.
- *
- * Keywords stand in two lists: reserved ones, which are never names unless quoted, and the others, which are
- * names wherever the grammar does not need them. Every word of the second list must also be in the rule
- * nonReserved of imports/Names.g4, and only that rule decides: a word missing there is reserved.
+ * The tokens of Tarn's SQL dialect. A keyword is reserved unless the nonReserved rule in imports/Names.g4 lists it, so
+ * add each new non-reserved keyword there as well.
  */
 lexer grammar TarnLexer;
 
@@ -18,7 +15,7 @@ tokens {
     UNCLOSED_COMMENT
 }
 
-// Reserved words.
+// Reserved keywords.
 ALL: 'ALL';
 AND: 'AND';
 ANY: 'ANY';
@@ -90,7 +87,7 @@ WHERE: 'WHERE';
 WINDOW: 'WINDOW';
 WITH: 'WITH';
 
-// Words with a meaning in some places, and names everywhere else.
+// Non-reserved keywords.
 ACTION: 'ACTION';
 ADD: 'ADD';
 ALTER: 'ALTER';
@@ -261,7 +258,7 @@ WRITE: 'WRITE';
 YEAR: 'YEAR';
 ZONE: 'ZONE';
 
-// Signs.
+// Operators and punctuation.
 LPAREN: '(';
 RPAREN: ')';
 LBRACKET: '[';
@@ -284,7 +281,7 @@ PERCENT: '%';
 CONCAT: '||';
 DOUBLE_COLON: '::';
 
-// Literals and names.
+// Literals and identifiers.
 STRING: '\'' (~'\'' | '\'\'')* '\'';
 HEX_STRING: 'X\'' ~'\''* '\'';
 EXACT_NUMBER: DIGIT+ ('.' DIGIT*)? | '.' DIGIT+;
@@ -292,12 +289,12 @@ APPROXIMATE_NUMBER: (DIGIT+ ('.' DIGIT*)? | '.' DIGIT+) 'E' [+-]? DIGIT+;
 IDENTIFIER: LETTER (LETTER | DIGIT | '$')*;
 QUOTED_IDENTIFIER: '"' (~'"' | '""')* '"';
 
-// Not seen by the grammar.
+// Comments and whitespace, hidden from the parser.
 LINE_COMMENT: '--' ~[\r\n]* -> channel(HIDDEN);
 BLOCK_COMMENT: '/*' { consumeBlockComment(); };
 WHITESPACE: [ \t\r\n\f\u00A0\uFEFF]+ -> channel(HIDDEN);
 
-// Mistakes, as tokens so that the message can say what is wrong.
+// Invalid input is tokenized too, so that the parser can report a specific error.
 UNCLOSED_STRING: 'X'? '\'' (~'\'' | '\'\'')*;
 UNCLOSED_IDENTIFIER: '"' (~'"' | '""')*;
 MALFORMED_NUMBER: (DIGIT+ ('.' DIGIT*)? | '.' DIGIT+) LETTER (LETTER | DIGIT)*;

@@ -1,8 +1,7 @@
 /*
- * Tarn's SQL. The rules stand in imports/, one file for each area.
- *
- * Binary operators are layered rules with loops, not left recursion: a chain of thousands of operands is a flat
- * list of children, and almost every choice is decided by the next token.
+ * The grammar of Tarn's SQL dialect. Most rules are in the files under imports/. Binary operators use one looping rule
+ * per precedence level instead of left recursion. A chain of thousands of operands therefore produces a flat child
+ * list, and most decisions need one token of lookahead.
  */
 parser grammar TarnParser;
 

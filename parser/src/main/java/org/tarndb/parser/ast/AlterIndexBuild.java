@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 /** {@code ALTER INDEX name {PAUSE | RESUME | CANCEL} BUILD}. */
 public record AlterIndexBuild(QualifiedName name, Action action, Position position) implements Statement {
 
-    /** What to do with the running build. */
     public enum Action {
         PAUSE,
         RESUME,

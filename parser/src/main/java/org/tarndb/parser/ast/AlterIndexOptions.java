@@ -3,7 +3,7 @@ package org.tarndb.parser.ast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code ALTER INDEX name SET (option = value, ...)}: of an index that is being built. */
+/** {@code ALTER INDEX name SET (option = value, ...)}, which changes the settings of a running build. */
 public record AlterIndexOptions(QualifiedName name, List<Option> options, Position position) implements Statement {
     public AlterIndexOptions {
         options = List.copyOf(options);

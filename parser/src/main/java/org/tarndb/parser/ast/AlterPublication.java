@@ -3,10 +3,13 @@ package org.tarndb.parser.ast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code ALTER PUBLICATION name {PAUSE | RESUME | SET (...)}}; options are there for SET alone. */
+/**
+ * {@code ALTER PUBLICATION name {PAUSE | RESUME | SET (...)}}.
+ *
+ * @param options empty unless the action is SET
+ */
 public record AlterPublication(Identifier name, Action action, List<Option> options, Position position)
         implements Statement {
-    /** What is to become of it. */
     public enum Action {
         PAUSE,
         RESUME,

@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** ALTER TABLE with one action. */
+/** An ALTER TABLE statement with a single action. */
 public record AlterTable(QualifiedName table, boolean ifExists, AlterTableAction action, Position position)
         implements Statement {
 

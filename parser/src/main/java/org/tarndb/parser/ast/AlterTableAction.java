@@ -3,7 +3,7 @@ package org.tarndb.parser.ast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What ALTER TABLE does. */
+/** The action of an ALTER TABLE statement. */
 public sealed interface AlterTableAction extends Node {
 
     /** {@code ADD [COLUMN] [IF NOT EXISTS] column}. */
@@ -41,7 +41,7 @@ public sealed interface AlterTableAction extends Node {
     /** {@code RENAME [COLUMN] column TO newName}. */
     record RenameColumn(Identifier column, Identifier newName, Position position) implements AlterTableAction {}
 
-    /** {@code ADD [CONSTRAINT name] ... [ONLINE ...]}; {@code online} is null where it was not written. */
+    /** {@code ADD [CONSTRAINT name] ... [ONLINE ...]}. */
     record AddConstraint(
             TableConstraint constraint, @Nullable OnlineClause online, Position position) implements AlterTableAction {}
 

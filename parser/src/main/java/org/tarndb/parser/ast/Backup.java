@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** BACKUP TO: a copy of the database in another directory. */
+/** {@code BACKUP TO 'directory'}. */
 public record Backup(String directory, Position position) implements Statement {
 
     @Override

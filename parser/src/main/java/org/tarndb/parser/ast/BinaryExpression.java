@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** Arithmetic or concatenation. A long chain nests to the left: walk it with a loop. */
+/** An arithmetic or concatenation operation. Chains are left-deep and can be long, so traverse them iteratively. */
 public record BinaryExpression(BinaryOperator operator, Expression left, Expression right, Position position)
         implements Expression {
 

@@ -1,6 +1,5 @@
 package org.tarndb.parser.ast;
 
-/** Infix operators that compute a value. */
 public enum BinaryOperator {
     ADD("+"),
     SUBTRACT("-"),
@@ -15,7 +14,6 @@ public enum BinaryOperator {
         this.symbol = symbol;
     }
 
-    /** How SQL writes it. */
     public String symbol() {
         return symbol;
     }

@@ -3,7 +3,12 @@ package org.tarndb.parser.ast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** CASE in both forms: with an operand the branches hold values, without one they hold conditions. */
+/**
+ * A simple or searched CASE expression.
+ *
+ * @param operand the value to compare with each branch, or null if the branches hold conditions
+ * @param otherwise the ELSE result, or null
+ */
 public record CaseExpression(
         @Nullable Expression operand,
         List<WhenClause> branches,

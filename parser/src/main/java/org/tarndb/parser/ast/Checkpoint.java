@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** CHECKPOINT. */
+/** A CHECKPOINT statement. */
 public record Checkpoint(Position position) implements Statement {
 
     @Override

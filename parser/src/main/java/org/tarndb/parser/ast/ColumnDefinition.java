@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A column of CREATE TABLE or ALTER TABLE ADD.
+ * A column definition in CREATE TABLE or ALTER TABLE ADD COLUMN.
  *
- * @param generatedAs {@code GENERATED ALWAYS AS (expression)}, else null
- * @param constraints those written at the column; their column list names this column
+ * @param generatedAs the expression of {@code GENERATED ALWAYS AS (...)}, or null
+ * @param constraints the column constraints, converted to table constraints on this column
  */
 public record ColumnDefinition(
         Identifier name,

@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** A column by name. */
+/** A possibly qualified reference to a column. */
 public record ColumnReference(QualifiedName name, Position position) implements Expression {
 
     @Override

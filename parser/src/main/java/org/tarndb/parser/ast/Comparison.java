@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** Two values, or two rows, compared. */
+/** A comparison of two values or two rows. */
 public record Comparison(ComparisonOperator operator, Expression left, Expression right, Position position)
         implements Expression {
 

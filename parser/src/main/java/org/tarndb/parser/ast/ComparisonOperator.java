@@ -1,6 +1,5 @@
 package org.tarndb.parser.ast;
 
-/** Comparison operators. */
 public enum ComparisonOperator {
     EQUAL("="),
     NOT_EQUAL("<>"),
@@ -15,7 +14,6 @@ public enum ComparisonOperator {
         this.symbol = symbol;
     }
 
-    /** How SQL writes it. */
     public String symbol() {
         return symbol;
     }

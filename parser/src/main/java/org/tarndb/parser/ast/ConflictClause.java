@@ -4,8 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code ON CONFLICT [(columns) | ON CONSTRAINT constraint] DO {NOTHING | UPDATE SET updates [WHERE
- * where]}}; no updates: do nothing.
+ * {@code ON CONFLICT [(columns) | ON CONSTRAINT name] DO {NOTHING | UPDATE SET ... [WHERE ...]}}.
+ *
+ * @param updates empty for DO NOTHING
  */
 public record ConflictClause(
         List<Identifier> columns,

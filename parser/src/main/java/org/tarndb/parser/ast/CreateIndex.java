@@ -4,14 +4,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * CREATE INDEX.
+ * A CREATE INDEX statement.
  *
- * @param name may be qualified with the schema of the table
- * @param keys columns ({@link ColumnReference}) or expressions, in order
- * @param nullsDistinct whether two NULL keys differ in a unique index, the default
- * @param where the condition of a partial index; null: all rows
- * @param online built while writers go on
- * @param nowait return when the build is registered, not when it is done
+ * @param name the index name, optionally qualified with the table's schema
+ * @param keys the key columns and expressions, in order
+ * @param nullsDistinct false if NULLS NOT DISTINCT is specified
+ * @param where the predicate of a partial index, or null
+ * @param online whether to build the index without blocking writes
+ * @param nowait whether to return as soon as the build has started
  */
 public record CreateIndex(
         QualifiedName name,

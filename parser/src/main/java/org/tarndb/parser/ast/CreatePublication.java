@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code CREATE PUBLICATION}: tables that are published again and again.
+ * A CREATE PUBLICATION statement, which schedules periodic table snapshots.
  *
- * @param every the time between two publications; null: by a default
- * @param retain which versions are kept; null: all
+ * @param every the interval between runs, or null for the default
+ * @param retain the retention policy, or null to keep all versions
  */
 public record CreatePublication(
         Identifier name,

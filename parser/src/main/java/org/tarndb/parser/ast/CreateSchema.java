@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** CREATE SCHEMA. */
+/** {@code CREATE SCHEMA [IF NOT EXISTS] name}. */
 public record CreateSchema(Identifier name, boolean ifNotExists, Position position) implements Statement {
 
     @Override

@@ -3,7 +3,12 @@ package org.tarndb.parser.ast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** CREATE TABLE with columns; constraints holds those written on their own, options those of WITH. */
+/**
+ * A CREATE TABLE statement with column definitions.
+ *
+ * @param constraints the table-level constraints; column constraints are part of {@code columns}
+ * @param options the options of the WITH clause
+ */
 public record CreateTable(
         QualifiedName name,
         boolean ifNotExists,

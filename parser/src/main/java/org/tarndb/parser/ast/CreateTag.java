@@ -4,9 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code CREATE TAG name ON 'uri' VERSION n}: a name for a published version, which keeps it.
+ * {@code CREATE TAG name ON 'uri' [VERSION n]}, which names a published version and protects it from expiry.
  *
- * @param version null: the latest
+ * @param version the version number, or null for the latest
  */
 public record CreateTag(
         Identifier name, String location, @Nullable Expression version, List<Option> options, Position position)

@@ -1,6 +1,6 @@
 package org.tarndb.parser.ast;
 
-/** The types with a literal of their own besides INTERVAL. */
+/** The type keyword of a {@link DateTimeLiteral}. */
 public enum DateTimeKind {
     DATE,
     TIME,

@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** The word DEFAULT in the place of a value: in VALUES of an INSERT, in SET of an UPDATE. */
+/** The keyword DEFAULT used as a value in INSERT, UPDATE, SET or an option list. */
 public record DefaultValue(Position position) implements Expression {
 
     @Override

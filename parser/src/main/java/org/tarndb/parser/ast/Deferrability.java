@@ -1,6 +1,6 @@
 package org.tarndb.parser.ast;
 
-/** When a constraint can be checked. */
+/** The DEFERRABLE and INITIALLY clauses of a constraint. */
 public enum Deferrability {
     NOT_DEFERRABLE,
     INITIALLY_IMMEDIATE,

@@ -3,7 +3,7 @@ package org.tarndb.parser.ast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** DELETE. */
+/** {@code DELETE FROM table [USING ...] [WHERE ...] [RETURNING ...]}. */
 public record Delete(
         QualifiedName table,
         @Nullable Identifier alias,

@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** A query in parentheses. */
+/** A subquery in FROM. */
 public record DerivedTable(
         boolean lateral, Query query, @Nullable TableAlias alias, Position position) implements TableReference {
 

@@ -1,6 +1,6 @@
 package org.tarndb.parser.ast;
 
-/** CASCADE or RESTRICT. UNSPECIFIED is RESTRICT. */
+/** The treatment of dependent objects in a DROP. {@code UNSPECIFIED} behaves like {@code RESTRICT}. */
 public enum DropBehavior {
     UNSPECIFIED,
     CASCADE,

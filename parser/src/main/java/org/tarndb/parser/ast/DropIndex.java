@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** DROP INDEX. */
+/** {@code DROP INDEX [IF EXISTS] name [CASCADE | RESTRICT]}. */
 public record DropIndex(QualifiedName name, boolean ifExists, DropBehavior behavior, Position position)
         implements Statement {
 

@@ -3,9 +3,9 @@ package org.tarndb.parser.ast;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code DROP PUBLICATION}.
+ * {@code DROP PUBLICATION [IF EXISTS] name [FORCE]}.
  *
- * @param force also where its stores can't be reached
+ * @param force whether to drop the publication even if its manifest store is unreachable
  */
 public record DropPublication(Identifier name, boolean ifExists, boolean force, Position position)
         implements Statement {

@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** DROP SCHEMA. */
+/** {@code DROP SCHEMA [IF EXISTS] name [CASCADE | RESTRICT]}. */
 public record DropSchema(Identifier name, boolean ifExists, DropBehavior behavior, Position position)
         implements Statement {
 

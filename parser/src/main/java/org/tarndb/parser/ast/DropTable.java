@@ -3,7 +3,7 @@ package org.tarndb.parser.ast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** DROP TABLE. */
+/** {@code DROP TABLE [IF EXISTS] name, ... [CASCADE | RESTRICT]}. */
 public record DropTable(List<QualifiedName> names, boolean ifExists, DropBehavior behavior, Position position)
         implements Statement {
     public DropTable {

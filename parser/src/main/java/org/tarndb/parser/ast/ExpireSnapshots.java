@@ -3,7 +3,7 @@ package org.tarndb.parser.ast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code EXPIRE SNAPSHOTS FROM 'uri' RETAIN ...}: deletes versions that are not to be kept. */
+/** {@code EXPIRE SNAPSHOTS FROM 'uri' RETAIN ...}, which deletes published versions outside the retention policy. */
 public record ExpireSnapshots(String location, Retention retain, List<Option> options, Position position)
         implements Statement {
     public ExpireSnapshots {

@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code TABLE name}: all its rows and columns. */
+/** {@code TABLE name}, which is equivalent to {@code SELECT * FROM name}. */
 public record ExplicitTable(QualifiedName name, Position position) implements Query {
 
     @Override

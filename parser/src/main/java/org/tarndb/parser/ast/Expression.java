@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** Anything that stands for a value. */
+/** A value expression or a predicate. */
 public sealed interface Expression extends Node
         permits ArrayConstructor,
                 AtTimeZone,
@@ -33,6 +33,5 @@ public sealed interface Expression extends Node
                 Trim,
                 UnaryExpression {
 
-    /** Calls the method of the visitor that belongs to this kind of node. */
     <R extends @Nullable Object> R accept(ExpressionVisitor<R> visitor);
 }

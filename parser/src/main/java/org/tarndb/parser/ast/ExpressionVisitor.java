@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** One method for each kind of {@link Expression}: the compiler sees to it that none is forgotten. */
+/** A visitor with one method for each kind of {@link Expression}. */
 public interface ExpressionVisitor<R extends @Nullable Object> {
     R visitArrayConstructor(ArrayConstructor node);
 

@@ -2,7 +2,11 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code EXTRACT(field FROM source)}; the field in upper case, not checked yet. */
+/**
+ * {@code EXTRACT(field FROM source)}.
+ *
+ * @param field the field name in upper case; the parser does not validate it
+ */
 public record Extract(String field, Expression source, Position position) implements Expression {
 
     @Override

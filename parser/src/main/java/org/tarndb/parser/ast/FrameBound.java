@@ -2,10 +2,9 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** One end of a window frame; offset only for PRECEDING and FOLLOWING. */
+/** The start or end of a window frame. Only PRECEDING and FOLLOWING have an offset. */
 public record FrameBound(Kind kind, @Nullable Expression offset, Position position) implements Node {
 
-    /** The kinds of ends. */
     public enum Kind {
         UNBOUNDED_PRECEDING,
         PRECEDING,

@@ -4,15 +4,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of a function by name: scalar, aggregate or window. {@code SUBSTRING(s FROM a FOR n)} arrives as
- * SUBSTRING(s, a, n), {@code POSITION(a IN b)} as POSITION(a, b), {@code OVERLAY(s PLACING r FROM a FOR n)}
- * as OVERLAY(s, r, a, n).
+ * A call to a scalar, aggregate or window function.
  *
- * @param star {@code COUNT(*)}: no arguments, all rows
- * @param orderBy order of the arguments of an aggregate, written inside the parentheses
- * @param withinGroup {@code WITHIN GROUP (ORDER BY ...)}
- * @param filter {@code FILTER (WHERE filter)}
- * @param over the window; null when this is no window function
+ * <p>The keyword forms of SUBSTRING, POSITION and OVERLAY become ordinary calls. For example, {@code SUBSTRING(s FROM a
+ * FOR n)} becomes {@code substring(s, a, n)}.
+ *
+ * @param star whether the argument is {@code *}, as in {@code count(*)}
+ * @param orderBy the ORDER BY inside an aggregate's parentheses
+ * @param withinGroup the keys of {@code WITHIN GROUP (ORDER BY ...)}
+ * @param filter the condition of {@code FILTER (WHERE ...)}, or null
+ * @param over the window, or null if there is no OVER clause
  */
 public record FunctionCall(
         QualifiedName name,
@@ -32,7 +33,7 @@ public record FunctionCall(
         withinGroup = List.copyOf(withinGroup);
     }
 
-    /** A plain call: no DISTINCT, FILTER or OVER. */
+    /** Creates a call without aggregate or window clauses. */
     public static FunctionCall of(Identifier name, List<Expression> arguments) {
         return new FunctionCall(
                 QualifiedName.of(name),

@@ -2,11 +2,12 @@ package org.tarndb.parser.ast;
 
 import java.util.List;
 
-/** One entry of GROUP BY. */
+/** An element of a GROUP BY clause. */
 public sealed interface GroupingElement extends Node {
 
     /**
-     * A plain expression (one), {@code (a, b)} (several), or {@code ()} (none). An ordinal is a number literal.
+     * A single expression, a list {@code (a, b)}, or the empty set {@code ()}. A select-list position is a numeric
+     * literal.
      */
     record GroupingSet(List<Expression> expressions, Position position) implements GroupingElement {
         public GroupingSet {

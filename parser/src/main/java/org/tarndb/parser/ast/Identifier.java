@@ -1,12 +1,13 @@
 package org.tarndb.parser.ast;
 
 /**
- * A name of one part. The text of an unquoted one is already folded; a quoted one is as written, without
- * its quotes.
+ * An unqualified name.
+ *
+ * @param text the name without quotes; an unquoted name is already folded to lower case
  */
 public record Identifier(String text, boolean quoted, Position position) implements Node {
 
-    /** Whether both name the same object: the texts are equal, however they were written. */
+    /** Returns whether two identifiers have the same text, ignoring quoting and position. */
     public boolean sameName(Identifier other) {
         return text.equals(other.text);
     }

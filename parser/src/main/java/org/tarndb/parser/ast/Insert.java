@@ -3,7 +3,12 @@ package org.tarndb.parser.ast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** INSERT; columns empty: not written; source null: {@code DEFAULT VALUES}. */
+/**
+ * An INSERT statement.
+ *
+ * @param columns the target columns, or an empty list if omitted
+ * @param source the rows to insert, or null for DEFAULT VALUES
+ */
 public record Insert(
         QualifiedName table,
         @Nullable Identifier alias,

@@ -1,6 +1,6 @@
 package org.tarndb.parser.ast;
 
-/** The fields of an interval, and of EXTRACT where they are the same, from large to small. */
+/** The fields of an interval, from most to least significant. */
 public enum IntervalField {
     YEAR,
     MONTH,

@@ -3,12 +3,12 @@ package org.tarndb.parser.ast;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unit of an interval: {@code DAY}, {@code DAY(3) TO SECOND(6)}.
+ * The fields of an interval type or literal, such as {@code DAY} or {@code DAY(3) TO SECOND(6)}.
  *
- * @param start the first, largest field
- * @param precision digits of the first field; null when not given
- * @param end the last field; null for an interval of one field
- * @param fractionalPrecision digits of the fraction of a second; null when not given
+ * @param start the leading field
+ * @param precision the number of digits of the leading field, or null if omitted
+ * @param end the trailing field, or null for a single-field interval
+ * @param fractionalPrecision the number of fractional second digits, or null if omitted
  */
 public record IntervalQualifier(
         IntervalField start,

@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code left IS [NOT] DISTINCT FROM right}; negated: NOT was written, so it is true for equal values. */
+/** {@code left IS [NOT] DISTINCT FROM right}. */
 public record IsDistinctFrom(Expression left, Expression right, boolean negated, Position position)
         implements Expression {
 

@@ -1,6 +1,6 @@
 package org.tarndb.parser.ast;
 
-/** Isolation levels by their standard names. */
+/** The isolation levels of the SQL standard. */
 public enum IsolationLevel {
     READ_UNCOMMITTED,
     READ_COMMITTED,

@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A join. At most one of natural, on and using is there; a CROSS join has none. A long chain nests to the
- * left.
+ * A join of two table references. At most one of {@code natural}, {@code on} and {@code using} is set, and a cross join
+ * has none. Chains of joins are left-deep.
  */
 public record Join(
         Type type,
@@ -20,7 +20,6 @@ public record Join(
         using = List.copyOf(using);
     }
 
-    /** The kinds of join. */
     public enum Type {
         INNER,
         LEFT,

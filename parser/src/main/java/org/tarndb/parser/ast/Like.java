@@ -2,7 +2,11 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code operand [NOT] {LIKE | ILIKE} pattern [ESCAPE escape]}; ignoreCase: ILIKE. */
+/**
+ * {@code operand [NOT] {LIKE | ILIKE} pattern [ESCAPE escape]}.
+ *
+ * @param ignoreCase true for ILIKE
+ */
 public record Like(
         Expression operand,
         Expression pattern,

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A constant in the text, with its raw value. */
+/** A literal value. The planner assigns its SQL type. */
 public sealed interface Literal extends Expression {
 
     @Override
@@ -12,32 +12,30 @@ public sealed interface Literal extends Expression {
         return visitor.visitLiteral(this);
     }
 
-    /** NULL. */
     record NullLiteral(Position position) implements Literal {}
 
-    /** TRUE or FALSE. */
     record BooleanLiteral(boolean value, Position position) implements Literal {}
 
     /**
-     * A number without exponent. The scale is that of the text: {@code 1.50} has scale 2. Never negative: a
-     * sign is an operator.
+     * A number without an exponent. It keeps its written scale, so {@code 1.50} has scale 2. It is never negative,
+     * because a sign is parsed as a unary operator.
      */
     record ExactNumber(BigDecimal value, Position position) implements Literal {}
 
     /** A number with an exponent, as in {@code 1.5e3}. */
     record ApproximateNumber(double value, Position position) implements Literal {}
 
-    /** A character string, quotes removed. */
+    /** A character string, without its quotes. */
     record StringLiteral(String value, Position position) implements Literal {}
 
-    /** Bytes, as in {@code X'0aff'}. */
+    /** A binary string, such as {@code X'0aff'}. */
     record BinaryLiteral(byte[] value, Position position) implements Literal {
 
         public BinaryLiteral {
             value = value.clone();
         }
 
-        /** A copy of the bytes. */
+        /** Returns a copy of the bytes. */
         @Override
         public byte[] value() {
             return value.clone();
@@ -57,15 +55,18 @@ public sealed interface Literal extends Expression {
     }
 
     /**
-     * {@code DATE '2024-02-29'} and the like; the text is not checked yet. withTimeZone: written as {@code
-     * TIMESTAMP WITH TIME ZONE '...'}; a zone in the text says the same.
+     * A literal such as {@code DATE '2024-02-29'}. The parser does not validate the text.
+     *
+     * @param withTimeZone whether WITH TIME ZONE is specified; the text may contain a zone even if it is not
      */
     record DateTimeLiteral(DateTimeKind kind, boolean withTimeZone, String text, Position position)
             implements Literal {}
 
     /**
-     * {@code INTERVAL '1' DAY}; without a qualifier the text names its own units: {@code INTERVAL '1 day 2
-     * hours'}. negative: a minus sign before the text. The text is not checked yet.
+     * A literal such as {@code INTERVAL '1' DAY} or {@code INTERVAL '1 day 2 hours'}. The parser does not validate the
+     * text.
+     *
+     * @param negative whether a minus sign precedes the string
      */
     record IntervalLiteral(
             String text, boolean negative, @Nullable IntervalQualifier qualifier, Position position)

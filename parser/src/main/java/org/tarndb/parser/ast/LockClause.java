@@ -4,8 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code FOR {UPDATE | SHARE} [OF tables] [NOWAIT | SKIP LOCKED | WAIT n]}; tables empty: all; waitSeconds
- * only for {@link WaitPolicy#WAIT}.
+ * {@code FOR {UPDATE | SHARE} [OF tables] [NOWAIT | SKIP LOCKED | WAIT n]}.
+ *
+ * @param tables the tables to lock, or an empty list for all tables in FROM
+ * @param waitSeconds the timeout, or null unless the policy is {@link WaitPolicy#WAIT}
  */
 public record LockClause(
         Strength strength,
@@ -18,13 +20,12 @@ public record LockClause(
         tables = List.copyOf(tables);
     }
 
-    /** How rows are locked. */
     public enum Strength {
         UPDATE,
         SHARE
     }
 
-    /** What to do about a row another transaction has locked. */
+    /** The behavior when another transaction has locked a row. */
     public enum WaitPolicy {
         UNSPECIFIED,
         NOWAIT,

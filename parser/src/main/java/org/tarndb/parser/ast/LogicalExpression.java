@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * AND or OR of two or more operands. No operand is a LogicalExpression of the same operator: {@code (a OR
- * b) OR c} is one node with three.
+ * An AND or OR of two or more operands. Nested uses of the same operator are flattened, so {@code (a OR b) OR c} is one
+ * node with three operands.
  */
 public record LogicalExpression(LogicalOperator operator, List<Expression> operands, Position position)
         implements Expression {

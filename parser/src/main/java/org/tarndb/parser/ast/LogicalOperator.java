@@ -1,6 +1,5 @@
 package org.tarndb.parser.ast;
 
-/** AND and OR. */
 public enum LogicalOperator {
     AND,
     OR

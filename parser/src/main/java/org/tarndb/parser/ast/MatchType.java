@@ -1,6 +1,6 @@
 package org.tarndb.parser.ast;
 
-/** Which rows with NULLs refer to something. SIMPLE, those without a NULL, is the default. */
+/** The MATCH clause of a foreign key, which determines how nulls are treated. The default is SIMPLE. */
 public enum MatchType {
     SIMPLE,
     FULL,

@@ -3,7 +3,7 @@ package org.tarndb.parser.ast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** MERGE; for each row the first branch that fits acts. */
+/** A MERGE statement. For each row, the first matching branch applies. */
 public record Merge(
         QualifiedName table,
         @Nullable Identifier alias,

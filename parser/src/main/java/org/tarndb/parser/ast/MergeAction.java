@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import java.util.List;
 
-/** What a branch of MERGE does. */
+/** The action after THEN in a MERGE branch. */
 public sealed interface MergeAction extends Node {
 
     /** {@code UPDATE SET ...}. */

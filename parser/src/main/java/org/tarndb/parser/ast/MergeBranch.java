@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 public record MergeBranch(Match match, @Nullable Expression condition, MergeAction action, Position position)
         implements Node {
 
-    /** Which rows a branch is for. */
     public enum Match {
         MATCHED,
         NOT_MATCHED_BY_TARGET,

@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** A table or view by name, perhaps as it was at an earlier time. */
+/** A reference to a table or view by name, with an optional AS OF clause. */
 public record NamedTable(
         QualifiedName name, @Nullable AsOf asOf, @Nullable TableAlias alias, Position position)
         implements TableReference {

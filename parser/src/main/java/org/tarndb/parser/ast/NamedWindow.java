@@ -1,4 +1,4 @@
 package org.tarndb.parser.ast;
 
-/** One entry of the WINDOW clause. */
+/** An entry of the WINDOW clause: {@code name AS (specification)}. */
 public record NamedWindow(Identifier name, WindowSpecification specification, Position position) implements Node {}

@@ -1,8 +1,8 @@
 package org.tarndb.parser.ast;
 
-/** A piece of SQL text: every node knows where it began. Nodes are immutable. */
+/** An immutable syntax-tree node. */
 public interface Node {
 
-    /** Where the first character of this node stood in the text that was parsed. */
+    /** Returns the position of the node's first character in the parsed text. */
     Position position();
 }

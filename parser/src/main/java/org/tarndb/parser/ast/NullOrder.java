@@ -1,6 +1,6 @@
 package org.tarndb.parser.ast;
 
-/** Where NULLs sort. */
+/** The NULLS FIRST or NULLS LAST clause. */
 public enum NullOrder {
     UNSPECIFIED,
     FIRST,

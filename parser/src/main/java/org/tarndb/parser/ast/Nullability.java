@@ -1,6 +1,6 @@
 package org.tarndb.parser.ast;
 
-/** NULL or NOT NULL at a column. */
+/** The NULL or NOT NULL clause. */
 public enum Nullability {
     UNSPECIFIED,
     NULLABLE,

@@ -3,9 +3,9 @@ package org.tarndb.parser.ast;
 import java.util.List;
 
 /**
- * {@code ONLINE [NOWAIT] [WITH (...)]}: built while writers go on.
+ * {@code ONLINE [NOWAIT] [WITH (...)]}, which requests a build that does not block writes.
  *
- * @param nowait return when the build is registered, not when it is done
+ * @param nowait whether to return as soon as the build has started
  */
 public record OnlineClause(boolean nowait, List<Option> options, Position position) implements Node {
     public OnlineClause {

@@ -1,7 +1,4 @@
 package org.tarndb.parser.ast;
 
-/**
- * One {@code name = value} of WITH; the value is a literal, DEFAULT, or a column reference when a bare word was
- * written.
- */
+/** A {@code name = value} entry of an option list. An identifier used as the value is parsed as a column reference. */
 public record Option(Identifier name, Expression value, Position position) implements Node {}

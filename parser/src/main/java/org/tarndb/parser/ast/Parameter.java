@@ -2,7 +2,11 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** A {@code ?}; index is its place among the parameters of the statement, from 0. */
+/**
+ * A {@code ?} parameter marker.
+ *
+ * @param index the zero-based index among the statement's parameters, in textual order
+ */
 public record Parameter(int index, Position position) implements Expression {
 
     @Override

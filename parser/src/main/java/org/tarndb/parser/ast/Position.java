@@ -1,15 +1,15 @@
 package org.tarndb.parser.ast;
 
 /**
- * A place in SQL text.
+ * A position in SQL text.
  *
- * @param line line number, the first is 1
- * @param column column in characters, the first is 1
- * @param offset characters before this place in the whole text, from 0
+ * @param line the line number, starting at 1
+ * @param column the column in code points, starting at 1
+ * @param offset the zero-based {@code char} index in the whole text
  */
 public record Position(int line, int column, int offset) {
 
-    /** Stands for "nowhere in a text", for nodes that a program makes. */
+    /** The position of nodes that were not parsed from text. */
     public static final Position NONE = new Position(0, 0, 0);
 
     @Override

@@ -3,7 +3,7 @@ package org.tarndb.parser.ast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code PUBLISH TABLE a, b TO 'uri'}: one more version of the tables, consistent with each other. */
+/** {@code PUBLISH TABLE a, b TO 'uri'}, which publishes a consistent snapshot of the tables. */
 public record PublishTables(List<QualifiedName> tables, String location, List<Option> options, Position position)
         implements Statement {
     public PublishTables {

@@ -8,30 +8,29 @@ public record QualifiedName(List<Identifier> parts, Position position) implement
     public QualifiedName {
         parts = List.copyOf(parts);
         if (parts.isEmpty()) {
-            throw new IllegalArgumentException("a qualified name has at least one part");
+            throw new IllegalArgumentException("a qualified name must have at least one part");
         }
     }
 
-    public static QualifiedName of(Identifier only) {
-        return new QualifiedName(List.of(only), only.position());
+    public static QualifiedName of(Identifier identifier) {
+        return new QualifiedName(List.of(identifier), identifier.position());
     }
 
-    /** The last part: the name of the object itself. */
+    /** Returns the last part, which names the object itself. */
     public Identifier last() {
         return parts.get(parts.size() - 1);
     }
 
-    /** Whether there is no qualifier. */
+    /** Returns whether the name is unqualified. */
     public boolean isSimple() {
         return parts.size() == 1;
     }
 
-    /** The parts before the last; null when there are none. */
+    /** Returns all parts but the last, or null if the name is unqualified. */
     public @Nullable QualifiedName qualifier() {
         return isSimple() ? null : new QualifiedName(parts.subList(0, parts.size() - 1), position);
     }
 
-    /** The texts of the parts. */
     public List<String> texts() {
         return parts.stream().map(Identifier::text).toList();
     }

@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code left = ANY (query)}. */
+/** A comparison with the rows of a subquery, such as {@code left = ANY (query)}. */
 public record QuantifiedComparison(
         ComparisonOperator operator, Expression left, Quantifier quantifier, Query query, Position position)
         implements Expression {

@@ -1,6 +1,6 @@
 package org.tarndb.parser.ast;
 
-/** How many rows must satisfy a quantified comparison; SOME is ANY. */
+/** The quantifier. SOME is parsed as ANY. */
 public enum Quantifier {
     ANY,
     ALL

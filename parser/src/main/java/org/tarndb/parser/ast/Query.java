@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** Anything that yields rows. It is a statement, and may stand inside others. */
+/** A query, used as a statement or as a subquery. */
 public sealed interface Query extends Statement permits ExplicitTable, QueryExpression, Select, SetOperation, Values {
 
     @Override
@@ -10,6 +10,5 @@ public sealed interface Query extends Statement permits ExplicitTable, QueryExpr
         return visitor.visitQuery(this);
     }
 
-    /** Calls the method of the visitor that belongs to this kind of node. */
     <R extends @Nullable Object> R accept(QueryVisitor<R> visitor);
 }

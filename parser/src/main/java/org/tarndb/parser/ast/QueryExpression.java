@@ -4,8 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query with anything that applies to its whole result: WITH, ORDER BY, LIMIT, FOR UPDATE. Exists only
- * when at least one of them was written.
+ * A query with at least one clause that applies to its whole result: WITH, ORDER BY, a row limit or a locking clause.
  */
 public record QueryExpression(
         @Nullable With with,

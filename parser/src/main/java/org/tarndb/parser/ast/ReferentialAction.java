@@ -1,6 +1,6 @@
 package org.tarndb.parser.ast;
 
-/** What happens to referencing rows. UNSPECIFIED is NO ACTION. */
+/** The ON DELETE or ON UPDATE action of a foreign key. {@code UNSPECIFIED} behaves like {@code NO_ACTION}. */
 public enum ReferentialAction {
     UNSPECIFIED,
     NO_ACTION,

@@ -2,16 +2,10 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code REINDEX {INDEX | TABLE} name [ONLINE ...]}.
- *
- * @param name of an index, or of the table all of whose indexes are meant
- * @param online null where it was not written
- */
+/** {@code REINDEX {INDEX | TABLE} name [ONLINE ...]}. */
 public record Reindex(
         Target target, QualifiedName name, @Nullable OnlineClause online, Position position) implements Statement {
 
-    /** What is named. */
     public enum Target {
         INDEX,
         TABLE

@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code ROLLBACK [WORK] [TO [SAVEPOINT] savepoint]}; savepoint null: the whole transaction. */
+/** {@code ROLLBACK [WORK] [TO [SAVEPOINT] savepoint]}. */
 public record Rollback(@Nullable Identifier savepoint, Position position) implements Statement {
 
     @Override

@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** A query in parentheses used as a value, or as a row of values. */
+/** A subquery used as a single value or row. */
 public record ScalarSubquery(Query query, Position position) implements Expression {
 
     @Override

@@ -3,7 +3,11 @@ package org.tarndb.parser.ast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One SELECT without ORDER BY; from holds what commas separate and may be empty. */
+/**
+ * A SELECT block. ORDER BY and LIMIT belong to an enclosing {@link QueryExpression}.
+ *
+ * @param from the comma-separated FROM items, or an empty list if there is no FROM clause
+ */
 public record Select(
         boolean distinct,
         List<SelectItem> items,

@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** One entry of a select list or of RETURNING. */
+/** An item of a select list or a RETURNING clause. */
 public sealed interface SelectItem extends Node {
 
     /** {@code *} or {@code t.*}. */

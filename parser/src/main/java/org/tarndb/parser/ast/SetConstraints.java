@@ -3,7 +3,11 @@ package org.tarndb.parser.ast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code SET CONSTRAINTS {ALL | names} {DEFERRED | IMMEDIATE}}; no names: all. */
+/**
+ * {@code SET CONSTRAINTS {ALL | names} {DEFERRED | IMMEDIATE}}.
+ *
+ * @param names empty for ALL
+ */
 public record SetConstraints(List<QualifiedName> names, boolean deferred, Position position) implements Statement {
     public SetConstraints {
         names = List.copyOf(names);

@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code SET DATABASE name value}: a property of the whole database, kept with it. */
+/** {@code SET DATABASE name value}, which sets a persistent database property. */
 public record SetDatabase(Identifier name, Expression value, Position position) implements Statement {
 
     @Override

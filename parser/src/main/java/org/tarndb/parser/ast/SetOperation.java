@@ -2,11 +2,14 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** UNION, INTERSECT or EXCEPT of two queries; all: duplicates stay. A long chain nests to the left. */
+/**
+ * A UNION, INTERSECT or EXCEPT of two queries. Chains of set operations are left-deep.
+ *
+ * @param all whether duplicates are kept
+ */
 public record SetOperation(Operator operator, boolean all, Query left, Query right, Position position)
         implements Query {
 
-    /** The set operators. */
     public enum Operator {
         UNION,
         INTERSECT,

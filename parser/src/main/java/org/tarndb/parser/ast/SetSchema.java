@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code SET SCHEMA name}; the name may have been written as a string. */
+/** {@code SET SCHEMA name}. A name written as a string is treated as a quoted identifier. */
 public record SetSchema(Identifier name, Position position) implements Statement {
 
     @Override

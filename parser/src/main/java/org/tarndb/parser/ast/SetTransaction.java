@@ -3,8 +3,9 @@ package org.tarndb.parser.ast;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code SET TRANSACTION ...}: for the current or next transaction; session: {@code SET SESSION
- * CHARACTERISTICS AS TRANSACTION ...}, for all that follow.
+ * {@code SET [SESSION CHARACTERISTICS AS] TRANSACTION ...}.
+ *
+ * @param session whether the modes apply to all later transactions rather than only the current or next one
  */
 public record SetTransaction(boolean session, TransactionModes modes, Position position) implements Statement {
 

@@ -2,10 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code SET name = value} or {@code SET name TO value}. A bare word arrives as a {@link ColumnReference},
- * DEFAULT as a {@link DefaultValue}.
- */
+/** {@code SET name {= | TO} value}. An identifier used as the value is parsed as a column reference. */
 public record SetVariable(QualifiedName name, Expression value, Position position) implements Statement {
 
     @Override

@@ -2,10 +2,9 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code SHOW name}. */
+/** {@code SHOW {name | ALL}}. */
 public record ShowVariable(QualifiedName name, Position position) implements Statement {
 
-    /** Whether all variables are shown. */
     public boolean isAll() {
         return name.toString().equals("all");
     }

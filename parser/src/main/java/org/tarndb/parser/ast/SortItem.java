@@ -1,5 +1,5 @@
 package org.tarndb.parser.ast;
 
-/** One key of an ORDER BY, or one column of an index. */
+/** A sort key in ORDER BY or in an index definition. */
 public record SortItem(Expression expression, boolean descending, NullOrder nullOrder, Position position)
         implements Node {}

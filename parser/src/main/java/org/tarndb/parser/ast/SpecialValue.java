@@ -3,12 +3,12 @@ package org.tarndb.parser.ast;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value with a name of its own, as CURRENT_DATE; precision as in {@code CURRENT_TIMESTAMP(3)}, null when
- * not given.
+ * A function that is called without parentheses, such as CURRENT_DATE.
+ *
+ * @param precision the argument in {@code CURRENT_TIMESTAMP(3)}, or null if omitted
  */
 public record SpecialValue(Kind kind, @Nullable Integer precision, Position position) implements Expression {
 
-    /** The values. */
     public enum Kind {
         CURRENT_DATE,
         CURRENT_TIME,

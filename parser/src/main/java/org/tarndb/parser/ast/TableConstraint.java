@@ -3,10 +3,10 @@ package org.tarndb.parser.ast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A constraint of a table, named or not. */
+/** A table constraint. */
 public sealed interface TableConstraint extends Node {
 
-    /** The name given with CONSTRAINT; null when the system is to choose one. */
+    /** Returns the name in the CONSTRAINT clause, or null if a name must be generated. */
     @Nullable
     Identifier name();
 
@@ -18,7 +18,7 @@ public sealed interface TableConstraint extends Node {
         }
     }
 
-    /** {@code UNIQUE [NULLS [NOT] DISTINCT] (columns)}; nullsDistinct is the default. */
+    /** {@code UNIQUE [NULLS [NOT] DISTINCT] (columns)}. Nulls are distinct by default. */
     record Unique(@Nullable Identifier name, List<Identifier> columns, boolean nullsDistinct, Position position)
             implements TableConstraint {
         public Unique {
@@ -30,8 +30,9 @@ public sealed interface TableConstraint extends Node {
     record Check(@Nullable Identifier name, Expression condition, Position position) implements TableConstraint {}
 
     /**
-     * {@code FOREIGN KEY (columns) REFERENCES table [(referencedColumns)] ...}; no referenced columns: the
-     * primary key.
+     * {@code FOREIGN KEY (columns) REFERENCES table [(referencedColumns)] ...}.
+     *
+     * @param referencedColumns empty to reference the primary key
      */
     record ForeignKey(
             @Nullable Identifier name,

@@ -3,7 +3,7 @@ package org.tarndb.parser.ast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A function that yields rows: {@code UNNEST(...)}, {@code snapshot(...)}. */
+/** A function call in FROM, such as {@code snapshot(...)}. */
 public record TableFunction(
         boolean lateral,
         QualifiedName name,

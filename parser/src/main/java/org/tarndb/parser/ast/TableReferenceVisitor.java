@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** One method for each kind of {@link TableReference}: the compiler sees to it that none is forgotten. */
+/** A visitor with one method for each kind of {@link TableReference}. */
 public interface TableReferenceVisitor<R extends @Nullable Object> {
     R visitDerivedTable(DerivedTable node);
 

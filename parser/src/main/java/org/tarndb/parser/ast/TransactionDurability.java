@@ -1,6 +1,6 @@
 package org.tarndb.parser.ast;
 
-/** What a transaction's commit waits for. */
+/** The DURABILITY mode, which determines when a commit is forced to disk. */
 public enum TransactionDurability {
     SYNC,
     INTERVAL,

@@ -2,7 +2,7 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** Modes of a transaction; null: not written, the session decides. */
+/** The modes of START TRANSACTION or SET TRANSACTION. Omitted modes are null. */
 public record TransactionModes(
         @Nullable IsolationLevel isolation,
         @Nullable Boolean readOnly,

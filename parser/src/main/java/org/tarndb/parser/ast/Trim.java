@@ -2,7 +2,11 @@ package org.tarndb.parser.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code TRIM([side] [characters] FROM source)}; characters null: blanks. */
+/**
+ * {@code TRIM([side] [characters] FROM source)}.
+ *
+ * @param characters the characters to remove, or null for spaces
+ */
 public record Trim(TrimSide side, @Nullable Expression characters, Expression source, Position position)
         implements Expression {
 

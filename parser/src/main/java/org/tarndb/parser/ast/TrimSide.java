@@ -1,6 +1,5 @@
 package org.tarndb.parser.ast;
 
-/** Which end TRIM works on. */
 public enum TrimSide {
     BOTH,
     LEADING,

@@ -3,14 +3,12 @@ package org.tarndb.parser.ast;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A data type as written, with synonyms already resolved (INT is INTEGER, TEXT is VARCHAR without a
- * length).
+ * A data type name with synonyms resolved. For example, INT becomes INTEGER and TEXT becomes VARCHAR.
  *
- * @param precision total digits of a DECIMAL, length of a string, fraction digits of a TIME or TIMESTAMP;
- * null when not given
- * @param scale digits after the point of a DECIMAL; null when not given
- * @param withTimeZone whether a TIME or TIMESTAMP was declared WITH TIME ZONE
- * @param interval the unit of an INTERVAL, else null
+ * @param precision the decimal precision, string length or number of fractional second digits, or null if omitted
+ * @param scale the decimal scale, or null if omitted
+ * @param withTimeZone whether WITH TIME ZONE is specified
+ * @param interval the qualifier of an INTERVAL type, or null
  */
 public record TypeName(
         Kind kind,
@@ -21,7 +19,6 @@ public record TypeName(
         Position position)
         implements Node {
 
-    /** The types of the dialect. */
     public enum Kind {
         BOOLEAN,
         TINYINT,

@@ -1,6 +1,5 @@
 package org.tarndb.parser.ast;
 
-/** Prefix operators. */
 public enum UnaryOperator {
     PLUS("+"),
     MINUS("-"),
@@ -12,7 +11,6 @@ public enum UnaryOperator {
         this.symbol = symbol;
     }
 
-    /** How SQL writes it. */
     public String symbol() {
         return symbol;
     }

@@ -3,7 +3,7 @@ package org.tarndb.parser.ast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** UPDATE. */
+/** {@code UPDATE table SET ... [FROM ...] [WHERE ...] [RETURNING ...]}. */
 public record Update(
         QualifiedName table,
         @Nullable Identifier alias,

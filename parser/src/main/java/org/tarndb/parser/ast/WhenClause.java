@@ -1,4 +1,4 @@
 package org.tarndb.parser.ast;
 
-/** {@code WHEN when THEN then}. */
+/** A {@code WHEN ... THEN ...} branch. */
 public record WhenClause(Expression when, Expression then, Position position) implements Node {}

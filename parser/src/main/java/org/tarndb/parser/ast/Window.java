@@ -1,4 +1,4 @@
 package org.tarndb.parser.ast;
 
-/** What stands after OVER: the name of a window, or a window written out. */
+/** The window of an OVER clause: a name or an inline specification. */
 public sealed interface Window extends Node permits WindowName, WindowSpecification {}

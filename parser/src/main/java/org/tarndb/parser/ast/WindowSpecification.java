@@ -3,7 +3,11 @@ package org.tarndb.parser.ast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A window in parentheses; base is the named window it builds on, or null. */
+/**
+ * A parenthesized window definition.
+ *
+ * @param base the named window that this one extends, or null
+ */
 public record WindowSpecification(
         @Nullable Identifier base,
         List<Expression> partitionBy,

@@ -1,9 +1,11 @@
 /**
- * The syntax tree: immutable records for every statement, query, table reference and expression, each with its {@link
- * org.tarndb.parser.ast.Position}. The tree says what was written, with synonyms and redundant parentheses gone; names
- * are not resolved and types not checked. Four sealed interfaces ({@link org.tarndb.parser.ast.Statement}, {@link
- * org.tarndb.parser.ast.Query}, {@link org.tarndb.parser.ast.TableReference}, {@link org.tarndb.parser.ast.Expression})
- * have visitors. Lists are never null. A null component means "not written".
+ * The SQL syntax tree. Nodes are immutable records that carry their {@link org.tarndb.parser.ast.Position}.
+ *
+ * <p>The tree reflects the source text with synonyms and redundant parentheses removed. Names are not resolved and
+ * types are not checked. An omitted clause is a null component or an empty list; lists are never null.
+ *
+ * <p>The {@code statement}, {@code query} and {@code expression} subpackages depend on each other because the SQL
+ * grammar is mutually recursive.
  */
 @NullMarked
 package org.tarndb.parser.ast;

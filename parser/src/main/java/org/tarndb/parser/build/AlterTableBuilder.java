@@ -8,7 +8,7 @@ import org.tarndb.parser.grammar.TarnParser.AlterTableContext;
 import org.tarndb.parser.grammar.TarnParser.IdentifierContext;
 import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 
-/** ALTER TABLE, one method for each action. */
+/** Builder for ALTER TABLE, with one visitor method per action. */
 final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
 
     private final Builders builders;

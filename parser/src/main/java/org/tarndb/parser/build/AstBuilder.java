@@ -4,25 +4,25 @@ import org.tarndb.parser.ast.Expression;
 import org.tarndb.parser.ast.Statement;
 import org.tarndb.parser.grammar.TarnParser;
 
-/** Turns a parse tree into a syntax tree. */
+/**
+ * Converter from an ANTLR parse tree to a syntax tree. An instance holds the builders for one text, which call each
+ * other through it.
+ */
 public final class AstBuilder {
 
     private AstBuilder() {}
 
     /**
-     * The tree of a statement.
+     * Builds a statement.
      *
-     * @throws org.tarndb.parser.error.ParseException if the text means nothing although the grammar lets it through
+     * @throws org.tarndb.parser.error.ParseException for errors that the grammar does not detect, such as an unknown
+     *     type
      */
     public static Statement statement(Source source, TarnParser.StatementContext context) {
         return new StatementBuilder(new Builders(source)).build(context);
     }
 
-    /**
-     * The tree of an expression.
-     *
-     * @throws org.tarndb.parser.error.ParseException if the text means nothing although the grammar lets it through
-     */
+    /** Builds an expression. Reports errors like {@link #statement}. */
     public static Expression expression(Source source, TarnParser.ExpressionContext context) {
         return new Builders(source).expressions.expression(context);
     }

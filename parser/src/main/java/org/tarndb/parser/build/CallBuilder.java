@@ -29,7 +29,7 @@ import org.tarndb.parser.grammar.TarnParser.TrimContext;
 import org.tarndb.parser.grammar.TarnParser.TrimOperandsContext;
 import org.tarndb.parser.grammar.TarnParser.TrimSideContext;
 
-/** Calls of functions, those with words between their arguments among them. */
+/** Builder for function calls and their windows, including calls with keyword syntax such as SUBSTRING. */
 final class CallBuilder {
 
     private final Builders builders;
@@ -98,14 +98,14 @@ final class CallBuilder {
         if (range != null && range.start == null && range.length == null) {
             arguments.addAll(builders.expressions.list(range.expression()));
         } else if (range != null) {
-            arguments.add(range.start == null ? one(range) : expression(range.start));
+            arguments.add(range.start == null ? defaultStart(range) : expression(range.start));
             addIfPresent(arguments, range.length);
         }
         return call(context, arguments);
     }
 
-    /** The start of {@code SUBSTRING(s FOR n)}. */
-    private Expression one(ParserRuleContext context) {
+    /** Returns the literal 1, the implicit start of {@code SUBSTRING(s FOR n)}. */
+    private Expression defaultStart(ParserRuleContext context) {
         return new Literal.ExactNumber(BigDecimal.ONE, builders.source.position(context));
     }
 
@@ -138,7 +138,7 @@ final class CallBuilder {
                 : TrimSide.valueOf(context.getText().toUpperCase(Locale.ROOT));
     }
 
-    /** A plain call under the name that the text has. */
+    /** Builds an ordinary call named after the first token. */
     private Expression call(ParserRuleContext context, List<Expression> arguments) {
         return FunctionCall.of(builders.names.identifier(context.getStart()), arguments);
     }

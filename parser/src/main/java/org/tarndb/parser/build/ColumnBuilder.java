@@ -18,7 +18,7 @@ import org.tarndb.parser.grammar.TarnParser.SequenceOptionContext;
 import org.tarndb.parser.grammar.TarnParser.SignedIntegerContext;
 import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 
-/** Gathers the options of one column, which come in any order, each at most once. */
+/** Builder for one column definition. It collects the column's options, which may appear in any order. */
 final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
 
     private final Builders builders;
@@ -50,40 +50,40 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
 
     @Override
     public @Nullable Void visitDefaultOption(TarnParser.DefaultOptionContext context) {
-        checkFirst(defaultValue == null, context, "DEFAULT");
+        rejectDuplicate(defaultValue == null, context, "DEFAULT");
         defaultValue = builders.expressions.value(context.value());
         return null;
     }
 
     @Override
     public @Nullable Void visitNullOption(TarnParser.NullOptionContext context) {
-        Nullability written = context.NOT() == null ? Nullability.NULLABLE : Nullability.NOT_NULL;
-        if (nullability != Nullability.UNSPECIFIED && nullability != written) {
-            throw builders.source.error(context, "a column cannot be both NULL and NOT NULL", null);
+        Nullability declared = context.NOT() == null ? Nullability.NULLABLE : Nullability.NOT_NULL;
+        if (nullability != Nullability.UNSPECIFIED && nullability != declared) {
+            throw builders.source.error(context, "conflicting NULL/NOT NULL declarations", null);
         }
-        nullability = written;
+        nullability = declared;
         return null;
     }
 
     @Override
     public @Nullable Void visitGeneratedOption(TarnParser.GeneratedOptionContext context) {
-        checkFirst(generatedAs == null, context, "GENERATED");
+        rejectDuplicate(generatedAs == null, context, "GENERATED");
         generatedAs = builders.expressions.expression(context.expression());
         return null;
     }
 
     @Override
     public @Nullable Void visitIdentityOption(IdentityOptionContext context) {
-        checkFirst(identity == null, context, "GENERATED");
+        rejectDuplicate(identity == null, context, "GENERATED");
         Long start = null;
         Long increment = null;
         if (context.identityOptions() != null) {
             for (SequenceOptionContext option : context.identityOptions().sequenceOption()) {
                 if (option.START() != null) {
-                    checkFirst(start == null, option, "START WITH");
+                    rejectDuplicate(start == null, option, "START WITH");
                     start = integer(option.signedInteger());
                 } else {
-                    checkFirst(increment == null, option, "INCREMENT BY");
+                    rejectDuplicate(increment == null, option, "INCREMENT BY");
                     increment = integer(option.signedInteger());
                 }
             }
@@ -102,9 +102,9 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
         return null;
     }
 
-    private void checkFirst(boolean first, ParserRuleContext context, String option) {
+    private void rejectDuplicate(boolean first, ParserRuleContext context, String option) {
         if (!first) {
-            throw builders.source.error(context, option + " is given twice", null);
+            throw builders.source.error(context, option + " specified more than once", null);
         }
     }
 
@@ -113,7 +113,7 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
             return Long.parseLong(context.getText());
         } catch (NumberFormatException e) {
             ParseException error = builders.source.error(
-                    context, "found " + context.getText() + ", expected a whole number of the range of BIGINT", null);
+                    context, "value \"" + context.getText() + "\" is out of range for type BIGINT", null);
             error.initCause(e);
             throw error;
         }

@@ -18,7 +18,7 @@ import org.tarndb.parser.grammar.TarnParser.ReferentialActionContext;
 import org.tarndb.parser.grammar.TarnParser.ReferentialTriggerContext;
 import org.tarndb.parser.grammar.TarnParser.TableConstraintContext;
 
-/** Constraints of columns and tables; both become constraints of the table. */
+/** Builder for constraints. Column constraints are converted to the equivalent table constraints. */
 final class ConstraintBuilder {
 
     private final Builders builders;
@@ -68,7 +68,8 @@ final class ConstraintBuilder {
         for (ReferentialTriggerContext trigger : context.referentialTrigger()) {
             boolean delete = trigger.DELETE() != null;
             if ((delete ? onDelete : onUpdate) != ReferentialAction.UNSPECIFIED) {
-                throw builders.source.error(trigger, "ON " + (delete ? "DELETE" : "UPDATE") + " is given twice", null);
+                throw builders.source.error(
+                        trigger, "ON " + (delete ? "DELETE" : "UPDATE") + " specified more than once", null);
             }
             if (delete) {
                 onDelete = action(trigger.referentialAction());
@@ -102,8 +103,7 @@ final class ConstraintBuilder {
         boolean deferred = context.initialMode() != null
                 && context.initialMode().constraintMode().DEFERRED() != null;
         if (deferred && context.NOT() != null) {
-            throw builders.source.error(
-                    context, "a constraint that is NOT DEFERRABLE can't be INITIALLY DEFERRED", null);
+            throw builders.source.error(context, "constraint declared INITIALLY DEFERRED must be DEFERRABLE", null);
         }
         if (deferred) {
             return Deferrability.INITIALLY_DEFERRED;

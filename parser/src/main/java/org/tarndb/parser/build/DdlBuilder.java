@@ -39,7 +39,7 @@ import org.tarndb.parser.grammar.TarnParser.RenameIndexContext;
 import org.tarndb.parser.grammar.TarnParser.TableElementContext;
 import org.tarndb.parser.grammar.TarnParser.TruncateContext;
 
-/** Tables, indexes and schemas. */
+/** Builder for DDL statements on tables, indexes and schemas. */
 final class DdlBuilder {
 
     private final Builders builders;
@@ -109,7 +109,7 @@ final class DdlBuilder {
                 builders.source.position(context));
     }
 
-    /** @param context null: nothing was written */
+    /** Builds an option list, which is empty if the clause is omitted. */
     List<Option> options(@Nullable OptionListContext context) {
         return context == null
                 ? List.of()

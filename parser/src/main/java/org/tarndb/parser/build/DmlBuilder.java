@@ -23,7 +23,7 @@ import org.tarndb.parser.grammar.TarnParser.OverridingContext;
 import org.tarndb.parser.grammar.TarnParser.ReturningContext;
 import org.tarndb.parser.grammar.TarnParser.UpdateContext;
 
-/** INSERT, UPDATE and DELETE. */
+/** Builder for INSERT, UPDATE, DELETE and MERGE. */
 final class DmlBuilder {
 
     private final Builders builders;
@@ -74,10 +74,10 @@ final class DmlBuilder {
                         List.of(builders.names.identifier(context.identifier())),
                         builders.expressions.assignable(context.assignable()),
                         builders.source.position(context))
-                : multiple(context, context.multipleSource());
+                : multiColumnAssignment(context, context.multipleSource());
     }
 
-    private Assignment multiple(AssignmentContext context, MultipleSourceContext source) {
+    private Assignment multiColumnAssignment(AssignmentContext context, MultipleSourceContext source) {
         List<Identifier> columns = builders.names.list(context.identifierList());
         if (source.subquery() != null) {
             Expression query = builders.primaries.visitSubquery(source.subquery());
@@ -85,8 +85,7 @@ final class DmlBuilder {
         }
         List<Expression> values = assignables(source.assignable());
         if (values.size() != columns.size()) {
-            throw builders.source.error(
-                    source, columns.size() + " columns are set, but there are " + values.size() + " values", null);
+            throw builders.source.error(source, "number of columns does not match number of values", null);
         }
         Expression value =
                 values.size() == 1 ? values.get(0) : new RowConstructor(values, builders.source.position(source));

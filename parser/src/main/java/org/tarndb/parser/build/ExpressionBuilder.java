@@ -31,14 +31,14 @@ import org.tarndb.parser.grammar.TarnParser.SuffixedContext;
 import org.tarndb.parser.grammar.TarnParser.SumContext;
 import org.tarndb.parser.grammar.TarnParser.ValueContext;
 
-/** The layers of operators, except predicates: see {@link PredicateBuilder}. */
+/** Builder for operator expressions and predicates, with one method per precedence level. */
 final class ExpressionBuilder {
 
-    /** Operators that may nest without parentheses. Whoever walks a tree may recurse this deeply. */
-    static final int MAX_CHAIN = 5_000;
+    /** The maximum length of an operator chain. It bounds the recursion depth of code that walks the tree. */
+    static final int MAX_CHAIN_LENGTH = 5_000;
 
-    /** Signs before, or tests behind one operand. */
-    private static final int MAX_AFFIXES = 100;
+    /** The maximum number of prefix or postfix operators on one operand. */
+    private static final int MAX_UNARY_OPERATORS = 100;
 
     private final Builders builders;
     private final PredicateBuilder predicates;
@@ -71,7 +71,7 @@ final class ExpressionBuilder {
         return contexts.stream().map(this::expression).toList();
     }
 
-    /** An expression, or the word DEFAULT in its place. */
+    /** Builds an expression or the keyword DEFAULT. */
     Expression assignable(AssignableContext context) {
         return context.expression() == null
                 ? new DefaultValue(builders.source.position(context))
@@ -88,7 +88,7 @@ final class ExpressionBuilder {
                         operands.stream().map(this::negation).toList());
     }
 
-    /** Operands that are themselves of the same operator, in parentheses, are taken apart. */
+    /** Builds an AND or OR, flattening parenthesized operands that use the same operator. */
     private Expression logical(ParserRuleContext context, LogicalOperator operator, List<Expression> operands) {
         List<Expression> flat = new ArrayList<>(operands.size());
         for (Expression operand : operands) {
@@ -142,7 +142,10 @@ final class ExpressionBuilder {
         return left;
     }
 
-    /** The operator before an operand, where operands and operators alternate. */
+    /**
+     * Returns the operator to the left of an operand. The children of {@code context} alternate between operands and
+     * operators.
+     */
     private static BinaryOperator operatorBefore(ParserRuleContext context, int operand) {
         Token token = ((TerminalNode) context.getChild(2 * operand - 1)).getSymbol();
         return switch (token.getType()) {
@@ -151,7 +154,7 @@ final class ExpressionBuilder {
             case TarnLexer.STAR -> BinaryOperator.MULTIPLY;
             case TarnLexer.SLASH -> BinaryOperator.DIVIDE;
             case TarnLexer.PERCENT -> BinaryOperator.MODULO;
-            default -> throw new IllegalStateException("no operator: " + token);
+            default -> throw new IllegalStateException("unexpected operator: " + token);
         };
     }
 
@@ -199,22 +202,21 @@ final class ExpressionBuilder {
         return builders.primaries.visit(context);
     }
 
-    void checkAffixes(ParserRuleContext context, int number) {
-        if (number > MAX_AFFIXES) {
+    void checkAffixes(ParserRuleContext context, int count) {
+        if (count > MAX_UNARY_OPERATORS) {
             throw builders.source.error(
                     context,
-                    "nested too deeply: " + number + " operators on one operand, at most " + MAX_AFFIXES
-                            + " are possible",
-                    null);
+                    "statement is nested too deeply",
+                    "Apply at most " + MAX_UNARY_OPERATORS + " operators to one operand.");
         }
     }
 
     void checkChain(ParserRuleContext context, int length) {
-        if (length > MAX_CHAIN) {
+        if (length > MAX_CHAIN_LENGTH) {
             throw builders.source.error(
                     context,
-                    "nested too deeply: " + length + " operators in one chain, at most " + MAX_CHAIN + " are possible",
-                    null);
+                    "statement is nested too deeply",
+                    "Use at most " + MAX_CHAIN_LENGTH + " operators in one chain.");
         }
     }
 }

@@ -9,10 +9,10 @@ import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.TarnParser.LiteralContext;
 
-/** Literals, with their values. */
+/** Builder for literals. */
 final class LiteralBuilder {
 
-    /** Far above every DECIMAL, and small enough that converting takes no time. */
+    /** The maximum length of a numeric literal. It exceeds any DECIMAL precision but keeps conversion cheap. */
     private static final int MAX_DIGITS = 1_000;
 
     private final Source source;
@@ -38,14 +38,14 @@ final class LiteralBuilder {
             case TarnLexer.TIME -> dateTime(DateTimeKind.TIME, context);
             case TarnLexer.TIMESTAMP -> dateTime(DateTimeKind.TIMESTAMP, context);
             case TarnLexer.INTERVAL -> interval(context);
-            default -> throw new IllegalStateException("no literal begins with " + first);
+            default -> throw new IllegalStateException("unexpected literal token: " + first);
         };
     }
 
     private BigDecimal exactNumber(Token token) {
         String text = token.getText();
         if (text.length() > MAX_DIGITS) {
-            throw source.error(token, "a number must not have more than " + MAX_DIGITS + " digits", null);
+            throw source.error(token, "numeric literal has more than " + MAX_DIGITS + " digits", null);
         }
         return new BigDecimal(text);
     }
@@ -53,7 +53,7 @@ final class LiteralBuilder {
     private Literal approximateNumber(Token token) {
         double value = Double.parseDouble(token.getText());
         if (Double.isInfinite(value)) {
-            throw source.error(token, "the number " + token.getText() + " is too large for DOUBLE", null);
+            throw source.error(token, "\"" + token.getText() + "\" is out of range for type DOUBLE PRECISION", null);
         }
         return new Literal.ApproximateNumber(value, source.position(token));
     }
@@ -65,9 +65,7 @@ final class LiteralBuilder {
             return HexFormat.of().parseHex(digits);
         } catch (IllegalArgumentException e) {
             throw source.error(
-                    token,
-                    "a binary string has an even number of hexadecimal digits, not " + text,
-                    "for example X'0AFF'");
+                    token, "invalid binary string " + text, "Use an even number of hexadecimal digits, as in X'0AFF'.");
         }
     }
 

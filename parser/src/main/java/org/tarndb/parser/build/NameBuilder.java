@@ -12,7 +12,7 @@ import org.tarndb.parser.grammar.TarnParser.IdentifierContext;
 import org.tarndb.parser.grammar.TarnParser.IdentifierListContext;
 import org.tarndb.parser.grammar.TarnParser.QualifiedNameContext;
 
-/** Names. Unquoted ones fold to upper case, as the SQL standard has it. */
+/** Builder for identifiers. Unquoted identifiers fold to lower case, as in PostgreSQL. */
 final class NameBuilder {
 
     private final Source source;
@@ -25,7 +25,7 @@ final class NameBuilder {
         return identifier(context.getStart());
     }
 
-    /** A name of one token, which may also be a keyword. */
+    /** Builds an identifier from a name or keyword token. */
     Identifier identifier(Token token) {
         String text = token.getText();
         if (token.getType() != TarnLexer.QUOTED_IDENTIFIER) {
@@ -33,8 +33,7 @@ final class NameBuilder {
         }
         String unquoted = text.substring(1, text.length() - 1).replace("\"\"", "\"");
         if (unquoted.isEmpty()) {
-            throw source.error(
-                    token, "a name must not be empty", "text is written in single quotes, an empty one as ''");
+            throw source.error(token, "zero-length delimited identifier", "Use single quotes for an empty string.");
         }
         return new Identifier(unquoted, true, source.position(token));
     }
@@ -48,7 +47,7 @@ final class NameBuilder {
         return contexts.stream().map(this::identifier).toList();
     }
 
-    /** The names in the parentheses; none for a list that was not written. */
+    /** Builds a parenthesized name list, which is empty if omitted. */
     List<Identifier> list(@Nullable IdentifierListContext context) {
         return context == null ? List.of() : identifiers(context.identifier());
     }

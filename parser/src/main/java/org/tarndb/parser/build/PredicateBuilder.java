@@ -71,7 +71,7 @@ final class PredicateBuilder {
             case TarnLexer.LESS_OR_EQUAL -> ComparisonOperator.LESS_OR_EQUAL;
             case TarnLexer.GREATER -> ComparisonOperator.GREATER;
             case TarnLexer.GREATER_OR_EQUAL -> ComparisonOperator.GREATER_OR_EQUAL;
-            default -> throw new IllegalStateException("no comparison: " + token);
+            default -> throw new IllegalStateException("unexpected comparison operator: " + token);
         };
     }
 

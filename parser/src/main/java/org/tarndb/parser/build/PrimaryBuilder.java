@@ -19,7 +19,7 @@ import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.WhenClauseContext;
 import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 
-/** What stands between operators. */
+/** Builder for primary expressions: literals, column references, calls, subqueries and other operands. */
 final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
 
     private final Builders builders;

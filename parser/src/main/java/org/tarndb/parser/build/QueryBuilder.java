@@ -39,7 +39,7 @@ import org.tarndb.parser.grammar.TarnParser.ValuesContext;
 import org.tarndb.parser.grammar.TarnParser.ValuesRowContext;
 import org.tarndb.parser.grammar.TarnParser.WithContext;
 
-/** Queries around SELECT: WITH, set operations, VALUES, ORDER BY, limits, row locks. */
+/** Builder for queries and their clauses, except FROM. */
 final class QueryBuilder {
 
     private final Builders builders;
@@ -58,7 +58,7 @@ final class QueryBuilder {
         return query(context, false);
     }
 
-    /** The query of an INSERT: VALUES, when it is nothing else, may hold DEFAULT. */
+    /** Builds the source of an INSERT. DEFAULT is allowed if the source is a single VALUES list. */
     Query insertSource(QueryContext context) {
         return query(context, true);
     }
@@ -100,20 +100,20 @@ final class QueryBuilder {
     }
 
     private Query body(QueryBodyContext context, boolean defaultAllowed) {
-        boolean alone = context.queryTerm().size() == 1;
-        return chain(context, term -> term((QueryTermContext) term, defaultAllowed && alone));
+        boolean singleOperand = context.queryTerm().size() == 1;
+        return chain(context, term -> term((QueryTermContext) term, defaultAllowed && singleOperand));
     }
 
     private Query term(QueryTermContext context, boolean defaultAllowed) {
-        boolean alone = context.queryPrimary().size() == 1;
-        return chain(context, primary -> primary((QueryPrimaryContext) primary, defaultAllowed && alone));
+        boolean singleOperand = context.queryPrimary().size() == 1;
+        return chain(context, primary -> primary((QueryPrimaryContext) primary, defaultAllowed && singleOperand));
     }
 
     private interface Operand {
         Query build(ParseTree context);
     }
 
-    /** Operands with set operators and perhaps ALL or DISTINCT between them, from left to right. */
+    /** Builds a left-deep tree from operands separated by set operators, each with an optional ALL or DISTINCT. */
     private Query chain(ParserRuleContext context, Operand operand) {
         Query left = operand.build(context.getChild(0));
         builders.expressions.checkChain(context, context.getChildCount() / 2);
@@ -165,8 +165,8 @@ final class QueryBuilder {
             if (value instanceof DefaultValue && !defaultAllowed) {
                 throw new ParseException(
                         value.position(),
-                        "DEFAULT is no value here",
-                        "it stands for the default of a column in VALUES of an INSERT or in SET of an UPDATE");
+                        "DEFAULT is not allowed in this context",
+                        "Use DEFAULT in INSERT ... VALUES or UPDATE ... SET.");
             }
         }
         return new RowConstructor(values, builders.source.position(context));
@@ -196,8 +196,8 @@ final class QueryBuilder {
         FetchContext fetch = context.fetch();
         Expression count = builders.expressions.optional(context.limit);
         if (fetch != null) {
-            // FETCH FIRST ROW ONLY is one row.
-            count = fetch.count == null ? one(fetch) : builders.expressions.value(fetch.count);
+            // The count defaults to 1, as in FETCH FIRST ROW ONLY.
+            count = fetch.count == null ? defaultFetchCount(fetch) : builders.expressions.value(fetch.count);
         }
         return new RowLimit(
                 builders.expressions.optional(context.offset),
@@ -206,7 +206,7 @@ final class QueryBuilder {
                 builders.source.position(context));
     }
 
-    private Expression one(ParserRuleContext context) {
+    private Expression defaultFetchCount(ParserRuleContext context) {
         return new Literal.ExactNumber(BigDecimal.ONE, builders.source.position(context));
     }
 

@@ -46,10 +46,10 @@ final class SelectBuilder {
     }
 
     List<SelectItem> items(List<SelectItemContext> contexts) {
-        return contexts.stream().map(this::item).toList();
+        return contexts.stream().map(this::selectItem).toList();
     }
 
-    private SelectItem item(SelectItemContext context) {
+    private SelectItem selectItem(SelectItemContext context) {
         Position position = builders.source.position(context);
         if (context.STAR() != null) {
             return new SelectItem.AllColumns(
@@ -67,35 +67,35 @@ final class SelectBuilder {
                 ? null
                 : new GroupBy(
                         isDistinct(context.setQuantifier()),
-                        elements(context.groupingElement()),
+                        groupingElements(context.groupingElement()),
                         builders.source.position(context));
     }
 
-    private List<GroupingElement> elements(List<GroupingElementContext> contexts) {
-        return contexts.stream().map(this::element).toList();
+    private List<GroupingElement> groupingElements(List<GroupingElementContext> contexts) {
+        return contexts.stream().map(this::groupingElement).toList();
     }
 
-    private GroupingElement element(GroupingElementContext context) {
+    private GroupingElement groupingElement(GroupingElementContext context) {
         Position position = builders.source.position(context);
         if (context.ROLLUP() != null) {
-            return new GroupingElement.Rollup(sets(context.groupingSet()), position);
+            return new GroupingElement.Rollup(groupingSets(context.groupingSet()), position);
         }
         if (context.CUBE() != null) {
-            return new GroupingElement.Cube(sets(context.groupingSet()), position);
+            return new GroupingElement.Cube(groupingSets(context.groupingSet()), position);
         }
         return context.SETS() != null
-                ? new GroupingElement.GroupingSets(elements(context.groupingElement()), position)
-                : set(context.expression(), position);
+                ? new GroupingElement.GroupingSets(groupingElements(context.groupingElement()), position)
+                : groupingSet(context.expression(), position);
     }
 
-    private List<GroupingElement.GroupingSet> sets(List<GroupingSetContext> contexts) {
+    private List<GroupingElement.GroupingSet> groupingSets(List<GroupingSetContext> contexts) {
         return contexts.stream()
-                .map(set -> set(set.expression(), builders.source.position(set)))
+                .map(groupingSet -> groupingSet(groupingSet.expression(), builders.source.position(groupingSet)))
                 .toList();
     }
 
-    /** {@code (a, b)} reads as a row, and means a set of two. */
-    private GroupingElement.GroupingSet set(@Nullable ExpressionContext context, Position position) {
+    /** Builds a grouping set. The grammar parses {@code (a, b)} as a row constructor, which is unpacked here. */
+    private GroupingElement.GroupingSet groupingSet(@Nullable ExpressionContext context, Position position) {
         if (context == null) {
             return new GroupingElement.GroupingSet(List.of(), position);
         }

@@ -50,9 +50,9 @@ final class SessionBuilder {
         return new SetTransaction(context.SESSION() != null, modes(context.transactionModes(), position), position);
     }
 
-    private TransactionModes modes(@Nullable TransactionModesContext context, Position otherwise) {
+    private TransactionModes modes(@Nullable TransactionModesContext context, Position statementPosition) {
         if (context == null) {
-            return new TransactionModes(null, null, null, null, otherwise);
+            return new TransactionModes(null, null, null, null, statementPosition);
         }
         IsolationLevel isolation = null;
         Boolean readOnly = null;
@@ -60,16 +60,16 @@ final class SessionBuilder {
         TransactionDurability durability = null;
         for (TransactionModeContext mode : context.transactionMode()) {
             if (mode.isolationLevel() != null) {
-                requireFirst(mode, isolation);
+                rejectDuplicate(mode, isolation);
                 isolation = level(mode.isolationLevel());
             } else if (mode.READ() != null) {
-                requireFirst(mode, readOnly);
+                rejectDuplicate(mode, readOnly);
                 readOnly = mode.ONLY() != null;
             } else if (mode.DURABILITY() != null) {
-                requireFirst(mode, durability);
+                rejectDuplicate(mode, durability);
                 durability = durability(mode);
             } else {
-                requireFirst(mode, synchronous);
+                rejectDuplicate(mode, synchronous);
                 synchronous = mode.SYNCHRONOUS() != null;
             }
         }
@@ -83,9 +83,9 @@ final class SessionBuilder {
         return mode.INTERVAL() != null ? TransactionDurability.INTERVAL : TransactionDurability.OFF;
     }
 
-    private void requireFirst(TransactionModeContext mode, @Nullable Object given) {
-        if (given != null) {
-            throw builders.source.error(mode, "a transaction mode is given twice", null);
+    private void rejectDuplicate(TransactionModeContext mode, @Nullable Object previous) {
+        if (previous != null) {
+            throw builders.source.error(mode, "transaction mode specified more than once", null);
         }
     }
 
@@ -139,7 +139,7 @@ final class SessionBuilder {
                 builders.source.position(context));
     }
 
-    /** {@code SET TIME ZONE x} is {@code SET TIME_ZONE = x}. */
+    /** Rewrites {@code SET TIME ZONE x} as {@code SET time_zone = x}. */
     SetVariable setTimeZone(SetTimeZoneContext context) {
         Position position = builders.source.position(context);
         Identifier name = new Identifier(

@@ -11,17 +11,14 @@ import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnLexer;
 
-/** The text being parsed: knows the places of its tokens and the numbers of its parameters. */
+/** The text being parsed. It maps tokens to positions and parameter indexes. */
 public final class Source {
 
     private final String text;
     private final boolean hasSurrogates;
     private final Map<Integer, Integer> parameterByToken = new HashMap<>();
 
-    /**
-     * @param text the whole text
-     * @param tokens its tokens, with their places counted in code points
-     */
+    /** @param tokens all tokens of {@code text}; ANTLR counts their offsets in code points */
     public Source(String text, List<Token> tokens) {
         this.text = text;
         this.hasSurrogates = text.chars().anyMatch(c -> Character.isSurrogate((char) c));
@@ -32,7 +29,7 @@ public final class Source {
         }
     }
 
-    /** Where a token begins. */
+    /** Returns the position of a token's first character. */
     public Position position(Token token) {
         int codePoints = Math.max(0, token.getStartIndex());
         int offset = hasSurrogates ? text.offsetByCodePoints(0, codePoints) : codePoints;
@@ -43,17 +40,17 @@ public final class Source {
         return position(context.getStart());
     }
 
-    /** The number of a parameter: its place among all parameters of the text, in reading order. */
+    /** Returns the zero-based index of a parameter marker in textual order. */
     int parameterIndex(Token question) {
         return Objects.requireNonNull(parameterByToken.get(question.getTokenIndex()));
     }
 
-    ParseException error(ParserRuleContext context, String problem, @Nullable String hint) {
-        return error(context.getStart(), problem, hint);
+    ParseException error(ParserRuleContext context, String message, @Nullable String hint) {
+        return error(context.getStart(), message, hint);
     }
 
-    /** An error at a token. */
-    public ParseException error(Token token, String problem, @Nullable String hint) {
-        return new ParseException(position(token), problem, hint);
+    /** Creates an error at a token. */
+    public ParseException error(Token token, String message, @Nullable String hint) {
+        return new ParseException(position(token), message, hint);
     }
 }

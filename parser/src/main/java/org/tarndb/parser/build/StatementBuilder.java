@@ -14,7 +14,7 @@ import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.StatementContext;
 import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 
-/** Sends each statement to the builder of its area; builds those that are little more than a word. */
+/** Builder for statements. Queries, DML and ALTER TABLE are delegated to their own builders. */
 final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     private final Builders builders;

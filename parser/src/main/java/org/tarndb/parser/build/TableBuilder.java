@@ -20,7 +20,7 @@ import org.tarndb.parser.grammar.TarnParser.TableFactorContext;
 import org.tarndb.parser.grammar.TarnParser.TableReferenceContext;
 import org.tarndb.parser.grammar.TarnParser.TimePointContext;
 
-/** The entries of FROM. */
+/** Builder for FROM items and joins. */
 final class TableBuilder {
 
     private final Builders builders;

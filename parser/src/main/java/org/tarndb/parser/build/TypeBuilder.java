@@ -17,10 +17,10 @@ import org.tarndb.parser.grammar.TarnParser.IntervalQualifierContext;
 import org.tarndb.parser.grammar.TarnParser.TypeArgumentsContext;
 import org.tarndb.parser.grammar.TarnParser.TypeNameContext;
 
-/** Data types, with their synonyms resolved. */
+/** Builder for type names. It resolves synonyms and checks the number of type arguments. */
 final class TypeBuilder {
 
-    /** Digits of the binary mantissa of a REAL: {@code FLOAT(24)} is still one, {@code FLOAT(25)} is a DOUBLE. */
+    /** The mantissa width of REAL in bits. {@code FLOAT(p)} is REAL up to this precision and DOUBLE above it. */
     private static final int REAL_PRECISION = 24;
 
     private static final Map<String, Kind> KINDS = Map.ofEntries(
@@ -69,7 +69,10 @@ final class TypeBuilder {
         String name = name(context);
         Kind kind = KINDS.get(name);
         if (kind == null) {
-            throw source.error(context, "there is no type " + name, Suggestions.didYouMean(name, KINDS.keySet()));
+            throw source.error(
+                    context,
+                    "type \"" + name.toLowerCase(Locale.ROOT) + "\" does not exist",
+                    Suggestions.didYouMean(name, KINDS.keySet()));
         }
         Integer precision = precision(context);
         Integer scale = argument(context.typeArguments(), 1);
@@ -110,8 +113,7 @@ final class TypeBuilder {
         try {
             return Integer.parseInt(token.getText());
         } catch (NumberFormatException e) {
-            throw source.error(
-                    token, "found " + token.getText() + ", expected a whole number below " + Integer.MAX_VALUE, null);
+            throw source.error(token, "value \"" + token.getText() + "\" is out of range for type INTEGER", null);
         }
     }
 
@@ -119,7 +121,7 @@ final class TypeBuilder {
         return IntervalField.valueOf(context.getText().toUpperCase(Locale.ROOT));
     }
 
-    /** The words of the type, without arguments and time zone. */
+    /** Returns the type's keywords in upper case, without arguments or the time zone clause. */
     private static String name(TypeNameContext context) {
         StringBuilder name = new StringBuilder(context.getStart().getText());
         if (context.PRECISION() != null) {
@@ -154,7 +156,7 @@ final class TypeBuilder {
         if (allowed == 0 && precision != null) {
             throw source.error(
                     Objects.requireNonNull(context.typeArguments()).getStart(),
-                    "the type " + name + " has no length or precision",
+                    "type " + name + " does not accept a length or precision",
                     null);
         }
         if (allowed < 2 && scale != null) {
@@ -162,7 +164,7 @@ final class TypeBuilder {
                     Objects.requireNonNull(context.typeArguments())
                             .EXACT_NUMBER(1)
                             .getSymbol(),
-                    "the type " + name + " has no scale",
+                    "type " + name + " does not accept a scale",
                     null);
         }
     }

@@ -1,7 +1,7 @@
 /**
- * From parse tree to syntax tree. {@link org.tarndb.parser.build.AstBuilder} is the entrance; behind it is one builder
- * for each area of the grammar. Builders keep no state but the text, and refuse the few things the grammar lets through:
- * unknown types, numbers out of range, DEFAULT where it means nothing.
+ * Conversion of ANTLR parse trees to syntax trees. {@link org.tarndb.parser.build.AstBuilder} is the entry point, and
+ * each area of the grammar has its own builder. The builders also report errors that the grammar does not detect, such
+ * as unknown types, out-of-range numbers and misplaced DEFAULT.
  */
 @NullMarked
 package org.tarndb.parser.build;

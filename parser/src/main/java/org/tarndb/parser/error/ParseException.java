@@ -3,54 +3,68 @@ package org.tarndb.parser.error;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 
-/** A text is no valid SQL. The message says where, what was found and what was expected. */
+/**
+ * A syntax error, with a position and an optional detail and hint. The fields follow PostgreSQL's error message style
+ * guide, and the planner copies them into the engine's common error type.
+ */
 public final class ParseException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
     private final transient Position position;
-    private final String problem;
+    private final String primaryMessage;
+    private final @Nullable String detail;
     private final @Nullable String hint;
 
+    /** Creates an error without a detail. */
+    public ParseException(Position position, String primaryMessage, @Nullable String hint) {
+        this(position, primaryMessage, null, hint);
+    }
+
     /**
-     * @param position where the problem is
-     * @param problem what is wrong, without the position
-     * @param hint what to do about it, or null
+     * Creates an error.
+     *
+     * @param primaryMessage a short lower-case phrase
+     * @param detail a sentence that lists the expected tokens, or null
+     * @param hint a sentence that suggests a fix, or null
      */
-    public ParseException(Position position, String problem, @Nullable String hint) {
-        super("syntax error at line " + position.line() + ", column " + position.column() + ": " + problem
-                + (hint == null ? "" : " (" + hint + ")"));
+    public ParseException(Position position, String primaryMessage, @Nullable String detail, @Nullable String hint) {
+        super(primaryMessage + " (line " + position.line() + ", column " + position.column() + ")");
+        this.detail = detail;
         this.position = position;
-        this.problem = problem;
+        this.primaryMessage = primaryMessage;
         this.hint = hint;
     }
 
-    /** Line of the problem, from 1. */
+    /** Returns the line number, starting at 1. */
     public int line() {
         return position.line();
     }
 
-    /** Column of the problem in characters, from 1. */
+    /** Returns the column in code points, starting at 1. */
     public int column() {
         return position.column();
     }
 
-    /** Characters of the text before the problem, from 0. */
+    /** Returns the zero-based {@code char} index in the parsed text. */
     public int offset() {
         return position.offset();
     }
 
-    /** The SQLSTATE: 42601, syntax error. */
+    /** Returns the SQLSTATE for syntax errors. */
     public String sqlState() {
         return "42601";
     }
 
-    /** What is wrong, without position and hint. */
-    public String problem() {
-        return problem;
+    /** Returns the message without the position. */
+    public String primaryMessage() {
+        return primaryMessage;
     }
 
-    /** What to do about it; null when there is nothing useful to say. */
+    public @Nullable String detail() {
+        return detail;
+    }
+
     public @Nullable String hint() {
         return hint;
     }

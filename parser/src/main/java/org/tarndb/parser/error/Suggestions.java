@@ -4,35 +4,36 @@ import java.util.Collection;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the word that was probably meant. */
+/** Spelling suggestions for keywords and type names. */
 public final class Suggestions {
 
     private static final int MIN_LENGTH = 4;
 
     private Suggestions() {}
 
-    /** A hint naming the word nearest to what was written; null when none is near. */
-    public static @Nullable String didYouMean(String written, Collection<String> words) {
-        String nearest = nearest(written, words);
-        return nearest == null ? null : "did you mean " + nearest + "?";
+    /** Returns a hint that suggests the closest candidate, or null if none is close. */
+    public static @Nullable String didYouMean(String input, Collection<String> candidates) {
+        String nearest = nearest(input, candidates);
+        return nearest == null ? null : "Did you mean " + nearest + "?";
     }
 
     /**
-     * The word nearest to what was written: at most one change for every three letters, and none in shorter words. Of
-     * words equally near the first of the same length wins. Null when none is so near.
+     * Returns the upper-case candidate with the smallest edit distance to the input, or null if none is close. One edit
+     * is allowed per three characters, and none for inputs shorter than four. Ties prefer candidates of the same
+     * length.
      */
-    public static @Nullable String nearest(String written, Collection<String> words) {
-        String upper = written.toUpperCase(Locale.ROOT);
-        int changes = upper.length() < MIN_LENGTH ? 0 : upper.length() / 3;
+    public static @Nullable String nearest(String input, Collection<String> candidates) {
+        String upper = input.toUpperCase(Locale.ROOT);
+        int maxEdits = upper.length() < MIN_LENGTH ? 0 : upper.length() / 3;
         String best = null;
         int bestCost = Integer.MAX_VALUE;
-        for (String word : words) {
-            if (Math.abs(word.length() - upper.length()) > changes) {
+        for (String word : candidates) {
+            if (Math.abs(word.length() - upper.length()) > maxEdits) {
                 continue;
             }
             int distance = distance(upper, word);
             int cost = 2 * distance + (word.length() == upper.length() ? 0 : 1);
-            if (distance <= changes && cost < bestCost) {
+            if (distance <= maxEdits && cost < bestCost) {
                 best = word;
                 bestCost = cost;
             }
@@ -40,18 +41,21 @@ public final class Suggestions {
         return best;
     }
 
-    /** The optimal string alignment distance: insertions, deletions, replacements, and swaps of neighbours. */
+    /**
+     * Returns the optimal string alignment distance, which counts insertions, deletions, substitutions and adjacent
+     * transpositions.
+     */
     private static int distance(String left, String right) {
         int[][] table = new int[left.length() + 1][right.length() + 1];
         for (int i = 0; i <= left.length(); i++) {
             for (int j = 0; j <= right.length(); j++) {
-                table[i][j] = i == 0 || j == 0 ? i + j : cheapest(table, left, right, i, j);
+                table[i][j] = i == 0 || j == 0 ? i + j : minimumCost(table, left, right, i, j);
             }
         }
         return table[left.length()][right.length()];
     }
 
-    private static int cheapest(int[][] table, String left, String right, int i, int j) {
+    private static int minimumCost(int[][] table, String left, String right, int i, int j) {
         int replaced = table[i - 1][j - 1] + (left.charAt(i - 1) == right.charAt(j - 1) ? 0 : 1);
         int cost = Math.min(replaced, Math.min(table[i - 1][j], table[i][j - 1]) + 1);
         boolean swapped = i > 1

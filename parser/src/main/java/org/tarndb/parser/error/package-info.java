@@ -1,4 +1,4 @@
-/** How a text that is no SQL is reported. */
+/** Syntax errors and spelling suggestions. */
 @NullMarked
 package org.tarndb.parser.error;
 

@@ -6,8 +6,8 @@ import org.antlr.v4.runtime.Lexer;
 import org.antlr.v4.runtime.Token;
 
 /**
- * Reads block comments, which nest. A rule of the grammar can match nested comments, but not tell one that is never
- * closed: its longest match would swallow the closed ones, too.
+ * The base class of the generated lexer, which scans nested block comments. A grammar rule cannot detect an
+ * unterminated nested comment, because its longest match would also consume terminated ones.
  */
 public abstract class CommentLexer extends Lexer {
 
@@ -15,7 +15,10 @@ public abstract class CommentLexer extends Lexer {
         super(input);
     }
 
-    /** Called after the opening of a comment: moves behind its end. Without an end the token is UNCLOSED_COMMENT. */
+    /**
+     * Consumes the rest of a comment after its opening delimiter. An unterminated comment becomes an UNCLOSED_COMMENT
+     * token.
+     */
     protected void consumeBlockComment() {
         int depth = 1;
         while (depth > 0) {

@@ -6,7 +6,7 @@ import org.antlr.v4.runtime.Vocabulary;
 import org.antlr.v4.runtime.misc.IntervalSet;
 import org.jspecify.annotations.Nullable;
 
-/** The words of the grammar. Which of them may be names is said by the rule nonReserved, and nowhere else. */
+/** The SQL keywords, derived from the grammar. A keyword is reserved unless the {@code nonReserved} rule lists it. */
 public final class Keywords {
 
     private static final IntervalSet NON_RESERVED =
@@ -14,44 +14,46 @@ public final class Keywords {
 
     private Keywords() {}
 
-    /** The words that are names only in double quotes. */
+    /** Returns the keywords that must be quoted to be used as identifiers, in upper case. */
     public static SortedSet<String> reserved() {
         return words(true);
     }
 
-    /** The words that have a meaning in some places, and are names in all others. */
+    /** Returns the keywords that can be used as unquoted identifiers, in upper case. */
     public static SortedSet<String> nonReserved() {
         return words(false);
     }
 
-    /** Whether a token is a word of the grammar. */
+    /** Returns whether a token type is a reserved or non-reserved keyword. */
     public static boolean isKeyword(int tokenType) {
         return isReserved(tokenType) || NON_RESERVED.contains(tokenType);
     }
 
-    /** Whether a token is a word that is no name. */
     public static boolean isReserved(int tokenType) {
         String word = word(tokenType);
         return word != null && Character.isLetter(word.charAt(0)) && !NON_RESERVED.contains(tokenType);
     }
 
-    /** Whether a token can be a name. */
+    /** Returns whether a token type is an identifier or a non-reserved keyword. */
     public static boolean mayBeName(int tokenType) {
         return tokenType == TarnLexer.IDENTIFIER
                 || tokenType == TarnLexer.QUOTED_IDENTIFIER
                 || NON_RESERVED.contains(tokenType);
     }
 
-    /** The text of a word or sign, as {@code SELECT} or {@code <=}; null for tokens without a fixed text. */
+    /**
+     * Returns the text of a keyword or symbol, such as {@code SELECT} or {@code <=}, or null if the token type has no
+     * fixed text.
+     */
     public static @Nullable String word(int tokenType) {
         String quoted = TarnLexer.VOCABULARY.getLiteralName(tokenType);
         return quoted == null ? null : quoted.substring(1, quoted.length() - 1);
     }
 
     /**
-     * The token type of a word in upper case.
+     * Returns the token type of an upper-case keyword.
      *
-     * @throws IllegalArgumentException if it is no keyword
+     * @throws IllegalArgumentException if the word is not a keyword
      */
     public static int type(String word) {
         for (int type = 1; type <= TarnLexer.VOCABULARY.getMaxTokenType(); type++) {
@@ -59,7 +61,7 @@ public final class Keywords {
                 return type;
             }
         }
-        throw new IllegalArgumentException("no keyword: " + word);
+        throw new IllegalArgumentException("not a keyword: " + word);
     }
 
     private static SortedSet<String> words(boolean reserved) {

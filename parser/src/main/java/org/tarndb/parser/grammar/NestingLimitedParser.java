@@ -5,12 +5,12 @@ import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.TokenStream;
 
-/** Counts the rules that are open, and refuses text that nests more deeply than a thread's stack allows. */
+/** The base class of the generated parser, which limits rule nesting to prevent stack overflow. */
 public abstract class NestingLimitedParser extends Parser {
 
     /**
-     * Rules open at once. One pair of parentheses in an expression opens 14, so this is about 125 pairs. The stack
-     * then holds some 500 KB, of the usual 1 MB.
+     * The maximum rule depth. Each level of parentheses enters 14 rules, so this allows about 125 levels and uses about
+     * half of a default 1 MB stack.
      */
     static final int MAX_DEPTH = 1_800;
 
@@ -40,7 +40,7 @@ public abstract class NestingLimitedParser extends Parser {
         super.reset();
     }
 
-    /** The text nests too deeply. */
+    /** Thrown when the input exceeds the maximum rule depth. */
     public static final class NestingException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -51,7 +51,7 @@ public abstract class NestingLimitedParser extends Parser {
             this.token = token;
         }
 
-        /** The token at which the limit was reached. */
+        /** Returns the token at which the limit was exceeded. */
         public Token token() {
             return token;
         }

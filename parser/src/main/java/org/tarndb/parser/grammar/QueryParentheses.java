@@ -8,12 +8,12 @@ import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.WritableToken;
 
 /**
- * Tells the parentheses around a query from all others, and gives them a token type of their own.
+ * A token pass that assigns a separate token type to parentheses around queries, so that the grammar needs only bounded
+ * lookahead.
  *
- * <p>{@code ((SELECT 1) UNION SELECT 2)} encloses a query and {@code ((SELECT 1) + 2)} an expression, which shows only
- * behind the inner parenthesis. With this settled beforehand, in one pass, the grammar needs no unbounded look-ahead. A
- * parenthesis encloses a query if a query begins right behind it, or if another one that encloses a query does and what
- * follows the inner query continues it or closes the parenthesis.
+ * <p>{@code ((SELECT 1) UNION SELECT 2)} is a query and {@code ((SELECT 1) + 2)} is an expression, but they differ only
+ * after the inner query. A parenthesis encloses a query if it is followed by a query keyword, or by a parenthesized
+ * query and then a query clause or a closing parenthesis.
  */
 public final class QueryParentheses {
 
@@ -26,9 +26,9 @@ public final class QueryParentheses {
     }
 
     /**
-     * Changes LPAREN to QUERY_LPAREN where a query is enclosed.
+     * Changes LPAREN to QUERY_LPAREN wherever it encloses a query.
      *
-     * @param tokens the tokens the grammar sees, without comments and spaces
+     * @param tokens the tokens without comments and whitespace
      */
     public static void mark(List<? extends Token> tokens) {
         QueryParentheses parentheses = new QueryParentheses(tokens);
@@ -48,7 +48,7 @@ public final class QueryParentheses {
         }
     }
 
-    /** From the end, so that the inner ones are marked before the outer ones. */
+    /** Scans backward, so that inner parentheses are classified before outer ones. */
     private void markAll() {
         for (int i = tokens.size() - 2; i >= 0; i--) {
             if (type(i) == TarnLexer.LPAREN && enclosesQuery(i)) {
@@ -60,12 +60,15 @@ public final class QueryParentheses {
     private boolean enclosesQuery(int open) {
         return switch (type(open + 1)) {
             case TarnLexer.SELECT, TarnLexer.VALUES, TarnLexer.TABLE, TarnLexer.WITH -> true;
-            case TarnLexer.QUERY_LPAREN -> continuesQuery(type(closing[open + 1] + 1), holdsArguments(open));
+            case TarnLexer.QUERY_LPAREN -> continuesQuery(type(closing[open + 1] + 1), opensArgumentList(open));
             default -> false;
         };
     }
 
-    /** {@code f((SELECT 1))} is a call with one argument, and {@code f((SELECT 1) FOR 2)} may be SUBSTRING. */
+    /**
+     * Returns whether the token after an inner query continues that query. In an argument list only set operators do:
+     * {@code f((SELECT 1))} has one argument, and FOR may belong to SUBSTRING.
+     */
     private static boolean continuesQuery(int next, boolean arguments) {
         return switch (next) {
             case TarnLexer.UNION, TarnLexer.INTERSECT, TarnLexer.EXCEPT -> true;
@@ -75,8 +78,8 @@ public final class QueryParentheses {
         };
     }
 
-    /** Whether a name or a word like VALUES stands before the parenthesis, so that expressions are to be expected. */
-    private boolean holdsArguments(int open) {
+    /** Returns whether the parenthesis opens an expression list, as it does after a function name or VALUES. */
+    private boolean opensArgumentList(int open) {
         if (open == 0) {
             return false;
         }
@@ -88,7 +91,7 @@ public final class QueryParentheses {
         };
     }
 
-    /** Whether the name that ends here is the one after INTO. */
+    /** Returns whether the qualified name that ends at this token follows INTO. */
     private boolean isTargetOfInsert(int lastPart) {
         int i = lastPart;
         while (i >= 2 && type(i - 1) == TarnLexer.DOT) {

@@ -3,12 +3,12 @@ package org.tarndb.parser.grammar;
 import org.antlr.v4.runtime.CharStreams;
 import org.antlr.v4.runtime.CommonTokenStream;
 
-/** Text to tokens. Every character belongs to a token, if need be to one that stands for a mistake. */
+/** The lexer entry point. Tokenizing never fails; invalid input produces error tokens. */
 public final class Tokenizer {
 
     private Tokenizer() {}
 
-    /** All tokens of a text, comments and spaces on the hidden channel. */
+    /** Returns all tokens of a text. Comments and whitespace are on the hidden channel. */
     public static CommonTokenStream tokens(String text) {
         TarnLexer lexer = new TarnLexer(CharStreams.fromString(text));
         lexer.removeErrorListeners();

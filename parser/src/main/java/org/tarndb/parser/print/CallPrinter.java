@@ -33,7 +33,10 @@ final class CallPrinter {
         return call.over() == null ? out : window(out.add(" OVER "), call.over());
     }
 
-    /** The first argument of POSITION must be no condition: {@code IN} follows it. */
+    /**
+     * Prints call arguments. A predicate as the first argument of POSITION needs parentheses, because the grammar
+     * allows IN after that argument.
+     */
     private Output arguments(FunctionCall call) {
         Identifier name = call.name().last();
         boolean position =

@@ -11,7 +11,7 @@ import org.tarndb.parser.ast.Nullability;
 import org.tarndb.parser.ast.ReferentialAction;
 import org.tarndb.parser.ast.TableConstraint;
 
-/** Column definitions and constraints. */
+/** Printer for column definitions and constraints. */
 final class ColumnPrinter {
 
     private final Output out;
@@ -60,7 +60,7 @@ final class ColumnPrinter {
         return constraint(constraint, true);
     }
 
-    /** @param withColumns whether the constraint stands on its own and names its columns */
+    /** Prints a table constraint if {@code withColumns} is true, and a column constraint otherwise. */
     private Output constraint(TableConstraint constraint, boolean withColumns) {
         Identifier name = constraint.name();
         if (name != null) {

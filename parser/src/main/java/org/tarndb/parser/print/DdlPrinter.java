@@ -68,7 +68,7 @@ final class DdlPrinter {
                 .add(" ON ")
                 .name(node.table())
                 .add(" (")
-                .list(node.keys(), this::key)
+                .list(node.keys(), this::indexKey)
                 .add(")");
         out.addIf(!node.include().isEmpty(), " INCLUDE")
                 .names(node.include())
@@ -84,7 +84,7 @@ final class DdlPrinter {
         return online(node.online());
     }
 
-    /** Nothing where the clause was not written. */
+    /** Prints the ONLINE clause, if present. */
     Output online(@Nullable OnlineClause clause) {
         if (clause == null) {
             return out;
@@ -93,21 +93,21 @@ final class DdlPrinter {
         return options(" WITH ", clause.options());
     }
 
-    private void key(SortItem key) {
-        if (key.expression() instanceof ColumnReference) {
-            out.expression(key.expression());
+    private void indexKey(SortItem indexKey) {
+        if (indexKey.expression() instanceof ColumnReference) {
+            out.expression(indexKey.expression());
         } else {
-            out.add("(").expression(key.expression()).add(")");
+            out.add("(").expression(indexKey.expression()).add(")");
         }
-        out.addIf(key.descending(), " DESC")
-                .addIf(key.nullOrder() != NullOrder.UNSPECIFIED, " NULLS " + key.nullOrder());
+        out.addIf(indexKey.descending(), " DESC")
+                .addIf(indexKey.nullOrder() != NullOrder.UNSPECIFIED, " NULLS " + indexKey.nullOrder());
     }
 
-    /** The list in parentheses behind a word; nothing where there are none. */
-    Output options(String word, List<Option> options) {
+    /** Prints a keyword and a parenthesized option list, or nothing if the list is empty. */
+    Output options(String keyword, List<Option> options) {
         return options.isEmpty()
                 ? out
-                : out.clause(word + "(", options, this::option).add(")");
+                : out.clause(keyword + "(", options, this::option).add(")");
     }
 
     private void option(Option option) {

@@ -36,10 +36,10 @@ import org.tarndb.parser.ast.UnaryExpression;
 import org.tarndb.parser.ast.UnaryOperator;
 import org.tarndb.parser.ast.WhenClause;
 
-/** Expressions, each with no more parentheses around its operands than the grammar needs. */
+/** Printer for expressions. It adds parentheses only where precedence requires them. */
 final class ExpressionPrinter implements ExpressionVisitor<Output> {
 
-    /** Fields of EXTRACT that are plain words; others are printed as strings. */
+    /** The EXTRACT fields that are printed without quotes. Other fields are printed as strings. */
     private static final Set<String> FIELDS =
             Set.of("YEAR", "QUARTER", "MONTH", "WEEK", "DAY", "HOUR", "MINUTE", "SECOND", "DOW", "DOY", "EPOCH");
 
@@ -72,11 +72,11 @@ final class ExpressionPrinter implements ExpressionVisitor<Output> {
             return out.add("NOT ").expression(node.operand(), Precedence.NOT);
         }
         out.add(node.operator().symbol());
-        // Two minus signs in a row would begin a comment.
+        // Separate adjacent signs, because "--" would start a comment.
         return out.addIf(node.operand() instanceof UnaryExpression, " ").expression(node.operand(), Precedence.SIGN);
     }
 
-    /** With a loop along the left operands: a chain may be longer than the stack is deep. */
+    /** Iterates over the left operands, because recursion could overflow the stack on a long chain. */
     @Override
     public Output visitBinaryExpression(BinaryExpression node) {
         int precedence = Precedence.of(node);
@@ -222,7 +222,7 @@ final class ExpressionPrinter implements ExpressionVisitor<Output> {
         return calls.print(node);
     }
 
-    /** One value in parentheses would be that value, hence ROW. */
+    /** Prints ROW for a single value, which would otherwise parse as a parenthesized expression. */
     @Override
     public Output visitRowConstructor(RowConstructor node) {
         return out.add(node.values().size() == 1 ? "ROW(" : "(")

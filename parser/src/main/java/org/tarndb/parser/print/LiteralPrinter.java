@@ -33,7 +33,7 @@ final class LiteralPrinter {
         return literal instanceof Literal.IntervalLiteral interval ? interval(out, interval) : out.add("NULL");
     }
 
-    /** With an exponent, which is what makes a number approximate. */
+    /** Formats a number with an exponent, so that it parses as an approximate literal. */
     private static String approximate(double value) {
         String text = Double.toString(value);
         return text.indexOf('E') < 0 ? text + "E0" : text;

@@ -14,7 +14,7 @@ import org.tarndb.parser.ast.Statement;
 import org.tarndb.parser.ast.TableReference;
 import org.tarndb.parser.ast.TypeName;
 
-/** The text written so far, and the printers of all kinds of nodes, which call each other through it. */
+/** A SQL text buffer with methods that append each kind of node. The printers call each other through it. */
 final class Output {
 
     private final StringBuilder text = new StringBuilder();
@@ -28,7 +28,7 @@ final class Output {
         this(UnaryOperator.identity());
     }
 
-    /** @param columnNames gives the name to print for that of a column reference */
+    /** @param columnNames maps each column reference to the name to print */
     Output(UnaryOperator<QualifiedName> columnNames) {
         this.columnNames = columnNames;
     }
@@ -42,7 +42,7 @@ final class Output {
         return condition ? add(sql) : this;
     }
 
-    /** The elements with commas between them. */
+    /** Appends a comma-separated list. */
     <T> Output list(List<T> elements, Consumer<T> printer) {
         String separator = "";
         for (T element : elements) {
@@ -53,14 +53,14 @@ final class Output {
         return this;
     }
 
-    /** A clause that is there if the list has elements. */
-    <T> Output clause(String words, List<T> elements, Consumer<T> printer) {
-        return elements.isEmpty() ? this : add(words).list(elements, printer);
+    /** Appends the keywords and the list, or nothing if the list is empty. */
+    <T> Output clause(String keywords, List<T> elements, Consumer<T> printer) {
+        return elements.isEmpty() ? this : add(keywords).list(elements, printer);
     }
 
-    /** A clause that is there if the expression is. */
-    Output clause(String words, @Nullable Expression expression) {
-        return expression == null ? this : add(words).expression(expression);
+    /** Appends the keywords and the expression, or nothing if the expression is null. */
+    Output clause(String keywords, @Nullable Expression expression) {
+        return expression == null ? this : add(keywords).expression(expression);
     }
 
     Output name(Identifier name) {
@@ -80,7 +80,7 @@ final class Output {
         return this;
     }
 
-    /** Names in parentheses; nothing if there are none. */
+    /** Appends a parenthesized name list, or nothing if the list is empty. */
     Output names(List<Identifier> names) {
         return names.isEmpty() ? this : add(" (").list(names, this::name).add(")");
     }
@@ -97,14 +97,14 @@ final class Output {
         return expression.accept(expressions);
     }
 
-    /** In parentheses unless it binds at least as strongly as needed. */
+    /** Appends an expression, in parentheses if its precedence is lower than {@code precedence}. */
     Output expression(Expression expression, int precedence) {
         return Precedence.of(expression) >= precedence
                 ? expression(expression)
                 : add("(").expression(expression).add(")");
     }
 
-    /** An expression where the grammar takes no condition without parentheses. */
+    /** Appends an expression for the grammar's {@code value} rule, where predicates need parentheses. */
     Output value(Expression expression) {
         return expression(expression, Precedence.CONCAT);
     }
@@ -117,8 +117,8 @@ final class Output {
         return add("(").query(query).add(")");
     }
 
-    Output orderBy(String words, List<SortItem> items) {
-        return clause(words, items, queries::sortItem);
+    Output orderBy(String keywords, List<SortItem> items) {
+        return clause(keywords, items, queries::sortItem);
     }
 
     Output selectItem(SelectItem item) {

@@ -17,7 +17,7 @@ import org.tarndb.parser.ast.QuantifiedComparison;
 import org.tarndb.parser.ast.UnaryExpression;
 import org.tarndb.parser.ast.UnaryOperator;
 
-/** How strongly expressions bind, in the order of the grammar's rules: the higher, the more. */
+/** Operator precedence levels, in the order of the grammar rules. Higher values bind more tightly. */
 final class Precedence {
 
     static final int OR = 1;

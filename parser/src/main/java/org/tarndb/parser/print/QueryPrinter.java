@@ -21,7 +21,7 @@ import org.tarndb.parser.ast.SetOperation;
 import org.tarndb.parser.ast.SortItem;
 import org.tarndb.parser.ast.Values;
 
-/** Queries. */
+/** Printer for queries and FROM items. */
 final class QueryPrinter implements QueryVisitor<Output> {
 
     private static final int UNION = 1;
@@ -87,7 +87,7 @@ final class QueryPrinter implements QueryVisitor<Output> {
         }
     }
 
-    /** With a loop along the left operands: a chain may be longer than the stack is deep. */
+    /** Iterates over the left operands, because recursion could overflow the stack on a long chain. */
     @Override
     public Output visitSetOperation(SetOperation node) {
         int precedence = precedence(node);

@@ -49,7 +49,10 @@ final class SnapshotPrinter {
     }
 
     Output dropPublication(DropPublication node) {
-        return out.add("DROP PUBLICATION ").addIf(node.ifExists(), "IF EXISTS ").name(node.name());
+        return out.add("DROP PUBLICATION ")
+                .addIf(node.ifExists(), "IF EXISTS ")
+                .name(node.name())
+                .addIf(node.force(), " FORCE");
     }
 
     Output showSnapshots(ShowSnapshots node) {

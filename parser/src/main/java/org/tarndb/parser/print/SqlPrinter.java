@@ -8,28 +8,30 @@ import org.tarndb.parser.ast.Statement;
 import org.tarndb.parser.ast.TypeName;
 
 /**
- * Prints syntax trees as SQL, for stored expressions, plans and messages. Names are printed as they are written: an
- * identifier that a program makes must be marked as quoted if its text is no plain word.
+ * A printer that converts syntax trees to single-line SQL, for stored expressions, plans and messages. Thread-safe.
+ *
+ * <p>An identifier is quoted only if {@link Identifier#quoted()} is true. Code that creates identifiers must set that
+ * flag for names that need quotes.
  */
 public final class SqlPrinter {
 
     private SqlPrinter() {}
 
-    /** A statement or query, without a semicolon. */
+    /** Returns the SQL text of a statement, without a semicolon. */
     public static String print(Statement statement) {
         Output out = new Output();
         return out.statement(statement).toString();
     }
 
-    /** An expression. */
+    /** Returns the SQL text of an expression. */
     public static String print(Expression expression) {
         return new Output().expression(expression).toString();
     }
 
     /**
-     * An expression over the columns of one table, with other names of them.
+     * Returns the SQL text of a single-table expression with its columns renamed and their qualifiers removed.
      *
-     * @param columns gives a column's name for that in the expression; what it is qualified with is left out
+     * @param columns maps each referenced column to the name to print
      */
     public static String print(Expression expression, UnaryOperator<Identifier> columns) {
         return new Output(name -> QualifiedName.of(columns.apply(name.last())))
@@ -37,7 +39,7 @@ public final class SqlPrinter {
                 .toString();
     }
 
-    /** A data type. */
+    /** Returns the SQL text of a type name. */
     public static String print(TypeName type) {
         return new Output().type(type).toString();
     }

@@ -47,7 +47,7 @@ import org.tarndb.parser.ast.TransactionModes;
 import org.tarndb.parser.ast.Truncate;
 import org.tarndb.parser.ast.Update;
 
-/** Sends each statement to the printer of its area; prints those of the session itself. */
+/** Printer for all statements other than queries. */
 final class StatementPrinter implements StatementVisitor<Output> {
 
     private final Output out;
@@ -171,20 +171,20 @@ final class StatementPrinter implements StatementVisitor<Output> {
     }
 
     private static Output modes(Output out, TransactionModes modes) {
-        List<String> written = new ArrayList<>();
+        List<String> clauses = new ArrayList<>();
         if (modes.isolation() != null) {
-            written.add(" ISOLATION LEVEL " + modes.isolation().name().replace('_', ' '));
+            clauses.add(" ISOLATION LEVEL " + modes.isolation().name().replace('_', ' '));
         }
         if (modes.readOnly() != null) {
-            written.add(modes.readOnly() ? " READ ONLY" : " READ WRITE");
+            clauses.add(modes.readOnly() ? " READ ONLY" : " READ WRITE");
         }
         if (modes.synchronous() != null) {
-            written.add(modes.synchronous() ? " SYNCHRONOUS" : " ASYNCHRONOUS");
+            clauses.add(modes.synchronous() ? " SYNCHRONOUS" : " ASYNCHRONOUS");
         }
         if (modes.durability() != null) {
-            written.add(" DURABILITY " + modes.durability());
+            clauses.add(" DURABILITY " + modes.durability());
         }
-        return out.add(String.join(",", written));
+        return out.add(String.join(",", clauses));
     }
 
     @Override

@@ -56,7 +56,7 @@ final class TablePrinter implements TableReferenceVisitor<Output> {
         return alias == null ? out : out.add(" AS ").name(alias.name()).names(alias.columns());
     }
 
-    /** With a loop along the left operands: a chain may be longer than the stack is deep. */
+    /** Iterates over the left operands, because recursion could overflow the stack on a long chain. */
     @Override
     public Output visitJoin(Join node) {
         Deque<Join> chain = new ArrayDeque<>();

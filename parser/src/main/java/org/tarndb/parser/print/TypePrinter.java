@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.IntervalQualifier;
 import org.tarndb.parser.ast.TypeName;
 
-/** Data types and units of intervals. */
+/** Printer for type names and interval qualifiers. */
 final class TypePrinter {
 
     private TypePrinter() {}

@@ -1,6 +1,6 @@
 /**
- * From syntax tree back to SQL. What {@link org.tarndb.parser.print.SqlPrinter} writes parses to an equal tree, but for
- * the positions. It writes as few parentheses as the grammar allows, on one line.
+ * Conversion of syntax trees back to SQL. Parsing the output of {@link org.tarndb.parser.print.SqlPrinter} yields the
+ * original tree, apart from positions.
  */
 @NullMarked
 package org.tarndb.parser.print;

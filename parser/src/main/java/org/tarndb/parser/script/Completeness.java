@@ -5,22 +5,25 @@ import org.antlr.v4.runtime.Token;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.Tokenizer;
 
-/** Whether a text that is being typed can be run, or what is still missing. */
+/**
+ * The lexical state at the end of interactive input. A shell uses it to decide whether to execute or to read another
+ * line.
+ */
 public enum Completeness {
-    /** There is nothing but spaces and comments. */
+    /** The input contains only whitespace and comments. */
     EMPTY,
-    /** The last statement has its semicolon. */
+    /** The last statement ends with a semicolon. */
     COMPLETE,
-    /** The last statement has no semicolon yet. */
+    /** The last statement does not end with a semicolon. */
     NO_SEMICOLON,
-    /** A string is not closed. */
+    /** The input ends inside a string literal. */
     OPEN_STRING,
-    /** A name in double quotes is not closed. */
+    /** The input ends inside a quoted identifier. */
     OPEN_NAME,
-    /** A comment is not closed. */
+    /** The input ends inside a block comment. */
     OPEN_COMMENT;
 
-    /** The state of a text. */
+    /** Returns the state at the end of a text. */
     public static Completeness of(String text) {
         List<Token> visible = Tokenizer.tokens(text).getTokens().stream()
                 .filter(token -> token.getChannel() == Token.DEFAULT_CHANNEL && token.getType() != Token.EOF)

@@ -7,32 +7,31 @@ import org.tarndb.parser.grammar.Keywords;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.Tokenizer;
 
-/** Says what each piece of a text is. */
+/** A token classifier for syntax highlighting. */
 public final class Highlighter {
 
     private Highlighter() {}
 
     /**
-     * A piece of a text.
+     * A classified range of the text.
      *
-     * @param kind what it is
-     * @param start index of its first character
-     * @param end index behind its last character
+     * @param start the start index, inclusive
+     * @param end the end index, exclusive
      */
     public record Piece(TokenClass kind, int start, int end) {}
 
-    /** The pieces of a text, in order and without gaps. */
+    /** Returns consecutive spans that cover the whole text. */
     public static List<Piece> pieces(String text) {
-        List<Piece> pieces = new ArrayList<>();
+        List<Piece> spans = new ArrayList<>();
         int start = 0;
         for (Token token : Tokenizer.tokens(text).getTokens()) {
             if (token.getType() != Token.EOF) {
                 int end = start + token.getText().length();
-                pieces.add(new Piece(kind(token.getType()), start, end));
+                spans.add(new Piece(kind(token.getType()), start, end));
                 start = end;
             }
         }
-        return pieces;
+        return spans;
     }
 
     private static TokenClass kind(int type) {

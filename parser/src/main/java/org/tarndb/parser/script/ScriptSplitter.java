@@ -8,7 +8,7 @@ import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.Tokenizer;
 
-/** Takes a script apart at its semicolons, except those in strings, quoted names and comments. */
+/** A splitter that divides a script into statements at semicolons outside strings, quoted identifiers and comments. */
 public final class ScriptSplitter {
 
     private final String script;
@@ -21,8 +21,8 @@ public final class ScriptSplitter {
     }
 
     /**
-     * The statements of a script, in order. Those without a word are left out; the last one needs no semicolon. A quote
-     * or comment that is never closed reaches to the end of the script.
+     * Returns the non-empty statements of a script in order. The final semicolon is optional. An unterminated quote or
+     * comment extends to the end of the script.
      */
     public static List<ScriptStatement> split(String script) {
         return new ScriptSplitter(script).run();
@@ -36,7 +36,7 @@ public final class ScriptSplitter {
             } else if (token.getChannel() == Token.DEFAULT_CHANNEL) {
                 extend(token, offset);
             }
-            // Tokens count in code points, so their lengths are added up instead.
+            // ANTLR offsets count code points, so sum the token lengths to get a char index.
             offset += token.getType() == Token.EOF ? 0 : token.getText().length();
         }
         return List.copyOf(statements);

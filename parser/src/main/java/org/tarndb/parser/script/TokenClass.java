@@ -1,25 +1,25 @@
 package org.tarndb.parser.script;
 
-/** How a piece of SQL may be coloured. */
+/** A token category for syntax highlighting. */
 public enum TokenClass {
     /** A reserved word. */
     KEYWORD,
-    /** A word that means something in some places and is a name in others. */
+    /** A non-reserved keyword, which may also be an identifier. */
     SOFT_KEYWORD,
-    /** A name, quoted or not. */
+    /** A quoted or unquoted identifier. */
     NAME,
-    /** A string of characters or bytes. */
+    /** A character or binary string literal. */
     STRING,
-    /** A number. */
+    /** A numeric literal. */
     NUMBER,
-    /** A parameter. */
+    /** A {@code ?} parameter marker. */
     PARAMETER,
-    /** An operator, a parenthesis or other sign. */
+    /** An operator or punctuation. */
     SIGN,
-    /** A comment. */
+    /** A line or block comment. */
     COMMENT,
     /** Spaces and line breaks. */
     SPACE,
-    /** Something that is no SQL, or a quote or comment not closed. */
+    /** An invalid token, or an unterminated quote or comment. */
     MISTAKE
 }

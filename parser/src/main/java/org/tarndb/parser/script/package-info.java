@@ -1,6 +1,6 @@
 /**
- * What a shell and a script runner need to know about a text without parsing it: where one statement ends and the next
- * begins, whether the text is complete, and what to colour how. All of it works on any text, right or wrong.
+ * Lexical tools for shells and script runners: statement splitting, detection of incomplete input and syntax
+ * highlighting. They accept any text, including invalid SQL.
  */
 @NullMarked
 package org.tarndb.parser.script;

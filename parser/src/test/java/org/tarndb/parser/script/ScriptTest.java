@@ -9,11 +9,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.parser.ast.Position;
 
-/** Scripts are taken apart by their tokens, not by their characters. */
+/** Tests script splitting, detection of incomplete input and syntax highlighting. */
 class ScriptTest {
 
     @Test
-    void semicolonsInQuotesAndCommentsDoNotEndAStatement() {
+    void ignoresSemicolonsInQuotesAndComments() {
         String script =
                 "SELECT ';', \";\" /* ; /* ; */ ; */ -- ;\n; ;\n\n  UPDATE t -- first\n SET a = 'it''s;';DROP x";
         assertEquals(
@@ -22,7 +22,7 @@ class ScriptTest {
     }
 
     @Test
-    void aStatementKnowsItsPlace() {
+    void mapsPositionsToScript() {
         String script = "-- \uD83D\uDC18\nSELECT '\uD83D\uDC18';\n  SELECT 2";
         ScriptStatement second = ScriptSplitter.split(script).get(1);
         assertEquals(new Position(3, 3, script.indexOf("SELECT 2")), second.start());
@@ -31,13 +31,13 @@ class ScriptTest {
     }
 
     @Test
-    void nothingIsNoStatement() {
+    void skipsEmptyStatements() {
         assertEquals(List.of(), ScriptSplitter.split(" ;; -- a\n /* b */ ;"));
         assertEquals(List.of(), ScriptSplitter.split(""));
     }
 
     @Test
-    void anOpenQuoteReachesToTheEnd() {
+    void extendsUnterminatedStringToEndOfScript() {
         assertEquals(
                 List.of("SELECT 1", "SELECT 'a; SELECT 2"),
                 ScriptSplitter.split("SELECT 1; SELECT 'a; SELECT 2").stream()
@@ -65,35 +65,35 @@ class ScriptTest {
                 "SELECT 1; /* ;        | OPEN_COMMENT",
                 "SELECT 1 /* /* */ ;   | OPEN_COMMENT",
             })
-    void saysWhatIsMissing(String text, Completeness expected) {
+    void detectsIncompleteInput(String text, Completeness expected) {
         assertEquals(expected, Completeness.of(text));
     }
 
     @Test
-    void everyPieceHasAClass() {
+    void classifiesTokens() {
         String text = "SELECT year, \"a\" + 1.5 /*c*/ FROM t WHERE x = ? AND 'b' <> 12z --d";
-        List<Highlighter.Piece> pieces = Highlighter.pieces(text);
+        List<Highlighter.Piece> spans = Highlighter.pieces(text);
         assertEquals(
                 "KEYWORD:SELECT SOFT_KEYWORD:year SIGN:, NAME:\"a\" SIGN:+ NUMBER:1.5 COMMENT:/*c*/ KEYWORD:FROM NAME:t"
                         + " KEYWORD:WHERE NAME:x SIGN:= PARAMETER:? KEYWORD:AND STRING:'b' SIGN:<> MISTAKE:12z"
                         + " COMMENT:--d",
-                pieces.stream()
-                        .filter(piece -> piece.kind() != TokenClass.SPACE)
-                        .map(piece -> piece.kind() + ":" + text.substring(piece.start(), piece.end()))
+                spans.stream()
+                        .filter(span -> span.kind() != TokenClass.SPACE)
+                        .map(span -> span.kind() + ":" + text.substring(span.start(), span.end()))
                         .collect(Collectors.joining(" ")));
         int end = 0;
-        for (Highlighter.Piece piece : pieces) {
-            assertEquals(end, piece.start());
-            end = piece.end();
+        for (Highlighter.Piece span : spans) {
+            assertEquals(end, span.start());
+            end = span.end();
         }
         assertEquals(text.length(), end);
     }
 
     @Test
-    void piecesCoverAnyText() {
+    void highlightsInvalidInput() {
         String text = "\uD83D\uDC18 \u0000 'open";
-        List<Highlighter.Piece> pieces = Highlighter.pieces(text);
-        assertEquals(text.length(), pieces.get(pieces.size() - 1).end());
-        assertEquals(TokenClass.MISTAKE, pieces.get(0).kind());
+        List<Highlighter.Piece> spans = Highlighter.pieces(text);
+        assertEquals(text.length(), spans.get(spans.size() - 1).end());
+        assertEquals(TokenClass.MISTAKE, spans.get(0).kind());
     }
 }

@@ -47,115 +47,125 @@ import org.tarndb.parser.ast.UnaryOperator;
 import org.tarndb.parser.ast.Values;
 import org.tarndb.parser.ast.WhenClause;
 
-/** Makes expressions of every kind, nested in every way that a text can express. */
+/** A generator of random expression trees that can be written as SQL. */
 public final class RandomExpressions {
 
-    private static final Position P = Position.NONE;
+    private static final Position POS = Position.NONE;
 
     private final Random random;
 
-    /** @param random where all choices come from */
     public RandomExpressions(Random random) {
         this.random = random;
     }
 
-    /** An expression of at most this height. */
+    /** Returns a random expression of at most the given height. */
     public Expression expression(int height) {
         if (height <= 1) {
             return leaf();
         }
-        int below = height - 1;
+        int childHeight = height - 1;
         List<Supplier<Expression>> kinds = List.of(
                 this::leaf,
-                () -> new UnaryExpression(one(UnaryOperator.values()), expression(below), P),
-                () -> new BinaryExpression(one(BinaryOperator.values()), expression(below), expression(below), P),
-                () -> new BinaryExpression(one(BinaryOperator.values()), expression(below), expression(below), P),
-                () -> logical(below),
-                () -> new Comparison(one(ComparisonOperator.values()), expression(below), expression(below), P),
-                () -> new IsNull(expression(below), flag(), P),
-                () -> new IsTruth(expression(below), one(TruthValue.values()), flag(), P),
-                () -> new IsDistinctFrom(expression(below), expression(below), flag(), P),
-                () -> new Between(expression(below), expression(below), expression(below), flag(), flag(), P),
-                () -> new InList(expression(below), many(2, below), flag(), P),
-                () -> new InQuery(expression(below), query(below), flag(), P),
-                () -> new Like(expression(below), expression(below), perhaps(below), flag(), flag(), P),
+                () -> new UnaryExpression(pick(UnaryOperator.values()), expression(childHeight), POS),
+                () -> new BinaryExpression(
+                        pick(BinaryOperator.values()), expression(childHeight), expression(childHeight), POS),
+                () -> new BinaryExpression(
+                        pick(BinaryOperator.values()), expression(childHeight), expression(childHeight), POS),
+                () -> logical(childHeight),
+                () -> new Comparison(
+                        pick(ComparisonOperator.values()), expression(childHeight), expression(childHeight), POS),
+                () -> new IsNull(expression(childHeight), flag(), POS),
+                () -> new IsTruth(expression(childHeight), pick(TruthValue.values()), flag(), POS),
+                () -> new IsDistinctFrom(expression(childHeight), expression(childHeight), flag(), POS),
+                () -> new Between(
+                        expression(childHeight), expression(childHeight), expression(childHeight), flag(), flag(), POS),
+                () -> new InList(expression(childHeight), list(2, childHeight), flag(), POS),
+                () -> new InQuery(expression(childHeight), query(childHeight), flag(), POS),
+                () -> new Like(
+                        expression(childHeight), expression(childHeight), optional(childHeight), flag(), flag(), POS),
                 () -> new QuantifiedComparison(
-                        one(ComparisonOperator.values()), expression(below), one(Quantifier.values()), query(below), P),
-                () -> new Exists(query(below), P),
-                () -> new CaseExpression(perhaps(below), branches(below), perhaps(below), P),
-                () -> new Cast(expression(below), type(), P),
-                () -> new AtTimeZone(expression(below), expression(below), P),
-                () -> new Extract("YEAR", expression(below), P),
-                () -> new Trim(one(TrimSide.values()), perhaps(below), expression(below), P),
-                () -> FunctionCall.of(name(), many(0, below)),
-                () -> FunctionCall.of(new Identifier("POSITION", false, P), List.of(expression(below), leaf())),
-                () -> new RowConstructor(many(1, below), P),
-                () -> new ArrayConstructor(many(0, below), P),
-                () -> new ScalarSubquery(query(below), P));
+                        pick(ComparisonOperator.values()),
+                        expression(childHeight),
+                        pick(Quantifier.values()),
+                        query(childHeight),
+                        POS),
+                () -> new Exists(query(childHeight), POS),
+                () -> new CaseExpression(optional(childHeight), branches(childHeight), optional(childHeight), POS),
+                () -> new Cast(expression(childHeight), type(), POS),
+                () -> new AtTimeZone(expression(childHeight), expression(childHeight), POS),
+                () -> new Extract("YEAR", expression(childHeight), POS),
+                () -> new Trim(pick(TrimSide.values()), optional(childHeight), expression(childHeight), POS),
+                () -> FunctionCall.of(name(), list(0, childHeight)),
+                () -> FunctionCall.of(new Identifier("position", false, POS), List.of(expression(childHeight), leaf())),
+                () -> new RowConstructor(list(1, childHeight), POS),
+                () -> new ArrayConstructor(list(0, childHeight), POS),
+                () -> new ScalarSubquery(query(childHeight), POS));
         return kinds.get(random.nextInt(kinds.size())).get();
     }
 
     private Expression leaf() {
         return switch (random.nextInt(9)) {
-            case 0 -> new Literal.ExactNumber(BigDecimal.valueOf(random.nextInt(1_000), random.nextInt(4)), P);
-            case 1 -> new Literal.ApproximateNumber(Math.abs(random.nextGaussian()) * 1e6, P);
+            case 0 -> new Literal.ExactNumber(BigDecimal.valueOf(random.nextInt(1_000), random.nextInt(4)), POS);
+            case 1 -> new Literal.ApproximateNumber(Math.abs(random.nextGaussian()) * 1e6, POS);
             case 2 ->
                 new Literal.StringLiteral(
-                        List.of("", "a", "it's", "--", "\"", "\n").get(random.nextInt(6)), P);
-            case 3 -> new Literal.BooleanLiteral(flag(), P);
-            case 4 -> new Literal.NullLiteral(P);
-            case 5 -> new Literal.BinaryLiteral(new byte[] {(byte) random.nextInt(), 0}, P);
+                        List.of("", "a", "it's", "--", "\"", "\n").get(random.nextInt(6)), POS);
+            case 3 -> new Literal.BooleanLiteral(flag(), POS);
+            case 4 -> new Literal.NullLiteral(POS);
+            case 5 -> new Literal.BinaryLiteral(new byte[] {(byte) random.nextInt(), 0}, POS);
             default ->
                 new ColumnReference(
-                        flag() ? QualifiedName.of(name()) : new QualifiedName(List.of(name(), name()), P), P);
+                        flag() ? QualifiedName.of(name()) : new QualifiedName(List.of(name(), name()), POS), POS);
         };
     }
 
     private Identifier name() {
-        String text = List.of("A", "VALUE", "x y", "END", "quo\"te", "select").get(random.nextInt(6));
-        return new Identifier(text, !text.matches("[A-Z]+"), P);
+        String text = List.of("a", "value", "x y", "end", "quo\"te", "SELECT").get(random.nextInt(6));
+        return new Identifier(text, !text.matches("[a-z]+"), POS);
     }
 
-    /** No operand of the same operator, as the parser makes them. */
-    private Expression logical(int below) {
-        LogicalOperator operator = one(LogicalOperator.values());
+    /** Returns an AND or OR without nested operands of the same operator, which the parser would flatten. */
+    private Expression logical(int childHeight) {
+        LogicalOperator operator = pick(LogicalOperator.values());
         List<Expression> operands = new ArrayList<>();
         while (operands.size() < 2 + random.nextInt(2)) {
-            Expression operand = expression(below);
+            Expression operand = expression(childHeight);
             if (!(operand instanceof LogicalExpression nested && nested.operator() == operator)) {
                 operands.add(operand);
             }
         }
-        return new LogicalExpression(operator, operands, P);
+        return new LogicalExpression(operator, operands, POS);
     }
 
-    private Query query(int below) {
-        if (below > 1 && random.nextInt(3) == 0) {
-            return new SetOperation(one(SetOperation.Operator.values()), flag(), query(below - 1), query(below - 1), P);
+    private Query query(int childHeight) {
+        if (childHeight > 1 && random.nextInt(3) == 0) {
+            return new SetOperation(
+                    pick(SetOperation.Operator.values()), flag(), query(childHeight - 1), query(childHeight - 1), POS);
         }
-        return new Values(List.of(new RowConstructor(many(1, below), P), new RowConstructor(many(1, 1), P)), P);
+        return new Values(
+                List.of(new RowConstructor(list(1, childHeight), POS), new RowConstructor(list(1, 1), POS)), POS);
     }
 
-    private List<WhenClause> branches(int below) {
-        return List.of(new WhenClause(expression(below), expression(below), P));
+    private List<WhenClause> branches(int childHeight) {
+        return List.of(new WhenClause(expression(childHeight), expression(childHeight), POS));
     }
 
     private TypeName type() {
         return flag()
-                ? new TypeName(TypeName.Kind.INTEGER, null, null, false, null, P)
-                : new TypeName(TypeName.Kind.DECIMAL, 10, 2, false, null, P);
+                ? new TypeName(TypeName.Kind.INTEGER, null, null, false, null, POS)
+                : new TypeName(TypeName.Kind.DECIMAL, 10, 2, false, null, POS);
     }
 
-    /** At least this many, and one or two more. Never a query alone, which IN and VALUES read as their own. */
-    private List<Expression> many(int least, int height) {
+    /** Returns either {@code minSize} expressions or one more. */
+    private List<Expression> list(int minSize, int height) {
         List<Expression> expressions = new ArrayList<>();
-        for (int i = random.nextInt(2) + least; i > 0; i--) {
+        for (int i = random.nextInt(2) + minSize; i > 0; i--) {
             expressions.add(expression(height));
         }
         return expressions;
     }
 
-    private @Nullable Expression perhaps(int height) {
+    private @Nullable Expression optional(int height) {
         return flag() ? expression(height) : null;
     }
 
@@ -163,7 +173,7 @@ public final class RandomExpressions {
         return random.nextBoolean();
     }
 
-    private <T> T one(T[] values) {
+    private <T> T pick(T[] values) {
         return values[random.nextInt(values.length)];
     }
 }

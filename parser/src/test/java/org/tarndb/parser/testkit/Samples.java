@@ -8,12 +8,11 @@ import java.util.Objects;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
 
-/** The statements of {@code statements.sql}. */
+/** The sample statements in {@code statements.sql}. */
 public final class Samples {
 
     private Samples() {}
 
-    /** All of them. */
     public static List<String> statements() {
         try (InputStream in = Samples.class.getResourceAsStream("/org/tarndb/parser/statements.sql")) {
             String script = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);

@@ -10,12 +10,12 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Position;
 
-/** Syntax trees as text without their positions, so that trees from different texts compare. */
+/** Reflection-based helpers for comparing and traversing syntax trees. */
 public final class Trees {
 
     private Trees() {}
 
-    /** For example {@code Comparison(EQUAL, ColumnReference(QualifiedName([A])), ExactNumber(1))}. */
+    /** Formats a tree without positions, such as {@code ColumnReference(QualifiedName([a]))}. */
     public static String show(@Nullable Object value) {
         if (value instanceof Identifier name) {
             return name.quoted() ? '"' + name.text() + '"' : name.text();
@@ -36,7 +36,7 @@ public final class Trees {
         return value instanceof String text ? "'" + text + "'" : String.valueOf(value);
     }
 
-    /** All nodes of a tree, the root first. */
+    /** Returns all nodes of a tree in preorder. */
     public static List<Node> nodes(Node root) {
         List<Node> nodes = new ArrayList<>();
         collect(root, nodes);

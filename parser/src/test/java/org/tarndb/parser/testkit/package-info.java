@@ -1,4 +1,4 @@
-/** What the tests of this module share. */
+/** Shared helpers for parser tests. */
 @NullMarked
 package org.tarndb.parser.testkit;
 

@@ -92,7 +92,10 @@ public final class SqlEngine implements AutoCloseable {
         try {
             return cache.add(new ParsedStatement(sql, schema, parser.parse(sql)));
         } catch (ParseException e) {
-            throw new TarnException(ErrorCode.SYNTAX_ERROR, String.valueOf(e.getMessage()), e);
+            throw new TarnException(ErrorCode.SYNTAX_ERROR, e.primaryMessage(), e)
+                    .withDetail(e.detail())
+                    .withHint(e.hint())
+                    .withPosition(e.line(), e.column());
         }
     }
 
