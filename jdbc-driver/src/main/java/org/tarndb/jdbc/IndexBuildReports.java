@@ -74,7 +74,7 @@ final class IndexBuildReports implements BuildListener {
     }
 
     private static IndexBuildProgress progress(BuildStatus status) {
-        BuildStatus.Pace pace = status.pace();
+        BuildStatus.Metrics pace = status.metrics();
         return new IndexBuildProgress(
                 status.table().schema(),
                 status.table().name(),
@@ -84,8 +84,8 @@ final class IndexBuildReports implements BuildListener {
                 pace.rowsTotal(),
                 pace.rowsPerSecond(),
                 pace.estimatedEnd(),
-                status.waitsFor() == null ? null : words(status.waitsFor()),
-                status.waitsOn());
+                status.waitReason() == null ? null : words(status.waitReason()),
+                status.blockers());
     }
 
     private static String words(Enum<?> value) {

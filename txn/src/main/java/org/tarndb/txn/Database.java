@@ -122,7 +122,7 @@ public final class Database implements AutoCloseable {
                 new Publications(name, env, this::confirmedVersion, Snapshots::provider, this::publishRequest);
         this.pipeline = new CommitPipeline(start.origin, journal, quorumOptions, confirmed -> {
             history.confirmed(confirmed);
-            running.confirmed(confirmed);
+            running.onConfirmed(confirmed);
             publications.confirmed(confirmed);
         });
         this.confirmedView = VersionReadView.of(version);

@@ -27,7 +27,7 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.IndexBuild;
-import org.tarndb.txn.indexbuild.TestBuild;
+import org.tarndb.txn.indexbuild.ManualBuild;
 
 /** Tests {@code ALTER TABLE} with concurrent writers, readers and index builds. */
 class AlterTableTest {
@@ -274,7 +274,7 @@ class AlterTableTest {
         db.load(1, 10, 2, 20, 3, 30, 4, 40, 5, 50, 6, 60);
         TableDef old = db.table();
         IndexBuild build = db.startBuild("I", true);
-        TestBuild steps = new TestBuild(
+        ManualBuild steps = new ManualBuild(
                 db.database.pipeline(),
                 new TableName("PUBLIC", "I"),
                 BuildOptions.DEFAULT.withStepRows(2),
@@ -299,11 +299,11 @@ class AlterTableTest {
             commitAlteration(ADD_C);
         }
         commit(writer);
-        for (int i = 0; i < 20 && steps.step() != TestBuild.Outcome.COMPLETE; i++) {
+        for (int i = 0; i < 20 && steps.step() != ManualBuild.Outcome.COMPLETE; i++) {
             db.scheduler.runUntilIdle();
             db.checkInvariants();
         }
-        db.run("activate", steps::publish);
+        db.run("activate", steps::activate);
         assertFalse(build.index().isPublic());
         assertTrue(db.entries("I").contains("(70, 7)"));
         TableDef table = db.table();

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.tarndb.txn.Schedule.Writer;
+import org.tarndb.txn.BuildFixture.Writer;
 
 /**
  * Interleaves one writer (statement, prepare, outcome) with a build (registration, one step per row, activation) for
@@ -73,7 +73,7 @@ class BuildInterleavingsTest {
     private static void run(Kind kind, boolean unique, int position, List<Boolean> turns, boolean confirmed) {
         String name = kind + (unique ? ", unique" : "") + ", position " + position + ", turns of the writer " + turns
                 + (confirmed ? ", confirmed" : ", log error");
-        try (Schedule s = new Schedule(ROWS)) {
+        try (BuildFixture s = new BuildFixture(ROWS)) {
             Writer writer = s.writer();
             int writerEvents = 0;
             int buildEvents = 0;
@@ -84,7 +84,7 @@ class BuildInterleavingsTest {
                     buildEvent(s, buildEvents++, unique);
                 }
             }
-            s.finishDone();
+            s.finishSuccessfully();
             s.assertRows(confirmed ? after(kind, position) : before());
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(name + ": " + e.getMessage(), e);
@@ -99,7 +99,7 @@ class BuildInterleavingsTest {
                 if (confirmed) {
                     writer.confirm();
                 } else {
-                    writer.logError();
+                    writer.failJournalWrite();
                 }
             }
         }
@@ -117,13 +117,13 @@ class BuildInterleavingsTest {
         }
     }
 
-    private static void buildEvent(Schedule s, int number, boolean unique) {
+    private static void buildEvent(BuildFixture s, int number, boolean unique) {
         if (number == 0) {
             s.start(unique);
         } else if (number < BUILD_EVENTS - 1) {
             s.step();
         } else {
-            s.publish();
+            s.activate();
         }
     }
 

@@ -91,7 +91,7 @@ class BuildKeysTest {
         undone.failure(TarnException.class);
         assertEquals(
                 BuildPhase.DONE, build.status().phase(), () -> build.status().toString());
-        db.checkNothingHeld();
+        db.checkNoLeaks();
         db.close();
     }
 
@@ -121,7 +121,7 @@ class BuildKeysTest {
         assertEquals(BuildPhase.DONE, second.status().phase());
         assertEquals(BuildPhase.CANCELED, failing.status().phase());
         assertTrue(db.indexExists("I") && db.indexExists("J") && !db.indexExists("K"));
-        db.checkNothingHeld();
+        db.checkNoLeaks();
         db.close();
     }
 
@@ -148,7 +148,7 @@ class BuildKeysTest {
         acknowledge();
         assertEquals(BuildPhase.DONE, build[0].status().phase());
         assertEquals(7, db.database.confirmed().table(table).count());
-        db.checkNothingHeld();
+        db.checkNoLeaks();
         db.close();
     }
 

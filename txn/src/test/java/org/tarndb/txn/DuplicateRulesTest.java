@@ -2,9 +2,9 @@ package org.tarndb.txn;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.tarndb.txn.indexbuild.TestBuild.Outcome.DUPLICATE;
-import static org.tarndb.txn.indexbuild.TestBuild.Outcome.PREPARED;
-import static org.tarndb.txn.indexbuild.TestBuild.Outcome.WAIT;
+import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.DUPLICATE;
+import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.PREPARED;
+import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.WAIT;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
-import org.tarndb.txn.Schedule.Writer;
+import org.tarndb.txn.BuildFixture.Writer;
 import org.tarndb.txn.indexbuild.BuildOptions;
 
 /**
@@ -22,88 +22,88 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 class DuplicateRulesTest {
     @Test
     void d1RejectsKeyOfIndexedRow() {
-        try (Schedule s = new Schedule(1, 1, 2, 2, 3, 3)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 2, 2, 3, 3)) {
             s.start(true);
-            s.stepOver(1);
+            s.runSteps(1);
             Writer w = s.writer();
-            w.refused(ErrorCode.UNIQUE_VIOLATION, () -> s.db.insert(w.transaction, 9, 1L));
-            w.refused(ErrorCode.UNIQUE_VIOLATION, () -> s.db.update(w.transaction, 3, 1L));
+            w.assertFails(ErrorCode.UNIQUE_VIOLATION, () -> s.db.insert(w.transaction, 9, 1L));
+            w.assertFails(ErrorCode.UNIQUE_VIOLATION, () -> s.db.update(w.transaction, 3, 1L));
             w.insert(9, 9L).prepare().confirm();
-            s.finishDone();
+            s.finishSuccessfully();
         }
     }
 
     @Test
     void d1RejectsWriteFromBeforeRegistrationAtPrepare() {
-        try (Schedule s = new Schedule(1, 1, 2, 2)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
             Writer w = s.writer().insert(9, 1L);
             s.start(true);
-            s.stepOver(1);
-            w.prepareRefused(ErrorCode.UNIQUE_VIOLATION);
-            s.finishDone();
+            s.runSteps(1);
+            w.assertPrepareFails(ErrorCode.UNIQUE_VIOLATION);
+            s.finishSuccessfully();
             s.assertRows(1, 1, 2, 2);
         }
     }
 
     @Test
     void d2ConfirmedDuplicateFailsBuild() {
-        try (Schedule s = new Schedule(1, 1, 2, 2)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
             s.start(true);
             s.writer().insert(9, 2L).prepare().confirm();
-            s.finishFailed(2);
+            s.finishWithDuplicate(2);
             s.assertRows(1, 1, 2, 2, 9, 2);
         }
     }
 
     @Test
     void d2DuplicateDeletedInTimeIsIgnored() {
-        try (Schedule s = new Schedule(1, 1, 2, 2)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
             s.start(true);
             s.writer().insert(9, 2L).prepare().confirm();
-            s.stepOver(2);
+            s.runSteps(2);
             s.writer().delete(9).prepare().confirm();
-            s.finishDone();
+            s.finishSuccessfully();
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void d2BuildWaitsForPreparedDuplicate(boolean confirmed) {
-        try (Schedule s = new Schedule(1, 1, 2, 2)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
             s.start(true);
             Writer w = s.writer().insert(0, 2L).prepare();
-            s.stepOver(2);
+            s.runSteps(2);
             s.step(WAIT);
             if (confirmed) {
                 w.confirm();
                 s.step(DUPLICATE);
-                s.finishFailed(2);
+                s.finishWithDuplicate(2);
             } else {
-                w.logError();
-                s.finishDone();
+                w.failJournalWrite();
+                s.finishSuccessfully();
             }
         }
     }
 
     @Test
     void d2RejectsInProgressDuplicateAtPrepare() {
-        try (Schedule s = new Schedule(1, 1, 2, 2)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
             s.start(true);
             Writer w = s.writer().insert(9, 2L);
-            s.stepOver(2);
-            w.prepareRefused(ErrorCode.UNIQUE_VIOLATION);
-            s.finishDone();
+            s.runSteps(2);
+            w.assertPrepareFails(ErrorCode.UNIQUE_VIOLATION);
+            s.finishSuccessfully();
         }
     }
 
     /** An in-progress transaction blocks neither the steps nor the activation. */
     @Test
     void d2RejectsInProgressDuplicateAfterActivation() {
-        try (Schedule s = new Schedule(1, 1, 2, 2)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
             s.start(true);
             Writer w = s.writer().insert(9, 2L);
-            s.finishDone();
-            w.prepareRefused(ErrorCode.UNIQUE_VIOLATION);
+            s.finishSuccessfully();
+            w.assertPrepareFails(ErrorCode.UNIQUE_VIOLATION);
         }
     }
 
@@ -111,12 +111,12 @@ class DuplicateRulesTest {
     @ValueSource(booleans = {false, true})
     void d3WaitsForTransactionInsertingKey(boolean committed) {
         for (int steps = 0; steps <= 2; steps++) {
-            try (Schedule s = new Schedule(1, 1, 2, 2)) {
+            try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
                 s.start(true);
-                s.stepOver(steps);
+                s.runSteps(steps);
                 Writer holder = s.writer().insert(8, 8L);
                 Writer w = s.writer();
-                Call<?> call = w.begin(() -> s.db.insert(w.transaction, 9, 8L));
+                Call<?> call = w.submit(() -> s.db.insert(w.transaction, 9, 8L));
                 assertTrue(call.isBlocked());
                 if (committed) {
                     holder.prepare();
@@ -133,7 +133,7 @@ class DuplicateRulesTest {
                     call.result();
                     w.prepare().confirm();
                 }
-                s.finishDone();
+                s.finishSuccessfully();
             }
         }
     }
@@ -142,16 +142,16 @@ class DuplicateRulesTest {
     @ValueSource(booleans = {false, true})
     void d3WaitsForTransactionFreeingKey(boolean committed) {
         for (int steps = 1; steps <= 3; steps++) {
-            try (Schedule s = new Schedule(1, 1, 2, 2)) {
+            try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
                 s.start(true);
                 if (steps <= 2) {
-                    s.stepOver(steps);
+                    s.runSteps(steps);
                 } else {
-                    s.finishDone();
+                    s.finishSuccessfully();
                 }
                 Writer owner = s.writer().update(1, 10L);
                 Writer w = s.writer();
-                Call<?> call = w.begin(() -> s.db.insert(w.transaction, 9, 1L));
+                Call<?> call = w.submit(() -> s.db.insert(w.transaction, 9, 1L));
                 assertTrue(call.isBlocked());
                 if (committed) {
                     owner.prepare();
@@ -167,7 +167,7 @@ class DuplicateRulesTest {
                             call.failure(TarnException.class).code());
                     w.rollback();
                 }
-                s.finishDone();
+                s.finishSuccessfully();
             }
         }
     }
@@ -176,14 +176,14 @@ class DuplicateRulesTest {
     @ValueSource(booleans = {false, true})
     void d4WaitsForPreparedRowWithKey(boolean confirmed) {
         for (int steps = 0; steps <= 3; steps++) {
-            try (Schedule s = new Schedule(1, 1, 3, 3)) {
+            try (BuildFixture s = new BuildFixture(1, 1, 3, 3)) {
                 s.start(true);
                 Writer holder = s.writer().update(3, 8L).prepare();
                 for (int i = 0; i < steps && i < 2; i++) {
                     s.step(PREPARED);
                 }
                 Writer w = s.writer();
-                Call<?> call = w.begin(() -> s.db.insert(w.transaction, 2, 8L));
+                Call<?> call = w.submit(() -> s.db.insert(w.transaction, 2, 8L));
                 assertTrue(call.isBlocked());
                 if (confirmed) {
                     holder.confirm();
@@ -191,13 +191,13 @@ class DuplicateRulesTest {
                             ErrorCode.UNIQUE_VIOLATION,
                             call.failure(TarnException.class).code());
                     w.rollback();
-                    s.finishDone();
+                    s.finishSuccessfully();
                 } else {
-                    holder.logError();
+                    holder.failJournalWrite();
                     call.result();
                     // The writer has read the row that was rolled back.
-                    w.prepareRefused(ErrorCode.DEPENDENCY_ROLLED_BACK);
-                    s.finishDone();
+                    w.assertPrepareFails(ErrorCode.DEPENDENCY_ROLLED_BACK);
+                    s.finishSuccessfully();
                 }
             }
         }
@@ -205,23 +205,23 @@ class DuplicateRulesTest {
 
     @Test
     void d4AcceptsKeyFreedByLaterPreparedUpdate() {
-        try (Schedule s = new Schedule(1, 1, 3, 3)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 3, 3)) {
             s.start(true);
             s.writer().update(3, 8L).prepare();
             s.writer().update(3, 9L).prepare();
             s.writer().insert(2, 8L).prepare().confirm();
-            s.finishDone();
+            s.finishSuccessfully();
             s.assertRows(1, 1, 2, 8, 3, 9);
         }
     }
 
     @Test
     void d4AcceptsKeyFreedByOwnUpdateOfPreparedRow() {
-        try (Schedule s = new Schedule(1, 1, 3, 3)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 3, 3)) {
             s.start(true);
             s.writer().update(3, 8L).prepare();
             s.writer().update(3, 9L).insert(2, 8L).prepare().confirm();
-            s.finishDone();
+            s.finishSuccessfully();
             s.assertRows(1, 1, 2, 8, 3, 9);
         }
     }
@@ -230,20 +230,20 @@ class DuplicateRulesTest {
     @ValueSource(booleans = {false, true})
     void d5WriterSharesOutcomeOfTransactionThatFreedKey(boolean confirmed) {
         for (int steps = 0; steps <= 2; steps++) {
-            try (Schedule s = new Schedule(1, 1, 2, 2)) {
+            try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
                 s.start(true);
-                s.stepOver(steps);
+                s.runSteps(steps);
                 Writer t = s.writer().update(2, 20L).prepare();
                 Writer w = s.writer().insert(0, 2L).prepare();
                 if (confirmed) {
                     t.confirm();
                     w.confirm();
-                    s.finishDone();
+                    s.finishSuccessfully();
                     s.assertRows(0, 2, 1, 1, 2, 20);
                 } else {
-                    t.logError();
+                    t.failJournalWrite();
                     w.assertRolledBack();
-                    s.finishDone();
+                    s.finishSuccessfully();
                     s.assertRows(1, 1, 2, 2);
                 }
             }
@@ -253,16 +253,16 @@ class DuplicateRulesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void d6BuildDependsOnPreparedRepair(boolean confirmed) {
-        try (Schedule s = new Schedule(1, 7, 2, 7, 3, 3)) {
+        try (BuildFixture s = new BuildFixture(1, 7, 2, 7, 3, 3)) {
             s.start(true);
             Writer t = s.writer().update(1, 1L).prepare();
-            s.stepOver(3);
+            s.runSteps(3);
             if (confirmed) {
                 t.confirm();
-                s.finishDone();
+                s.finishSuccessfully();
             } else {
-                t.logError();
-                s.finishFailed(7);
+                t.failJournalWrite();
+                s.finishWithDuplicate(7);
             }
         }
     }
@@ -270,15 +270,15 @@ class DuplicateRulesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void d7ExistingDuplicateFailsBuildUnlessRepaired(boolean changedInTime) {
-        try (Schedule s = new Schedule(1, 7, 2, 2, 3, 7)) {
+        try (BuildFixture s = new BuildFixture(1, 7, 2, 2, 3, 7)) {
             s.start(true);
-            s.stepOver(2);
+            s.runSteps(2);
             if (changedInTime) {
                 s.writer().update(3, 8L).prepare().confirm();
-                s.finishDone();
+                s.finishSuccessfully();
             } else {
                 s.step(DUPLICATE);
-                s.finishFailed(7);
+                s.finishWithDuplicate(7);
             }
         }
     }
@@ -287,17 +287,17 @@ class DuplicateRulesTest {
     @ValueSource(ints = {0, 1, 2, 3})
     void d9AllowsMovingKeyBetweenRows(int steps) {
         for (boolean confirmed : new boolean[] {true, false}) {
-            try (Schedule s = new Schedule(1, 1, 2, 2, 3, 3)) {
+            try (BuildFixture s = new BuildFixture(1, 1, 2, 2, 3, 3)) {
                 s.start(true);
-                s.stepOver(steps);
+                s.runSteps(steps);
                 Writer t = s.writer().update(2, 20L).update(1, 2L).update(3, 1L).prepare();
                 if (confirmed) {
                     t.confirm();
-                    s.finishDone();
+                    s.finishSuccessfully();
                     s.assertRows(1, 2, 2, 20, 3, 1);
                 } else {
-                    t.logError();
-                    s.finishDone();
+                    t.failJournalWrite();
+                    s.finishSuccessfully();
                     s.assertRows(1, 1, 2, 2, 3, 3);
                 }
             }
@@ -307,38 +307,38 @@ class DuplicateRulesTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void d10AllowsRewritingRowWithSameKey(int steps) {
-        try (Schedule s = new Schedule(1, 1, 2, 2)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
             s.start(true);
-            s.stepOver(steps);
+            s.runSteps(steps);
             s.writer().update(1, 1L).prepare();
             s.writer().delete(2).insert(2, 2L).prepare();
             s.writer().update(2, 2L).prepare();
-            s.finishDone();
+            s.finishSuccessfully();
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
     void d11NullIsNeverADuplicate(int steps) {
-        try (Schedule s = new Schedule()) {
+        try (BuildFixture s = new BuildFixture()) {
             Writer load = s.writer();
             load.insert(1, null).insert(2, 2L).insert(3, null).prepare().confirm();
             s.start(true);
-            s.stepOver(steps);
+            s.runSteps(steps);
             s.writer().insert(0, null).update(2, null).prepare();
             Writer t = s.writer().insert(9, null).prepare();
             t.confirm();
-            s.finishDone();
+            s.finishSuccessfully();
         }
     }
 
     @Test
     void d11AllowsSeveralNullsInOneStep() {
-        try (Schedule s = new Schedule(BuildOptions.DEFAULT)) {
+        try (BuildFixture s = new BuildFixture(BuildOptions.DEFAULT)) {
             s.writer().insert(1, null).insert(2, 2L).insert(3, null).prepare().confirm();
             s.start(true);
             s.step(PREPARED);
-            s.finishDone();
+            s.finishSuccessfully();
         }
     }
 }

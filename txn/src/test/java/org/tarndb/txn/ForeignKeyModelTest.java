@@ -44,21 +44,21 @@ class ForeignKeyModelTest {
             ReferentialAction.CASCADE,
             ReferentialAction.SET_NULL
         };
-        Family.Key key = new Family.Key(
+        ForeignKeyFixture.KeyOptions key = new ForeignKeyFixture.KeyOptions(
                 random.nextBoolean(), actions[random.nextInt(4)], actions[random.nextInt(4)], random.nextInt(3) == 0);
-        try (Family family = new Family(key)) {
+        try (ForeignKeyFixture family = new ForeignKeyFixture(key)) {
             new Run(family, random, "seed " + seed + ", " + key).run();
         }
     }
 
     private static final class Run {
-        private final Family family;
+        private final ForeignKeyFixture family;
         private final Random random;
         private final String context;
         private final List<Session> sessions = new ArrayList<>();
         private int committed;
 
-        Run(Family family, Random random, String context) {
+        Run(ForeignKeyFixture family, Random random, String context) {
             this.family = family;
             this.random = random;
             this.context = context;
@@ -75,7 +75,7 @@ class ForeignKeyModelTest {
             }
             finish();
             assertTrue(committed > 0, context + ": nothing was committed");
-            family.db.checkNothingHeld();
+            family.db.checkNoLeaks();
         }
 
         private void step() {
@@ -138,9 +138,9 @@ class ForeignKeyModelTest {
                 return switch (random.nextInt(7)) {
                     case 0, 1 -> () -> family.insertParent(running, id);
                     case 2 -> () -> family.deleteParent(running, id);
-                    case 3 -> () -> family.moveParent(running, id, other);
+                    case 3 -> () -> family.updateParentKey(running, id, other);
                     case 4 -> () -> family.insertChild(running, id, parent);
-                    case 5 -> () -> family.moveChild(running, id, parent);
+                    case 5 -> () -> family.reparentChild(running, id, parent);
                     default -> () -> family.deleteChild(running, id);
                 };
             }

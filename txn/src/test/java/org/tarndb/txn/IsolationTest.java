@@ -31,7 +31,7 @@ class IsolationTest {
     void close() {
         acknowledge();
         db.checkInvariants();
-        db.checkNothingHeld();
+        db.checkNoLeaks();
         db.close();
     }
 
@@ -53,7 +53,7 @@ class IsolationTest {
 
     private Map<Long, Object> visibleRows(ReadView view) {
         Map<Long, Object> rows = new java.util.TreeMap<>();
-        Schedule.scan(view.table(db.table()), null).forEach(row -> rows.put((Long) row.get(0), row.get(1)));
+        BuildFixture.scan(view.table(db.table()), null).forEach(row -> rows.put((Long) row.get(0), row.get(1)));
         return rows;
     }
 
@@ -158,7 +158,7 @@ class IsolationTest {
         }
         calls.forEach(Call::result);
         assertEquals(Map.of(1L, 30L), hot.rows());
-        hot.checkNothingHeld();
+        hot.checkNoLeaks();
         hot.close();
     }
 

@@ -32,7 +32,7 @@ class LimboCrashTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     /** A quorum that acknowledges each record immediately while it is available. */
-    private static final class WillingQuorum implements Quorum {
+    private static final class ImmediateQuorum implements Quorum {
         private boolean available = true;
         private Listener listener = csn -> {};
 
@@ -53,22 +53,22 @@ class LimboCrashTest {
     }
 
     /** A workload transaction, which inserts the row with the given key. */
-    private record Written(long key, TransactionId id, Call<?> commit) {
+    private record CommitAttempt(long key, TransactionId id, Call<?> commit) {
         @Nullable
         ErrorCode failure() {
             return commit.isDone() && commit.failure() instanceof TarnException e ? e.code() : null;
         }
 
-        boolean returned() {
+        boolean succeeded() {
             return commit.isDone() && commit.failure() == null;
         }
     }
 
     /** One lifetime of the database, from opening to power failure or shutdown. */
     private static final class Run {
-        final WillingQuorum quorum = new WillingQuorum();
+        final ImmediateQuorum quorum = new ImmediateQuorum();
         final TestDatabase db;
-        final List<Written> written = new ArrayList<>();
+        final List<CommitAttempt> written = new ArrayList<>();
 
         Run(SimulatedFileSystem files) {
             db = TestDatabase.onFiles(
@@ -86,7 +86,7 @@ class LimboCrashTest {
                 db.insert(transaction, key, key);
                 transaction.commit();
             });
-            written.add(new Written(key, transaction.id(), commit));
+            written.add(new CommitAttempt(key, transaction.id(), commit));
         }
 
         void commit(long key, boolean synchronous) {
@@ -103,7 +103,7 @@ class LimboCrashTest {
 
         /** Marks commit failures as observed and stops the scheduler. The outcomes are verified after the restart. */
         void end() {
-            written.forEach(Written::failure);
+            written.forEach(CommitAttempt::failure);
             db.close();
         }
 
@@ -147,8 +147,8 @@ class LimboCrashTest {
         assertEquals(
                 List.of(1L, 2L, 3L, 4L, 7L, 8L),
                 complete.written.stream()
-                        .filter(Written::returned)
-                        .map(Written::key)
+                        .filter(CommitAttempt::succeeded)
+                        .map(CommitAttempt::key)
                         .toList());
         complete.end();
         Set<TransactionId> usedIds = new HashSet<>();
@@ -167,7 +167,7 @@ class LimboCrashTest {
 
     private static void crash(SimulatedFileSystem files, long cut, long seed, Set<TransactionId> usedIds) {
         files.cutPowerAt(cut);
-        List<Written> written = List.of();
+        List<CommitAttempt> written = List.of();
         try {
             Run run = new Run(files);
             run.workload();
@@ -184,26 +184,26 @@ class LimboCrashTest {
         second.commit(100, true);
         second.perform(second.db.database::checkpoint);
         assertTrue(
-                second.written.get(0).returned(),
+                second.written.get(0).succeeded(),
                 () -> "" + second.written.get(0).commit.failure());
         rows.put(100L, 100L);
         second.end();
-        List<Written> all = new ArrayList<>(written);
+        List<CommitAttempt> all = new ArrayList<>(written);
         all.addAll(second.written);
         second.written.forEach(attempt -> assertTrue(usedIds.add(attempt.id), () -> attempt.id + " was reused"));
         assertEquals(rows, check(crashImage.crash(seed), all, usedIds));
     }
 
     private static Map<Long, Object> check(
-            SimulatedFileSystem crashImage, List<Written> written, Set<TransactionId> usedIds) {
+            SimulatedFileSystem crashImage, List<CommitAttempt> written, Set<TransactionId> usedIds) {
         Run run = new Run(crashImage);
         run.db.checkInvariants();
         Map<Long, Object> rows = new TreeMap<>(run.db.rows());
-        for (Written attempt : written) {
+        for (CommitAttempt attempt : written) {
             boolean present = rows.containsKey(attempt.key);
             TransactionStatus status = run.db.database.status(attempt.id);
             assertEquals(present ? TransactionStatus.COMMITTED : TransactionStatus.ROLLED_BACK, status, "" + attempt);
-            if (attempt.returned()) {
+            if (attempt.succeeded()) {
                 assertTrue(present, () -> attempt + " succeeded but was lost");
             }
             if (attempt.failure() == ErrorCode.COMMIT_ROLLED_BACK) {

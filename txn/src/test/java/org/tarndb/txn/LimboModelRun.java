@@ -32,7 +32,7 @@ final class LimboModelRun {
     private static final int EVENTS = 14;
     private static final long TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
 
-    private enum Fate {
+    private enum Outcome {
         OPEN,
         CONFIRMED,
         ROLLED_BACK,
@@ -40,7 +40,7 @@ final class LimboModelRun {
     }
 
     /** The model's view of a commit. */
-    private static final class Modelled {
+    private static final class ModelCommit {
         final long key;
         final boolean synchronous;
         final TransactionId id;
@@ -50,9 +50,9 @@ final class LimboModelRun {
         /** The CSN of the quorum decision record, or 0 if there is none. */
         long decisionCsn;
 
-        Fate fate = Fate.OPEN;
+        Outcome fate = Outcome.OPEN;
 
-        Modelled(long key, boolean synchronous, TransactionId id, Call<?> call, long csn, long preparedNanos) {
+        ModelCommit(long key, boolean synchronous, TransactionId id, Call<?> call, long csn, long preparedNanos) {
             this.key = key;
             this.synchronous = synchronous;
             this.id = id;
@@ -65,7 +65,7 @@ final class LimboModelRun {
     private final Random random;
     private final LocalQuorum quorum = new LocalQuorum(3, 2);
     private final TestDatabase db;
-    private final List<Modelled> commits = new ArrayList<>();
+    private final List<ModelCommit> commits = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
     /** The CSN of the newest durable journal record. */
     private long durableCsn;
@@ -123,7 +123,7 @@ final class LimboModelRun {
             return;
         }
         List<Long> pending = db.journal.pendingCsns();
-        commits.add(new Modelled(
+        commits.add(new ModelCommit(
                 key, synchronous, transaction.id(), call, pending.get(pending.size() - 1), db.scheduler.nanoTime()));
     }
 
@@ -155,8 +155,8 @@ final class LimboModelRun {
     private void decide(List<Long> before) {
         List<Long> after = new ArrayList<>(db.journal.pendingCsns());
         after.removeAll(before);
-        List<Modelled> decided = commits.stream()
-                .filter(commit -> commit.fate == Fate.OPEN
+        List<ModelCommit> decided = commits.stream()
+                .filter(commit -> commit.fate == Outcome.OPEN
                         && commit.synchronous
                         && commit.decisionCsn == 0
                         && commit.csn <= reachedCsn)
@@ -177,17 +177,17 @@ final class LimboModelRun {
         db.scheduler.runUntilIdle();
         long now = db.scheduler.nanoTime();
         commits.stream()
-                .filter(commit -> commit.fate == Fate.OPEN
+                .filter(commit -> commit.fate == Outcome.OPEN
                         && commit.synchronous
                         && commit.decisionCsn == 0
                         && now - commit.preparedNanos >= TIMEOUT_NANOS)
                 .findFirst()
-                .ifPresent(first -> cutFrom(first.csn, Fate.ROLLED_BACK));
+                .ifPresent(first -> cutFrom(first.csn, Outcome.ROLLED_BACK));
     }
 
-    private void cutFrom(long csn, Fate fate) {
+    private void cutFrom(long csn, Outcome fate) {
         commits.stream()
-                .filter(commit -> commit.fate == Fate.OPEN && commit.csn >= csn)
+                .filter(commit -> commit.fate == Outcome.OPEN && commit.csn >= csn)
                 .forEach(commit -> commit.fate = fate);
     }
 
@@ -201,19 +201,19 @@ final class LimboModelRun {
         boolean unknown = permanent && random.nextBoolean();
         events.add((permanent ? unknown ? "unknown from " : "failed from " : "journal rejects from ") + from);
         long firstUndecided = commits.stream()
-                .filter(commit -> commit.fate == Fate.OPEN && commit.synchronous && commit.decisionCsn == 0)
+                .filter(commit -> commit.fate == Outcome.OPEN && commit.synchronous && commit.decisionCsn == 0)
                 .mapToLong(commit -> commit.csn)
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
-        cutFrom(firstUndecided, permanent ? Fate.ROLLED_BACK : Fate.OPEN);
-        cutFrom(from, unknown ? Fate.UNKNOWN : Fate.ROLLED_BACK);
+        cutFrom(firstUndecided, permanent ? Outcome.ROLLED_BACK : Outcome.OPEN);
+        cutFrom(from, unknown ? Outcome.UNKNOWN : Outcome.ROLLED_BACK);
         long firstUnsettled = commits.stream()
-                .filter(commit -> commit.fate == Fate.OPEN && commit.synchronous && commit.decisionCsn >= from)
+                .filter(commit -> commit.fate == Outcome.OPEN && commit.synchronous && commit.decisionCsn >= from)
                 .mapToLong(commit -> commit.csn)
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
         if (permanent) {
-            cutFrom(firstUnsettled, unknown ? Fate.UNKNOWN : Fate.ROLLED_BACK);
+            cutFrom(firstUnsettled, unknown ? Outcome.UNKNOWN : Outcome.ROLLED_BACK);
         }
         commits.forEach(commit -> commit.decisionCsn = commit.decisionCsn >= from ? 0 : commit.decisionCsn);
         List<Long> kept = pending.stream().filter(csn -> csn < from).toList();
@@ -231,13 +231,13 @@ final class LimboModelRun {
 
     /** Confirms, in order, the commits whose record and any required decision are durable. */
     private void confirm() {
-        for (Modelled commit : commits) {
-            if (commit.fate == Fate.OPEN) {
+        for (ModelCommit commit : commits) {
+            if (commit.fate == Outcome.OPEN) {
                 boolean decided = commit.decisionCsn != 0 && commit.decisionCsn <= durableCsn;
                 if (commit.csn > durableCsn || (commit.synchronous && !decided)) {
                     return;
                 }
-                commit.fate = Fate.CONFIRMED;
+                commit.fate = Outcome.CONFIRMED;
             }
         }
     }
@@ -246,17 +246,17 @@ final class LimboModelRun {
         db.scheduler.runUntilIdle();
         db.checkInvariants();
         Map<Long, Object> rows = new TreeMap<>();
-        for (Modelled commit : commits) {
+        for (ModelCommit commit : commits) {
             assertEquals(outcome(commit.fate), outcome(commit.call), "commit " + commit.key);
             assertEquals(status(commit.fate), db.database.status(commit.id), "status of " + commit.key);
-            if (commit.fate == Fate.CONFIRMED) {
+            if (commit.fate == Outcome.CONFIRMED) {
                 rows.put(commit.key, commit.key);
             }
         }
         assertEquals(rows, db.rows(), "confirmed rows");
         assertEquals(
                 commits.stream()
-                        .filter(commit -> commit.fate == Fate.OPEN)
+                        .filter(commit -> commit.fate == Outcome.OPEN)
                         .map(commit -> commit.csn)
                         .toList(),
                 db.database.limbo().stream().map(LimboEntry::csn).toList(),
@@ -268,14 +268,14 @@ final class LimboModelRun {
     private void checkRecovered(Map<Long, Object> rows) {
         Origin recovered = Replays.replay(db.journal.durableRecords());
         assertEquals(rows, db.rows(recovered.version()), "recovered rows");
-        for (Modelled commit : commits) {
+        for (ModelCommit commit : commits) {
             TransactionStatus expected =
-                    commit.fate == Fate.CONFIRMED ? TransactionStatus.COMMITTED : TransactionStatus.ROLLED_BACK;
+                    commit.fate == Outcome.CONFIRMED ? TransactionStatus.COMMITTED : TransactionStatus.ROLLED_BACK;
             assertEquals(expected, recovered.outcomes().of(commit.id, 2, 0), "recovered status of " + commit.key);
         }
     }
 
-    private static @Nullable Object outcome(Fate fate) {
+    private static @Nullable Object outcome(Outcome fate) {
         return switch (fate) {
             case OPEN -> "open";
             case CONFIRMED -> "confirmed";
@@ -292,7 +292,7 @@ final class LimboModelRun {
         return failure instanceof TarnException e ? e.code() : failure == null ? "confirmed" : failure;
     }
 
-    private static TransactionStatus status(Fate fate) {
+    private static TransactionStatus status(Outcome fate) {
         return switch (fate) {
             case OPEN, UNKNOWN -> TransactionStatus.UNKNOWN;
             case CONFIRMED -> TransactionStatus.COMMITTED;

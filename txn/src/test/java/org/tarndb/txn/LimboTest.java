@@ -24,7 +24,7 @@ import org.tarndb.txn.commit.LimboEntry.Awaited;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.IndexBuild;
-import org.tarndb.txn.indexbuild.TestBuild;
+import org.tarndb.txn.indexbuild.ManualBuild;
 import org.tarndb.txn.quorum.LocalQuorum;
 import org.tarndb.txn.status.TransactionStatus;
 
@@ -338,8 +338,8 @@ class LimboTest {
 
     // Index builds
 
-    private TestBuild moves() {
-        return new TestBuild(db.database.pipeline(), Schedule.INDEX, ONE_ROW_STEPS, db.scheduler);
+    private ManualBuild moves() {
+        return new ManualBuild(db.database.pipeline(), BuildFixture.INDEX, ONE_ROW_STEPS, db.scheduler);
     }
 
     private Call<IndexBuild> register(boolean unique) {
@@ -398,12 +398,12 @@ class LimboTest {
         db.load(1, 1, 2, 2);
         Call<IndexBuild> build = register(true);
         flushJournal();
-        TestBuild moves = moves();
-        assertEquals(TestBuild.Outcome.PREPARED, moves.step());
+        ManualBuild moves = moves();
+        assertEquals(ManualBuild.Outcome.PREPARED, moves.step());
         Call<?> commit = insert(true, 3, 3);
         flushJournal();
-        assertEquals(TestBuild.Outcome.PREPARED, moves.step());
-        assertEquals(TestBuild.Outcome.PREPARED, moves.step());
+        assertEquals(ManualBuild.Outcome.PREPARED, moves.step());
+        assertEquals(ManualBuild.Outcome.PREPARED, moves.step());
         assertEquals(
                 List.of(false, true, true),
                 db.database.limbo().stream().map(LimboEntry::step).toList());
@@ -427,8 +427,8 @@ class LimboTest {
         db.load(1, 1, 2, 2, 3, 2);
         Call<IndexBuild> build = register(true);
         flushJournal();
-        TestBuild moves = moves();
-        assertEquals(TestBuild.Outcome.PREPARED, moves.step());
+        ManualBuild moves = moves();
+        assertEquals(ManualBuild.Outcome.PREPARED, moves.step());
         Transaction transaction = begin(true);
         call(() -> assertEquals(1, db.update(transaction, 3, 3L))).result();
         Call<?> commit = commit(transaction);
@@ -453,16 +453,16 @@ class LimboTest {
         db.load(1, 1, 2, 2);
         Call<IndexBuild> build = register(true);
         flushJournal();
-        TestBuild moves = moves();
-        assertEquals(TestBuild.Outcome.PREPARED, moves.step());
+        ManualBuild moves = moves();
+        assertEquals(ManualBuild.Outcome.PREPARED, moves.step());
         Call<?> commit = insert(true, 3, 2);
         flushJournal();
         assertTrue(commit.isBlocked());
-        TestBuild.Outcome outcome = moves.step();
-        if (outcome == TestBuild.Outcome.PREPARED) {
+        ManualBuild.Outcome outcome = moves.step();
+        if (outcome == ManualBuild.Outcome.PREPARED) {
             outcome = moves.step();
         }
-        assertEquals(TestBuild.Outcome.WAIT, outcome);
+        assertEquals(ManualBuild.Outcome.WAIT, outcome);
         decide(commit, confirmed);
         finish(build);
         return build.result().status().phase();

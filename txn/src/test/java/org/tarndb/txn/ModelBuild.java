@@ -14,13 +14,13 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.IndexBuild;
-import org.tarndb.txn.indexbuild.TestBuild;
+import org.tarndb.txn.indexbuild.ManualBuild;
 
 /** The index build of a {@link ModelRun}. It performs random build events and checks that any failure is justified. */
 final class ModelBuild {
     private final TestDatabase db;
     private final ModelVersions model;
-    private final TestBuild moves;
+    private final ManualBuild moves;
     private @Nullable Call<IndexBuild> start;
     private @Nullable IndexBuild build;
     private boolean canceled;
@@ -37,12 +37,12 @@ final class ModelBuild {
     ModelBuild(TestDatabase db, ModelVersions model, BuildOptions options) {
         this.db = db;
         this.model = model;
-        this.moves = new TestBuild(db.database.pipeline(), Schedule.INDEX, options, db.scheduler);
+        this.moves = new ManualBuild(db.database.pipeline(), BuildFixture.INDEX, options, db.scheduler);
     }
 
     /** Attaches to the build that recovery resumed, if any. */
-    void resumed() {
-        build = db.database.builds().find(Schedule.INDEX);
+    void attachResumedBuild() {
+        build = db.database.builds().find(BuildFixture.INDEX);
         unique = true;
     }
 
@@ -60,7 +60,7 @@ final class ModelBuild {
         if (choice < 9) {
             return "step " + attempt(moves::step, journalFailed);
         } else if (choice < 11) {
-            return "activate " + attempt(moves::publish, journalFailed);
+            return "activate " + attempt(moves::activate, journalFailed);
         } else if (choice < 16) {
             runThread();
             return "thread runs: " + (running == null ? "" : running.status().phase());
@@ -78,7 +78,7 @@ final class ModelBuild {
         return "";
     }
 
-    private static String attempt(Supplier<TestBuild.Outcome> attempt, boolean journalFailed) {
+    private static String attempt(Supplier<ManualBuild.Outcome> attempt, boolean journalFailed) {
         try {
             return attempt.get().toString();
         } catch (TarnException e) {
@@ -103,7 +103,7 @@ final class ModelBuild {
                 .actor("CREATE INDEX " + ++starts)
                 .call(() -> db.database
                         .builds()
-                        .start(db.table(), TestDatabase.indexOnB(Schedule.INDEX.name(), uniqueIndex)));
+                        .start(db.table(), TestDatabase.indexOnB(BuildFixture.INDEX.name(), uniqueIndex)));
         return "start " + (uniqueIndex ? "unique" : "");
     }
 
@@ -130,7 +130,7 @@ final class ModelBuild {
 
     void check() {
         duplicateSeen |= ModelVersions.hasDuplicate(model.confirmed());
-        IndexDef index = db.database.pipeline().tip().catalog().index(Schedule.INDEX);
+        IndexDef index = db.database.pipeline().tip().catalog().index(BuildFixture.INDEX);
         publicSeen |= index != null && index.isPublic();
         Call<IndexBuild> starting = start;
         if (starting != null && starting.isDone()) {

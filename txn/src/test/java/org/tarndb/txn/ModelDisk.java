@@ -77,7 +77,7 @@ final class ModelDisk {
             assertTrue(allowed, () -> "the checkpoint failed: " + e);
         } else {
             request.result();
-            model.promise(checkpointCsn);
+            model.markDurable(checkpointCsn);
         }
     }
 

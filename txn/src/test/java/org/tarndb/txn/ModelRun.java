@@ -142,7 +142,7 @@ final class ModelRun {
             log("build: " + build.event(random, journalFailed));
         } else if (choice < 91) {
             log("time passes");
-            transactions.forEach(ModelTransaction::noteTime);
+            transactions.forEach(ModelTransaction::onLockTimeoutElapsed);
             db.scheduler.advance(LOCK_TIMEOUT.toNanos() + 1);
         } else if (choice < 93) {
             cancelEvent();
@@ -166,7 +166,7 @@ final class ModelRun {
             IsolationLevel isolation = LEVELS.get(random.nextInt(LEVELS.size()));
             Durability durability = DURABILITIES.get(random.nextInt(DURABILITIES.size()));
             ModelTransaction t = new ModelTransaction(db, model, db.scheduler.actor("T" + ++actors), isolation);
-            t.ask(durability, policy, hasQuorum && random.nextInt(3) == 0);
+            t.setCommitMode(durability, policy, hasQuorum && random.nextInt(3) == 0);
             transactions.add(t);
             log("T" + actors + " begins, " + isolation + ", durability " + durability);
             return;
@@ -276,7 +276,7 @@ final class ModelRun {
 
     private void cascade(long csn) {
         model.cutFrom(csn);
-        transactions.forEach(ModelTransaction::noteCascade);
+        transactions.forEach(ModelTransaction::onCascadingRollback);
     }
 
     private void fileEvent() {
@@ -328,7 +328,7 @@ final class ModelRun {
             confirm();
             List<Map<Long, Object>> unknownAfterCrash = model.possibleAfterCrash(quorum);
             List<Map<Long, Object>> unknownAfterKill = model.possibleAfterKill(quorum);
-            transactions.forEach(ModelTransaction::noteCascade);
+            transactions.forEach(ModelTransaction::onCascadingRollback);
             db.scheduler.runUntilIdle();
             boolean unknown = transactions.stream().anyMatch(t -> t.commitError() == ErrorCode.OUTCOME_UNKNOWN);
             model.cutFrom(Long.MIN_VALUE);
@@ -392,7 +392,7 @@ final class ModelRun {
         assertTrue(possible.contains(rows), () -> "recovered " + rows + ", expected one of " + possible);
         model.restartWith(db.database.confirmedVersion().csn(), rows);
         build = new ModelBuild(db, model, buildOptions);
-        build.resumed();
+        build.attachResumedBuild();
         disk = new ModelDisk(db, files, model);
     }
 
@@ -418,15 +418,15 @@ final class ModelRun {
         model.confirmUpTo(db.database.confirmedVersion().csn());
         disk.check();
         for (ModelTransaction t : transactions) {
-            if (t.isPromised()) {
-                model.promise(t.csn());
+            if (t.isDurable()) {
+                model.markDurable(t.csn());
             }
         }
     }
 
     private void cutWhatIsGone(boolean undecidable) {
         if (quorum.cutWhatIsGone(db, model, undecidable)) {
-            transactions.forEach(ModelTransaction::noteCascade);
+            transactions.forEach(ModelTransaction::onCascadingRollback);
         }
     }
 
@@ -435,7 +435,7 @@ final class ModelRun {
         confirm();
         cutWhatIsGone(journalFailed);
         for (ModelTransaction t : List.copyOf(transactions)) {
-            Boolean succeeded = t.fate();
+            Boolean succeeded = t.commitSucceeded();
             if (succeeded != null) {
                 boolean confirmed = model.limbo().stream().noneMatch(p -> p.csn() == t.csn())
                         && t.csn() <= db.database.confirmedVersion().csn();
@@ -452,7 +452,7 @@ final class ModelRun {
             assertEquals(model.at(version.csn()), db.rows(version), () -> "the rows of version " + version.csn());
         }
         transactions.forEach(ModelTransaction::checkView);
-        Schedule.checkIndexScans(db.database.confirmed());
+        BuildFixture.checkIndexScans(db.database.confirmed());
         build.check();
     }
 
@@ -483,7 +483,7 @@ final class ModelRun {
         }
         assertEquals(List.of(), transactions, "every transaction ends");
         assertTrue(build.isOver(), "the build ends");
-        db.checkNothingHeld();
+        db.checkNoLeaks();
         if (!journalFailed) {
             assertNull(db.database.refusal());
         }

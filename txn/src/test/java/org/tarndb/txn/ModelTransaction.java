@@ -30,7 +30,7 @@ import org.tarndb.txn.view.ReadView;
  */
 final class ModelTransaction {
     /** The rows that a query returned and the CSN of the version it read. */
-    private record Seen(long csn, Map<Long, Object> rows) {}
+    private record QueryResult(long csn, Map<Long, Object> rows) {}
 
     /** One row written by a statement. */
     private record Write(long a, Object b, Object before, boolean lockOnly) {
@@ -58,7 +58,7 @@ final class ModelTransaction {
 
     private Cancellation cancellation = new Cancellation();
     private @Nullable Call<?> statement;
-    private @Nullable Call<Seen> query;
+    private @Nullable Call<QueryResult> query;
     private List<Write> writes = List.of();
     private Set<Long> reads = Set.of();
     private @Nullable Call<?> commit;
@@ -85,15 +85,15 @@ final class ModelTransaction {
         this.snapshot = model.confirmed();
     }
 
-    void ask(Durability durability, SyncPolicy policy, boolean waitsForQuorum) {
+    void setCommitMode(Durability durability, SyncPolicy policy, boolean waitsForQuorum) {
         synchronous = waitsForQuorum;
         transaction.setCommitMode(new CommitMode(durability, waitsForQuorum));
         syncOnCommit = (durability == Durability.DEFAULT ? policy.durability() : durability) == Durability.SYNC;
     }
 
     /** Returns whether the commit succeeded with a guarantee to survive a power failure. */
-    boolean isPromised() {
-        return syncOnCommit && Boolean.TRUE.equals(fate());
+    boolean isDurable() {
+        return syncOnCommit && Boolean.TRUE.equals(commitSucceeded());
     }
 
     boolean isOver() {
@@ -118,12 +118,12 @@ final class ModelTransaction {
         return csn;
     }
 
-    void noteCascade() {
+    void onCascadingRollback() {
         cascadeSeen = true;
     }
 
     /** Records that the lock timeout has elapsed, so a blocked statement may fail. */
-    void noteTime() {
+    void onLockTimeoutElapsed() {
         timePassed |= isWaiting();
     }
 
@@ -150,15 +150,15 @@ final class ModelTransaction {
         ReadView view = transaction.view();
         Map<Long, Object> base = base(view);
         Map<Long, Object> seen = rows(view);
-        assertEquals(ModelVersions.with(base, changes), seen, actor + " sees its snapshot and its own changes");
-        Schedule.checkIndexScans(view);
+        assertEquals(ModelVersions.apply(base, changes), seen, actor + " sees its snapshot and its own changes");
+        BuildFixture.checkIndexScans(view);
     }
 
     private static Map<Long, Object> rows(ReadView view) {
         Map<Long, Object> rows = new TreeMap<>();
         TableDef table = view.catalog().table(TestDatabase.T);
         assertTrue(table != null);
-        Schedule.scan(view.table(table), null).forEach(row -> rows.put((Long) row.get(0), row.get(1)));
+        BuildFixture.scan(view.table(table), null).forEach(row -> rows.put((Long) row.get(0), row.get(1)));
         assertEquals(rows.size(), view.table(table).count());
         return rows;
     }
@@ -168,19 +168,19 @@ final class ModelTransaction {
         Cancellation token = begin();
         query = actor.call(() -> {
             ReadView view = transaction.queryView(token);
-            return new Seen(view.csn(), rows(view));
+            return new QueryResult(view.csn(), rows(view));
         });
     }
 
     /** Checks that the query returned only confirmed rows and the transaction's own changes. */
-    private void checkQueryResult(Seen seen) {
+    private void checkQueryResult(QueryResult seen) {
         assertTrue(
                 seen.csn <= db.database.confirmedVersion().csn(),
                 () -> actor + " returned rows of unconfirmed version " + seen.csn);
         Map<Long, Object> base =
                 transaction.isolation() == IsolationLevel.READ_COMMITTED ? model.confirmedAt(seen.csn) : snapshot;
         assertEquals(
-                ModelVersions.with(base, changes),
+                ModelVersions.apply(base, changes),
                 seen.rows,
                 actor + " must return confirmed rows and its own changes");
         requireUntouched(base);
@@ -277,7 +277,7 @@ final class ModelTransaction {
         }
 
         void dropIndex() {
-            scope.dropIndex(Schedule.INDEX);
+            scope.dropIndex(BuildFixture.INDEX);
             hasDdl = true;
         }
 
@@ -357,7 +357,7 @@ final class ModelTransaction {
                         () -> "nothing has changed since " + snapshot + ", but: " + e);
             case UNIQUE_VIOLATION ->
                 assertTrue(
-                        ModelVersions.hasDuplicate(ModelVersions.with(tip, changes)),
+                        ModelVersions.hasDuplicate(ModelVersions.apply(tip, changes)),
                         () -> "unique violation without a duplicate: " + e);
             case DEPENDENCY_ROLLED_BACK -> assertTrue(cascadeSeen, () -> "nothing was rolled back, but: " + e);
             case DATABASE_READ_ONLY, DATABASE_CLOSED, OUTCOME_UNKNOWN -> {}
@@ -380,7 +380,7 @@ final class ModelTransaction {
             }
             over = !transaction.isActive();
         }
-        Call<Seen> querying = query;
+        Call<QueryResult> querying = query;
         if (querying != null && querying.isDone()) {
             query = null;
             Throwable failure = querying.failure();
@@ -424,8 +424,8 @@ final class ModelTransaction {
             attempted.put(write.a, write.b);
         }
         for (Map<Long, Object> rows : List.of(model.tip(), model.confirmed())) {
-            Map<Long, Object> visible = ModelVersions.with(rows, changes);
-            Map<Long, Object> result = ModelVersions.with(rows, attempted);
+            Map<Long, Object> visible = ModelVersions.apply(rows, changes);
+            Map<Long, Object> result = ModelVersions.apply(rows, attempted);
             for (Write write : writes) {
                 duplicate |= write.before == ABSENT && visible.containsKey(write.a);
                 duplicate |= write.b != ABSENT && ModelVersions.holdsKey(result, write.a, write.b);
@@ -436,7 +436,7 @@ final class ModelTransaction {
 
     /** Returns true if the prepared commit succeeded, false if it failed, and null if there is no result yet. */
     @Nullable
-    Boolean fate() {
+    Boolean commitSucceeded() {
         Call<?> committing = commit;
         return committing == null || csn < 0 || !committing.isDone() ? null : committing.failure() == null;
     }

@@ -48,7 +48,7 @@ final class ModelVersions {
     }
 
     /** Returns a copy of {@code rows} with {@code changes} applied. */
-    static Map<Long, Object> with(Map<Long, Object> rows, Map<Long, Object> changes) {
+    static Map<Long, Object> apply(Map<Long, Object> rows, Map<Long, Object> changes) {
         Map<Long, Object> changed = new TreeMap<>(rows);
         changes.forEach((a, b) -> {
             if (b == ABSENT) {
@@ -61,7 +61,7 @@ final class ModelVersions {
     }
 
     void prepare(long csn, boolean synchronous, long nowNanos, Map<Long, Object> changes) {
-        limbo.add(new Prepared(csn, synchronous, nowNanos, with(tip(), changes)));
+        limbo.add(new Prepared(csn, synchronous, nowNanos, apply(tip(), changes)));
     }
 
     void confirmUpTo(long csn) {
@@ -78,7 +78,7 @@ final class ModelVersions {
     }
 
     /** Records that the commits up to {@code csn} must survive a power failure. */
-    void promise(long csn) {
+    void markDurable(long csn) {
         durableCsn = Math.max(durableCsn, csn);
     }
 

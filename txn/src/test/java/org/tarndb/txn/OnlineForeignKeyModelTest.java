@@ -61,23 +61,23 @@ class OnlineForeignKeyModelTest {
             ReferentialAction.CASCADE,
             ReferentialAction.SET_NULL
         };
-        Family.Key key = new Family.Key(
+        ForeignKeyFixture.KeyOptions key = new ForeignKeyFixture.KeyOptions(
                 random.nextBoolean(), actions[random.nextInt(5)], actions[random.nextInt(5)], random.nextInt(3) == 0);
-        try (KeyBuild build = new KeyBuild(key)) {
+        try (OnlineForeignKeyFixture build = new OnlineForeignKeyFixture(key)) {
             new Run(build, key, random, "seed " + seed + ", " + key).run();
         }
     }
 
     private static final class Run {
-        private final KeyBuild build;
-        private final Family family;
-        private final Family.Key key;
+        private final OnlineForeignKeyFixture build;
+        private final ForeignKeyFixture family;
+        private final ForeignKeyFixture.KeyOptions key;
         private final Random random;
         private final String context;
         private final List<Session> sessions = new ArrayList<>();
         private boolean isStarted;
 
-        Run(KeyBuild build, Family.Key key, Random random, String context) {
+        Run(OnlineForeignKeyFixture build, ForeignKeyFixture.KeyOptions key, Random random, String context) {
             this.build = build;
             this.family = build.family;
             this.key = key;
@@ -102,7 +102,7 @@ class OnlineForeignKeyModelTest {
                 sessions.forEach(Session::collect);
             }
             finish();
-            family.db.checkNothingHeld();
+            family.db.checkNoLeaks();
         }
 
         private void step() {
@@ -186,8 +186,8 @@ class OnlineForeignKeyModelTest {
 
         /** Returns the referenced keys that have no parent row. */
         private Set<Long> missing(DatabaseVersion version) {
-            Set<Long> ids = values(version, Family.PARENT, 0);
-            Set<Long> missing = values(version, Family.CHILD, 1);
+            Set<Long> ids = values(version, ForeignKeyFixture.PARENT, 0);
+            Set<Long> missing = values(version, ForeignKeyFixture.CHILD, 1);
             missing.removeIf(reference -> ids.contains(reference - (key.toUnique() ? 100 : 0)));
             return missing;
         }
@@ -240,9 +240,9 @@ class OnlineForeignKeyModelTest {
                 return switch (random.nextInt(9)) {
                     case 0, 1, 2 -> () -> family.insertParent(running, id);
                     case 3 -> () -> family.deleteParent(running, id);
-                    case 4 -> () -> family.moveParent(running, id, other);
+                    case 4 -> () -> family.updateParentKey(running, id, other);
                     case 5 -> () -> family.insertChild(running, id, parent);
-                    case 6 -> () -> family.moveChild(running, id, parent);
+                    case 6 -> () -> family.reparentChild(running, id, parent);
                     case 7 -> () -> family.renumberChild(running, id, other);
                     default -> () -> family.deleteChild(running, id);
                 };

@@ -35,23 +35,23 @@ class OnlineForeignKeyRecoveryTest {
                 name -> heldBuilds && name.startsWith("tarn-build"));
     }
 
-    private static Family family(TestDatabase db) {
-        return Family.withoutKey(Family.Key.noAction(true), db);
+    private static ForeignKeyFixture family(TestDatabase db) {
+        return ForeignKeyFixture.withoutKey(ForeignKeyFixture.KeyOptions.noAction(true), db);
     }
 
     private static @Nullable ForeignKeyState state(TestDatabase db) {
-        TableDef child = db.database.confirmedVersion().catalog().table(Family.CHILD);
+        TableDef child = db.database.confirmedVersion().catalog().table(ForeignKeyFixture.CHILD);
         List<ForeignKeyDef> keys = child == null ? List.of() : child.foreignKeys();
         return keys.isEmpty() ? null : keys.get(0).state();
     }
 
     /** Indexes the referencing column, so that the foreign key starts in the {@code VALIDATING} state. */
-    private static void createIndex(TestDatabase db, Family family) {
+    private static void createIndex(TestDatabase db, ForeignKeyFixture family) {
         db.run("CREATE INDEX", () -> {
             Transaction transaction = db.begin();
             transaction.execute("CREATE INDEX", Cancellation.never(), s -> {
                 IndexSpec spec = new IndexSpec("I", List.of(new IndexColumn(1, false, false)), false, false);
-                return s.createIndex(family.table(Family.CHILD), spec);
+                return s.createIndex(family.table(ForeignKeyFixture.CHILD), spec);
             });
             transaction.commit();
         });
@@ -70,7 +70,7 @@ class OnlineForeignKeyRecoveryTest {
     })
     void resumesBuildAfterRestart(ForeignKeyState reached, boolean crash, boolean orphan) {
         TestDatabase db = open(true);
-        Family family = family(db);
+        ForeignKeyFixture family = family(db);
         family.load(new long[] {1, 2}, new long[][] {{10, 1}, {11, orphan ? 7 : 2}});
         if (reached == ForeignKeyState.VALIDATING) {
             createIndex(db, family);
@@ -80,7 +80,7 @@ class OnlineForeignKeyRecoveryTest {
                 () -> db.database
                         .builds()
                         .startForeignKey(
-                                family.table(Family.CHILD),
+                                family.table(ForeignKeyFixture.CHILD),
                                 family.foreignKey(),
                                 new TreeMap<>(),
                                 Cancellation.never()));
@@ -107,10 +107,10 @@ class OnlineForeignKeyRecoveryTest {
             reopened.scheduler.runUntilIdle();
         }
         reopened.checkInvariants();
-        Family after = family(reopened);
+        ForeignKeyFixture after = family(reopened);
         if (orphan) {
             assertNull(state(reopened), "the foreign key must be removed");
-            assertFalse(after.table(Family.CHILD).indexes().stream().anyMatch(IndexDef::constraint));
+            assertFalse(after.table(ForeignKeyFixture.CHILD).indexes().stream().anyMatch(IndexDef::constraint));
         } else {
             assertEquals(ForeignKeyState.PUBLIC, state(reopened));
             reopened.run("orphan", () -> {

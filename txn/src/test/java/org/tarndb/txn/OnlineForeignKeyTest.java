@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.tarndb.txn.Family.assertFailed;
+import static org.tarndb.txn.ForeignKeyFixture.assertFailed;
 
 import java.util.List;
 import java.util.Map;
@@ -37,56 +37,57 @@ import org.tarndb.txn.indexbuild.BuildPhase;
  */
 class OnlineForeignKeyTest {
     /** The outcome of a prepared transaction. */
-    enum Fate {
+    enum Outcome {
         CONFIRMED,
         REFUSED_BY_THE_JOURNAL
     }
 
-    private static KeyBuild fixture(boolean toUnique) {
-        return new KeyBuild(Family.Key.noAction(toUnique));
+    private static OnlineForeignKeyFixture fixture(boolean toUnique) {
+        return new OnlineForeignKeyFixture(ForeignKeyFixture.KeyOptions.noAction(toUnique));
     }
 
-    private static KeyBuild onDelete(ReferentialAction action) {
-        return new KeyBuild(new Family.Key(false, action, ReferentialAction.NO_ACTION, false));
+    private static OnlineForeignKeyFixture onDelete(ReferentialAction action) {
+        return new OnlineForeignKeyFixture(
+                new ForeignKeyFixture.KeyOptions(false, action, ReferentialAction.NO_ACTION, false));
     }
 
-    private static void decide(Family.Writer writer, Fate fate) {
-        if (fate == Fate.CONFIRMED) {
+    private static void decide(ForeignKeyFixture.Writer writer, Outcome fate) {
+        if (fate == Outcome.CONFIRMED) {
             writer.confirm();
         } else {
-            writer.refuse();
+            writer.failJournalWrite();
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void activatesKeyWhenAllRowsAreValid(boolean toUnique) {
-        try (KeyBuild f = fixture(toUnique)) {
+        try (OnlineForeignKeyFixture f = fixture(toUnique)) {
             f.family.load(new long[] {1, 2}, new long[][] {{10, 1}, {11, 2}});
             f.commit(t -> f.family.insertChild(t, 12, null));
             f.register();
             f.prepareEnforcement();
             f.finish(BuildPhase.DONE);
-            Family.Writer late = f.family.writer(IsolationLevel.READ_COMMITTED);
+            ForeignKeyFixture.Writer late = f.family.writer(IsolationLevel.READ_COMMITTED);
             assertFailed(
-                    ErrorCode.FOREIGN_KEY_VIOLATION, late.begin(() -> f.family.insertChild(late.transaction, 13, 9L)));
+                    ErrorCode.FOREIGN_KEY_VIOLATION, late.submit(() -> f.family.insertChild(late.transaction, 13, 9L)));
             late.rollback();
         }
     }
 
     @Test
     void enforcesKeyImmediatelyWithExistingIndex() {
-        try (KeyBuild f = fixture(false)) {
+        try (OnlineForeignKeyFixture f = fixture(false)) {
             f.family.load(new long[] {1}, new long[][] {{10, 1}});
             f.commit(t -> t.execute("CREATE INDEX", Cancellation.never(), s -> {
                 IndexSpec spec = new IndexSpec("I", List.of(new IndexColumn(1, true, false)), false, false);
-                return s.createIndex(f.family.table(Family.CHILD), spec);
+                return s.createIndex(f.family.table(ForeignKeyFixture.CHILD), spec);
             }));
             f.register();
             assertEquals(ForeignKeyState.VALIDATING, f.state(f.db.database.confirmedVersion()));
-            assertEquals(1, f.family.table(Family.CHILD).indexes().size());
+            assertEquals(1, f.family.table(ForeignKeyFixture.CHILD).indexes().size());
             f.finish(BuildPhase.DONE);
-            f.refused(
+            f.assertFails(
                     ErrorCode.OBJECT_NOT_IN_STATE,
                     t -> t.execute("DROP INDEX I", Cancellation.never(), s -> {
                         s.dropIndex(new TableName("PUBLIC", "I"));
@@ -98,36 +99,36 @@ class OnlineForeignKeyTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void orphanFailsBuild(boolean toUnique) {
-        try (KeyBuild f = fixture(toUnique)) {
+        try (OnlineForeignKeyFixture f = fixture(toUnique)) {
             f.family.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
             f.register();
-            f.finishFailed(11, toUnique ? "(P) = (107)" : "(P) = (7)");
+            f.finishWithOrphan(11, toUnique ? "(P) = (107)" : "(P) = (7)");
             assertEquals(Map.of(10L, 1L, 11L, 7L), f.family.children());
         }
     }
 
     @ParameterizedTest
-    @EnumSource(Fate.class)
-    void waitsForPreparedRepairOfOrphan(Fate fate) {
+    @EnumSource(Outcome.class)
+    void waitsForPreparedRepairOfOrphan(Outcome fate) {
         for (int repair = 0; repair < 3; repair++) {
-            try (KeyBuild f = fixture(false)) {
+            try (OnlineForeignKeyFixture f = fixture(false)) {
                 f.family.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
                 f.register();
                 f.enforce();
-                Family.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
+                ForeignKeyFixture.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
                 switch (repair) {
-                    case 0 -> t.does(() -> f.family.deleteChild(t.transaction, 11));
-                    case 1 -> t.does(() -> f.family.moveChild(t.transaction, 11, 1L));
-                    default -> t.does(() -> f.family.insertParent(t.transaction, 7));
+                    case 0 -> t.execute(() -> f.family.deleteChild(t.transaction, 11));
+                    case 1 -> t.execute(() -> f.family.reparentChild(t.transaction, 11, 1L));
+                    default -> t.execute(() -> f.family.insertParent(t.transaction, 7));
                 }
                 t.prepare();
                 f.run();
                 assertEquals(BuildPhase.VALIDATING, f.build().status().phase());
                 decide(t, fate);
-                if (fate == Fate.CONFIRMED) {
+                if (fate == Outcome.CONFIRMED) {
                     f.finish(BuildPhase.DONE);
                 } else {
-                    f.finishFailed(11, "(P) = (7)");
+                    f.finishWithOrphan(11, "(P) = (7)");
                 }
             }
         }
@@ -135,84 +136,84 @@ class OnlineForeignKeyTest {
 
     @Test
     void doesNotWaitForInProgressRepairOfOrphan() {
-        try (KeyBuild f = fixture(false)) {
+        try (OnlineForeignKeyFixture f = fixture(false)) {
             f.family.load(new long[] {1}, new long[][] {{11, 7}});
             f.register();
-            Family.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
-            t.does(() -> f.family.deleteChild(t.transaction, 11));
-            f.finishFailed(11, "(P) = (7)");
-            t.commitAll();
+            ForeignKeyFixture.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
+            t.execute(() -> f.family.deleteChild(t.transaction, 11));
+            f.finishWithOrphan(11, "(P) = (7)");
+            t.commitAndConfirm();
         }
     }
 
     @Test
     void allowsUpdatingExistingOrphan() {
-        try (KeyBuild f = fixture(false)) {
+        try (OnlineForeignKeyFixture f = fixture(false)) {
             f.family.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
             f.register();
             f.enforce();
-            f.commit(t -> f.family.moveChild(t, 11, 7L));
+            f.commit(t -> f.family.reparentChild(t, 11, 7L));
             f.commit(t -> f.family.renumberChild(t, 11, 5));
-            f.finishFailed(5, "(P) = (7)");
+            f.finishWithOrphan(5, "(P) = (7)");
         }
     }
 
     /** The orphan moves behind the scan position. Validation tracks the missing key rather than the row. */
     @Test
     void findsOrphanThatMovesDuringValidation() {
-        try (KeyBuild f = fixture(false)) {
+        try (OnlineForeignKeyFixture f = fixture(false)) {
             f.family.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
             f.register();
             f.enforce();
-            Family.Writer repairer = f.family.writer(IsolationLevel.READ_COMMITTED);
-            repairer.does(() -> f.family.insertParent(repairer.transaction, 7));
+            ForeignKeyFixture.Writer repairer = f.family.writer(IsolationLevel.READ_COMMITTED);
+            repairer.execute(() -> f.family.insertParent(repairer.transaction, 7));
             repairer.prepare();
             f.run();
-            Family.Writer mover = f.family.writer(IsolationLevel.READ_COMMITTED);
-            mover.does(() -> f.family.renumberChild(mover.transaction, 11, 5));
+            ForeignKeyFixture.Writer mover = f.family.writer(IsolationLevel.READ_COMMITTED);
+            mover.execute(() -> f.family.renumberChild(mover.transaction, 11, 5));
             mover.prepare();
-            repairer.refuse();
+            repairer.failJournalWrite();
             f.confirmAll();
-            f.finishFailed(11, "(P) = (7)");
+            f.finishWithOrphan(11, "(P) = (7)");
         }
     }
 
     @ParameterizedTest
     @EnumSource(IsolationLevel.class)
     void checksWritesFromBeforeEnforcementAtCommit(IsolationLevel isolation) {
-        try (KeyBuild f = fixture(false)) {
+        try (OnlineForeignKeyFixture f = fixture(false)) {
             f.family.load(new long[] {1, 2}, new long[][] {{10, 1}});
-            Family.Writer orphan = f.family.writer(isolation);
-            orphan.does(() -> f.family.insertChild(orphan.transaction, 11, 7L));
-            Family.Writer deleter = f.family.writer(isolation);
-            deleter.does(() -> f.family.deleteParent(deleter.transaction, 1));
-            Family.Writer good = f.family.writer(isolation);
-            good.does(() -> f.family.insertChild(good.transaction, 12, 2L));
+            ForeignKeyFixture.Writer orphan = f.family.writer(isolation);
+            orphan.execute(() -> f.family.insertChild(orphan.transaction, 11, 7L));
+            ForeignKeyFixture.Writer deleter = f.family.writer(isolation);
+            deleter.execute(() -> f.family.deleteParent(deleter.transaction, 1));
+            ForeignKeyFixture.Writer good = f.family.writer(isolation);
+            good.execute(() -> f.family.insertChild(good.transaction, 12, 2L));
             f.register();
             f.enforce();
-            assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, orphan.begin(orphan.transaction::commit));
-            assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, deleter.begin(deleter.transaction::commit));
-            good.commitAll();
+            assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, orphan.submit(orphan.transaction::commit));
+            assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, deleter.submit(deleter.transaction::commit));
+            good.commitAndConfirm();
             f.finish(BuildPhase.DONE);
             assertEquals(Map.of(10L, 1L, 12L, 2L), f.family.children());
         }
     }
 
     @ParameterizedTest
-    @EnumSource(Fate.class)
-    void validatesRowsPreparedBeforeEnforcement(Fate fate) {
-        try (KeyBuild f = fixture(false)) {
+    @EnumSource(Outcome.class)
+    void validatesRowsPreparedBeforeEnforcement(Outcome fate) {
+        try (OnlineForeignKeyFixture f = fixture(false)) {
             f.family.load(new long[] {1}, new long[][] {{10, 1}});
             f.register();
-            Family.Writer orphan = f.family.writer(IsolationLevel.READ_COMMITTED);
-            orphan.does(() -> f.family.insertChild(orphan.transaction, 11, 7L));
+            ForeignKeyFixture.Writer orphan = f.family.writer(IsolationLevel.READ_COMMITTED);
+            orphan.execute(() -> f.family.insertChild(orphan.transaction, 11, 7L));
             orphan.prepare();
             f.run();
             assertEquals(
                     ForeignKeyState.VALIDATING, f.state(f.db.database.pipeline().tip()));
             decide(orphan, fate);
-            if (fate == Fate.CONFIRMED) {
-                f.finishFailed(11, "(P) = (7)");
+            if (fate == Outcome.CONFIRMED) {
+                f.finishWithOrphan(11, "(P) = (7)");
             } else {
                 f.finish(BuildPhase.DONE); // The index activation also rolled back and is retried.
             }
@@ -223,24 +224,24 @@ class OnlineForeignKeyTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void writesFromBeforeEnforcementConflictAtCommit(boolean childFirst) {
-        for (Fate fate : Fate.values()) {
-            try (KeyBuild f = fixture(false)) {
+        for (Outcome fate : Outcome.values()) {
+            try (OnlineForeignKeyFixture f = fixture(false)) {
                 f.family.load(new long[] {1, 2}, new long[][] {{10, 2}});
-                Family.Writer child = f.family.writer(IsolationLevel.READ_COMMITTED);
-                child.does(() -> f.family.insertChild(child.transaction, 11, 1L));
-                Family.Writer parent = f.family.writer(IsolationLevel.READ_COMMITTED);
-                parent.does(() -> f.family.deleteParent(parent.transaction, 1));
+                ForeignKeyFixture.Writer child = f.family.writer(IsolationLevel.READ_COMMITTED);
+                child.execute(() -> f.family.insertChild(child.transaction, 11, 1L));
+                ForeignKeyFixture.Writer parent = f.family.writer(IsolationLevel.READ_COMMITTED);
+                parent.execute(() -> f.family.deleteParent(parent.transaction, 1));
                 f.register();
                 f.enforce();
-                Family.Writer first = childFirst ? child : parent;
-                Family.Writer second = childFirst ? parent : child;
+                ForeignKeyFixture.Writer first = childFirst ? child : parent;
+                ForeignKeyFixture.Writer second = childFirst ? parent : child;
                 first.prepare();
-                Call<?> commit = second.begin(second.transaction::commit);
+                Call<?> commit = second.submit(second.transaction::commit);
                 assertTrue(commit.isBlocked(), "must wait for the first commit's outcome");
                 decide(first, fate);
                 f.confirmAll();
                 assertFailed(
-                        fate == Fate.CONFIRMED ? ErrorCode.FOREIGN_KEY_VIOLATION : ErrorCode.DEPENDENCY_ROLLED_BACK,
+                        fate == Outcome.CONFIRMED ? ErrorCode.FOREIGN_KEY_VIOLATION : ErrorCode.DEPENDENCY_ROLLED_BACK,
                         commit);
                 f.finish(BuildPhase.DONE);
             }
@@ -249,20 +250,20 @@ class OnlineForeignKeyTest {
 
     @Test
     void commitTimeCheckHoldsKeyLocksUntilPrepared() {
-        try (KeyBuild f = fixture(false)) {
+        try (OnlineForeignKeyFixture f = fixture(false)) {
             f.family.load(new long[] {1, 2}, new long[][] {});
-            Family.Writer children = f.family.writer(IsolationLevel.READ_COMMITTED);
-            children.does(() -> f.family.insertChild(children.transaction, 11, 1L));
-            children.does(() -> f.family.insertChild(children.transaction, 12, 2L));
-            Family.Writer parent = f.family.writer(IsolationLevel.READ_COMMITTED);
-            parent.does(() -> f.family.deleteParent(parent.transaction, 1));
+            ForeignKeyFixture.Writer children = f.family.writer(IsolationLevel.READ_COMMITTED);
+            children.execute(() -> f.family.insertChild(children.transaction, 11, 1L));
+            children.execute(() -> f.family.insertChild(children.transaction, 12, 2L));
+            ForeignKeyFixture.Writer parent = f.family.writer(IsolationLevel.READ_COMMITTED);
+            parent.execute(() -> f.family.deleteParent(parent.transaction, 1));
             f.register();
             f.enforce();
-            Family.Writer other = f.family.writer(IsolationLevel.READ_COMMITTED);
-            other.does(() -> f.family.deleteParent(other.transaction, 2));
-            Call<?> first = children.begin(children.transaction::commit);
+            ForeignKeyFixture.Writer other = f.family.writer(IsolationLevel.READ_COMMITTED);
+            other.execute(() -> f.family.deleteParent(other.transaction, 2));
+            Call<?> first = children.submit(children.transaction::commit);
             assertTrue(first.isBlocked(), "holds key 1 and waits for key 2");
-            Call<?> second = parent.begin(parent.transaction::commit);
+            Call<?> second = parent.submit(parent.transaction::commit);
             assertTrue(second.isBlocked(), "waits for key 1");
             other.rollback();
             f.confirmAll();
@@ -280,16 +281,16 @@ class OnlineForeignKeyTest {
             value = ReferentialAction.class,
             names = {"CASCADE", "SET_NULL"})
     void missedReferentialActionCausesSerializationFailure(ReferentialAction action) {
-        try (KeyBuild f = onDelete(action)) {
+        try (OnlineForeignKeyFixture f = onDelete(action)) {
             f.family.load(new long[] {1, 2}, new long[][] {{10, 1}});
-            Family.Writer deleter = f.family.writer(IsolationLevel.READ_COMMITTED);
-            deleter.does(() -> f.family.deleteParent(deleter.transaction, 1));
+            ForeignKeyFixture.Writer deleter = f.family.writer(IsolationLevel.READ_COMMITTED);
+            deleter.execute(() -> f.family.deleteParent(deleter.transaction, 1));
             f.register();
             f.enforce();
-            assertFailed(ErrorCode.SERIALIZATION_FAILURE, deleter.begin(deleter.transaction::commit));
-            Family.Writer again = f.family.writer(IsolationLevel.READ_COMMITTED);
-            again.does(() -> f.family.deleteParent(again.transaction, 1));
-            again.commitAll();
+            assertFailed(ErrorCode.SERIALIZATION_FAILURE, deleter.submit(deleter.transaction::commit));
+            ForeignKeyFixture.Writer again = f.family.writer(IsolationLevel.READ_COMMITTED);
+            again.execute(() -> f.family.deleteParent(again.transaction, 1));
+            again.commitAndConfirm();
             f.finish(BuildPhase.DONE);
             assertEquals(action == ReferentialAction.CASCADE ? Map.of() : Map.of(10L, -1L), f.family.children());
         }
@@ -297,69 +298,69 @@ class OnlineForeignKeyTest {
 
     @Test
     void actionsRunBeforeTheRowsAreValidated() {
-        try (KeyBuild f = onDelete(ReferentialAction.CASCADE)) {
+        try (OnlineForeignKeyFixture f = onDelete(ReferentialAction.CASCADE)) {
             f.family.load(new long[] {1, 2}, new long[][] {{10, 1}, {11, 1}, {12, 2}, {13, 7}});
             f.register();
             f.enforce();
             f.commit(t -> f.family.deleteParent(t, 1));
             assertEquals(Map.of(12L, 2L, 13L, 7L), f.family.children());
-            f.finishFailed(13, "(P) = (7)");
+            f.finishWithOrphan(13, "(P) = (7)");
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void checksDeferredKeyAtCommit(boolean wroteBefore) {
-        try (KeyBuild f =
-                new KeyBuild(new Family.Key(true, ReferentialAction.NO_ACTION, ReferentialAction.NO_ACTION, true))) {
+        try (OnlineForeignKeyFixture f = new OnlineForeignKeyFixture(new ForeignKeyFixture.KeyOptions(
+                true, ReferentialAction.NO_ACTION, ReferentialAction.NO_ACTION, true))) {
             f.family.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
-            Family.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
+            ForeignKeyFixture.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
             if (wroteBefore) {
-                t.does(() -> f.family.insertChild(t.transaction, 12, 5L));
+                t.execute(() -> f.family.insertChild(t.transaction, 12, 5L));
             }
             f.register();
             f.enforce();
             if (!wroteBefore) {
-                t.does(() -> f.family.insertChild(t.transaction, 12, 5L));
+                t.execute(() -> f.family.insertChild(t.transaction, 12, 5L));
             }
-            t.does(() -> f.family.moveChild(t.transaction, 11, 7L));
-            t.does(() -> f.family.insertParent(t.transaction, 5));
-            t.commitAll();
-            f.finishFailed(11, "(P) = (107)");
+            t.execute(() -> f.family.reparentChild(t.transaction, 11, 7L));
+            t.execute(() -> f.family.insertParent(t.transaction, 5));
+            t.commitAndConfirm();
+            f.finishWithOrphan(11, "(P) = (107)");
         }
     }
 
     @Test
     void prepareDetectsKeyEnforcedAfterChecks() {
-        try (KeyBuild f = fixture(false)) {
+        try (OnlineForeignKeyFixture f = fixture(false)) {
             f.family.load(new long[] {1}, new long[][] {{10, 1}});
             f.register();
             var before = f.db.database.pipeline().tip().catalog();
-            Family.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
-            t.does(() -> f.family.insertChild(t.transaction, 11, 7L));
+            ForeignKeyFixture.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
+            t.execute(() -> f.family.insertChild(t.transaction, 11, 7L));
             Changes changes = t.transaction.changes();
             f.enforce();
             assertThrows(
                     LateKeys.AddedException.class,
                     () -> f.db.database.pipeline().prepare(changes, CommitMode.DEFAULT, null, null, before));
-            assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, t.begin(t.transaction::commit));
+            assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, t.submit(t.transaction::commit));
             f.finish(BuildPhase.DONE);
         }
     }
 
     @Test
     void retriesActivationAfterCascadingRollback() {
-        try (KeyBuild f = fixture(false)) {
+        try (OnlineForeignKeyFixture f = fixture(false)) {
             f.family.load(new long[] {1}, new long[][] {{10, 1}});
             f.register();
             f.enforce();
-            Family.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
-            t.does(() -> f.family.insertChild(t.transaction, 11, 1L));
+            ForeignKeyFixture.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
+            t.execute(() -> f.family.insertChild(t.transaction, 11, 1L));
             t.prepare();
             f.run();
             assertEquals(
                     ForeignKeyState.PUBLIC, f.state(f.db.database.pipeline().tip()));
-            t.refuse();
+            t.failJournalWrite();
             assertEquals(
                     ForeignKeyState.VALIDATING, f.state(f.db.database.pipeline().tip()));
             f.finish(BuildPhase.DONE);
@@ -374,8 +375,8 @@ class OnlineForeignKeyTest {
         PUBLIC_IN_THE_TIP
     }
 
-    private static KeyBuild fixtureAt(Stage stage) {
-        KeyBuild f = fixture(false);
+    private static OnlineForeignKeyFixture fixtureAt(Stage stage) {
+        OnlineForeignKeyFixture f = fixture(false);
         f.family.load(new long[] {1}, new long[][] {{10, 1}});
         f.register();
         switch (stage) {
@@ -393,7 +394,7 @@ class OnlineForeignKeyTest {
     @ParameterizedTest
     @EnumSource(Stage.class)
     void cancellationRemovesKeyAtEveryStage(Stage stage) {
-        try (KeyBuild f = fixtureAt(stage)) {
+        try (OnlineForeignKeyFixture f = fixtureAt(stage)) {
             f.build().cancel("injected by test");
             f.run();
             f.finish(BuildPhase.CANCELED);
@@ -401,9 +402,9 @@ class OnlineForeignKeyTest {
         }
     }
 
-    private static Call<?> dropKey(KeyBuild f, Family.Writer ddl) {
-        return ddl.begin(() -> ddl.transaction.execute("DROP CONSTRAINT", Cancellation.never(), s -> {
-            s.dropConstraint(f.family.table(Family.CHILD), "FK", false);
+    private static Call<?> dropKey(OnlineForeignKeyFixture f, ForeignKeyFixture.Writer ddl) {
+        return ddl.submit(() -> ddl.transaction.execute("DROP CONSTRAINT", Cancellation.never(), s -> {
+            s.dropConstraint(f.family.table(ForeignKeyFixture.CHILD), "FK", false);
             return 0;
         }));
     }
@@ -411,20 +412,20 @@ class OnlineForeignKeyTest {
     @ParameterizedTest
     @EnumSource(Stage.class)
     void dropConstraintCancelsBuildOnlyWhenConfirmed(Stage stage) {
-        for (Fate fate : Fate.values()) {
-            try (KeyBuild f = fixtureAt(stage)) {
-                Family.Writer ddl = f.family.writer(IsolationLevel.READ_COMMITTED);
+        for (Outcome fate : Outcome.values()) {
+            try (OnlineForeignKeyFixture f = fixtureAt(stage)) {
+                ForeignKeyFixture.Writer ddl = f.family.writer(IsolationLevel.READ_COMMITTED);
                 Call<?> drop = dropKey(f, ddl);
                 if (drop.isBlocked()) {
                     f.confirmAll(); // The drop waits for earlier prepared commits.
                 }
                 drop.result();
-                Call<?> commit = ddl.begin(ddl.transaction::commit);
+                Call<?> commit = ddl.submit(ddl.transaction::commit);
                 List<Long> pending = f.db.journal.pendingCsns();
                 long csn = pending.get(pending.size() - 1);
                 f.run();
                 assertFalse(f.build().isEnded(), "the drop may still be rolled back");
-                if (fate == Fate.CONFIRMED) {
+                if (fate == Outcome.CONFIRMED) {
                     f.confirmAll();
                     commit.result();
                     f.run();
@@ -448,11 +449,11 @@ class OnlineForeignKeyTest {
     @EnumSource(Stage.class)
     void dropTableCancelsBuildAndParentRequiresCascade(Stage stage) {
         for (boolean parent : new boolean[] {false, true}) {
-            try (KeyBuild f = fixtureAt(stage)) {
+            try (OnlineForeignKeyFixture f = fixtureAt(stage)) {
                 f.confirmAll();
-                TableDef table = f.family.table(parent ? Family.PARENT : Family.CHILD);
+                TableDef table = f.family.table(parent ? ForeignKeyFixture.PARENT : ForeignKeyFixture.CHILD);
                 if (parent) {
-                    f.refused(ErrorCode.DEPENDENT_OBJECTS, t -> drop(t, table, false));
+                    f.assertFails(ErrorCode.DEPENDENT_OBJECTS, t -> drop(t, table, false));
                 }
                 boolean isDone = stage == Stage.PUBLIC_IN_THE_TIP;
                 f.commit(t -> drop(t, table, parent));
@@ -477,44 +478,46 @@ class OnlineForeignKeyTest {
 
     @Test
     void earlierDropOfDependencyFailsAtCommit() {
-        try (KeyBuild f = fixture(true)) {
+        try (OnlineForeignKeyFixture f = fixture(true)) {
             f.family.load(new long[] {1}, new long[][] {{10, 1}});
-            Family.Writer table = f.family.writer(IsolationLevel.READ_COMMITTED);
-            table.does(() -> drop(table.transaction, f.family.table(Family.PARENT), false));
+            ForeignKeyFixture.Writer table = f.family.writer(IsolationLevel.READ_COMMITTED);
+            table.execute(() -> drop(table.transaction, f.family.table(ForeignKeyFixture.PARENT), false));
             f.register();
-            assertFailed(ErrorCode.SCHEMA_CHANGED, table.begin(table.transaction::commit));
+            assertFailed(ErrorCode.SCHEMA_CHANGED, table.submit(table.transaction::commit));
             f.finish(BuildPhase.DONE);
         }
-        try (KeyBuild f = fixture(true)) {
+        try (OnlineForeignKeyFixture f = fixture(true)) {
             f.family.load(new long[] {1}, new long[][] {{10, 1}});
-            Family.Writer unique = f.family.writer(IsolationLevel.READ_COMMITTED);
-            unique.does(() -> unique.transaction.execute("DROP CONSTRAINT", Cancellation.never(), s -> {
-                s.dropConstraint(f.family.table(Family.PARENT), "U_KEY", false);
+            ForeignKeyFixture.Writer unique = f.family.writer(IsolationLevel.READ_COMMITTED);
+            unique.execute(() -> unique.transaction.execute("DROP CONSTRAINT", Cancellation.never(), s -> {
+                s.dropConstraint(f.family.table(ForeignKeyFixture.PARENT), "U_KEY", false);
                 return 0;
             }));
             f.register();
-            assertFailed(ErrorCode.SCHEMA_CHANGED, unique.begin(unique.transaction::commit));
+            assertFailed(ErrorCode.SCHEMA_CHANGED, unique.submit(unique.transaction::commit));
             f.finish(BuildPhase.DONE);
         }
-        try (KeyBuild f = fixture(false)) {
+        try (OnlineForeignKeyFixture f = fixture(false)) {
             f.family.load(new long[] {1}, new long[][] {{10, 1}});
-            Family.Writer column = f.family.writer(IsolationLevel.READ_COMMITTED);
-            column.does(() -> column.transaction.execute("DROP COLUMN", Cancellation.never(), s -> {
-                return s.alterTable(f.family.table(Family.CHILD), new TableAlteration.DropColumn(1, List.of(), false));
-            }));
-            f.register();
-            assertFailed(ErrorCode.SCHEMA_CHANGED, column.begin(column.transaction::commit));
-            f.finish(BuildPhase.DONE);
-        }
-        try (KeyBuild f = fixture(false)) {
-            f.family.load(new long[] {1}, new long[][] {{10, 1}});
-            Family.Writer key = f.family.writer(IsolationLevel.READ_COMMITTED);
-            key.does(() -> key.transaction.execute("DROP PRIMARY KEY", Cancellation.never(), s -> {
+            ForeignKeyFixture.Writer column = f.family.writer(IsolationLevel.READ_COMMITTED);
+            column.execute(() -> column.transaction.execute("DROP COLUMN", Cancellation.never(), s -> {
                 return s.alterTable(
-                        f.family.table(Family.PARENT), new TableAlteration.ChangePrimaryKey(List.of(), "PARENT_PKEY"));
+                        f.family.table(ForeignKeyFixture.CHILD), new TableAlteration.DropColumn(1, List.of(), false));
             }));
             f.register();
-            assertFailed(ErrorCode.SCHEMA_CHANGED, key.begin(key.transaction::commit));
+            assertFailed(ErrorCode.SCHEMA_CHANGED, column.submit(column.transaction::commit));
+            f.finish(BuildPhase.DONE);
+        }
+        try (OnlineForeignKeyFixture f = fixture(false)) {
+            f.family.load(new long[] {1}, new long[][] {{10, 1}});
+            ForeignKeyFixture.Writer key = f.family.writer(IsolationLevel.READ_COMMITTED);
+            key.execute(() -> key.transaction.execute("DROP PRIMARY KEY", Cancellation.never(), s -> {
+                return s.alterTable(
+                        f.family.table(ForeignKeyFixture.PARENT),
+                        new TableAlteration.ChangePrimaryKey(List.of(), "PARENT_PKEY"));
+            }));
+            f.register();
+            assertFailed(ErrorCode.SCHEMA_CHANGED, key.submit(key.transaction::commit));
             f.finish(BuildPhase.DONE);
         }
     }
@@ -522,27 +525,28 @@ class OnlineForeignKeyTest {
     @ParameterizedTest
     @EnumSource(Stage.class)
     void allowsAlterationsExceptTableRewrite(Stage stage) {
-        try (KeyBuild f = fixtureAt(stage)) {
+        try (OnlineForeignKeyFixture f = fixtureAt(stage)) {
             f.confirmAll();
             if (stage != Stage.PUBLIC_IN_THE_TIP) {
-                f.refused(
+                f.assertFails(
                         ErrorCode.OBJECT_IN_USE,
                         t -> alter(
                                 t,
-                                f.family.table(Family.CHILD),
+                                f.family.table(ForeignKeyFixture.CHILD),
                                 new TableAlteration.ChangePrimaryKey(List.of(), "CHILD_PKEY")));
             }
             ColumnDef added = new ColumnDef("Z", SqlType.INTEGER, true, null);
-            f.commit(t -> alter(t, f.family.table(Family.PARENT), new TableAlteration.DropColumn(2, List.of(), false)));
+            f.commit(t -> alter(
+                    t, f.family.table(ForeignKeyFixture.PARENT), new TableAlteration.DropColumn(2, List.of(), false)));
             f.commit(t -> alter(
                     t,
-                    f.family.table(Family.PARENT),
+                    f.family.table(ForeignKeyFixture.PARENT),
                     new TableAlteration.ChangeColumn(0, new ColumnDef("NUMBER", SqlType.INTEGER, false, null))));
             f.commit(t -> t.execute("RENAME", Cancellation.never(), s -> {
-                s.renameConstraint(f.family.table(Family.CHILD), "FK", "GK");
+                s.renameConstraint(f.family.table(ForeignKeyFixture.CHILD), "FK", "GK");
                 return 0;
             }));
-            f.commit(t -> alter(t, f.family.table(Family.CHILD), new TableAlteration.AddColumn(added, 5L)));
+            f.commit(t -> alter(t, f.family.table(ForeignKeyFixture.CHILD), new TableAlteration.AddColumn(added, 5L)));
             f.finish(BuildPhase.DONE);
             ForeignKeyDef renamed = f.key(f.db.database.confirmedVersion());
             assertTrue(renamed != null && renamed.name().equals("GK"), () -> "renamed: " + renamed);
@@ -556,11 +560,11 @@ class OnlineForeignKeyTest {
 
     @Test
     void rejectsLockedOrDuplicateName() {
-        try (KeyBuild f = fixture(false)) {
+        try (OnlineForeignKeyFixture f = fixture(false)) {
             f.family.load(new long[] {1}, new long[][] {{10, 1}});
-            Family.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
-            t.does(() -> t.transaction.execute("ADD FOREIGN KEY", Cancellation.never(), s -> {
-                s.addForeignKey(f.family.table(Family.CHILD), f.family.foreignKey());
+            ForeignKeyFixture.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
+            t.execute(() -> t.transaction.execute("ADD FOREIGN KEY", Cancellation.never(), s -> {
+                s.addForeignKey(f.family.table(ForeignKeyFixture.CHILD), f.family.foreignKey());
                 return 0;
             }));
             TarnException inUse = assertThrows(TarnException.class, () -> start(f));
@@ -573,11 +577,11 @@ class OnlineForeignKeyTest {
         }
     }
 
-    private static void start(KeyBuild f) {
+    private static void start(OnlineForeignKeyFixture f) {
         f.db.database
                 .builds()
                 .startForeignKey(
-                        f.family.table(Family.CHILD),
+                        f.family.table(ForeignKeyFixture.CHILD),
                         f.family.foreignKey(),
                         new java.util.TreeMap<>(),
                         Cancellation.never());

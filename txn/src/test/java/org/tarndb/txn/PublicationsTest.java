@@ -42,7 +42,7 @@ class PublicationsTest {
         db.journal.acknowledgeAll();
         db.scheduler.runUntilIdle();
         db.checkInvariants();
-        db.checkNothingHeld();
+        db.checkNoLeaks();
         db.close();
     }
 

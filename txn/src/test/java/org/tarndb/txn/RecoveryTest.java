@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.tarndb.txn.indexbuild.TestBuild.Outcome.PREPARED;
+import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.PREPARED;
 
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -28,7 +28,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.IndexBuild;
-import org.tarndb.txn.indexbuild.TestBuild;
+import org.tarndb.txn.indexbuild.ManualBuild;
 
 /**
  * Tests recovery after crashes, shutdowns, disk failures and file corruption. Numbers in test names are the Tarantool
@@ -71,12 +71,12 @@ class RecoveryTest {
         call.result();
     }
 
-    private static TestBuild moves(TestDatabase db) {
-        return new TestBuild(db.database.pipeline(), Schedule.INDEX, ONE_ROW_STEPS, db.scheduler);
+    private static ManualBuild moves(TestDatabase db) {
+        return new ManualBuild(db.database.pipeline(), BuildFixture.INDEX, ONE_ROW_STEPS, db.scheduler);
     }
 
     private static IndexBuild running(TestDatabase db) {
-        IndexBuild build = db.database.builds().find(Schedule.INDEX);
+        IndexBuild build = db.database.builds().find(BuildFixture.INDEX);
         assertNotNull(build, "the build must be running");
         return build;
     }
@@ -104,7 +104,7 @@ class RecoveryTest {
         assertEquals(BuildPhase.DONE, build.status().phase());
         assertEquals(Set.of("(11, 1)", "(20, 2)", "(30, 3)", "(5, 0)"), db.entries("I"));
         db.checkInvariants();
-        db.checkNothingHeld();
+        db.checkNoLeaks();
         close(db);
     }
 

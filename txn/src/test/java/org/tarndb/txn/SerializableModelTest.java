@@ -55,21 +55,22 @@ class SerializableModelTest {
     }
 
     /** A range read by primary key or through the index. A scan that hit its limit covers only the part it read. */
-    private record Read(boolean byIndex, Place from, Place to, boolean descending, int limit, List<String> result) {
+    private record Read(
+            boolean byIndex, Position from, Position to, boolean descending, int limit, List<String> result) {
         boolean covers(Row row) {
-            Place position = Place.of(byIndex, row);
+            Position position = Position.of(byIndex, row);
             return position.compareTo(from) >= 0 && position.compareTo(to) <= 0;
         }
     }
 
     /** A position in scan order. For primary key scans, {@code b} is 0. */
-    private record Place(long b, long a) implements Comparable<Place> {
-        static Place of(boolean byIndex, Row row) {
-            return new Place(byIndex ? row.b : 0, row.a);
+    private record Position(long b, long a) implements Comparable<Position> {
+        static Position of(boolean byIndex, Row row) {
+            return new Position(byIndex ? row.b : 0, row.a);
         }
 
         @Override
-        public int compareTo(Place other) {
+        public int compareTo(Position other) {
             return b != other.b ? Long.compare(b, other.b) : Long.compare(a, other.a);
         }
     }
@@ -77,7 +78,7 @@ class SerializableModelTest {
     private record Write(long a, @Nullable Row row) {}
 
     /** A real transaction with its expected snapshot, reads and writes. */
-    private final class Running {
+    private final class ActiveTransaction {
         final Transaction transaction = database.begin(IsolationLevel.SERIALIZABLE, false);
 
         @Nullable
@@ -122,7 +123,7 @@ class SerializableModelTest {
     /** The result of replaying the committed transactions serially. */
     private final NavigableMap<Long, Row> serial = new TreeMap<>();
 
-    private final List<Running> running = new ArrayList<>();
+    private final List<ActiveTransaction> running = new ArrayList<>();
     private Random random = new Random(0);
     private int commits;
 
@@ -203,10 +204,10 @@ class SerializableModelTest {
 
     private void event() {
         if (running.isEmpty() || (running.size() < 4 && random.nextInt(4) == 0)) {
-            running.add(new Running());
+            running.add(new ActiveTransaction());
             return;
         }
-        Running chosen = running.get(random.nextInt(running.size()));
+        ActiveTransaction chosen = running.get(random.nextInt(running.size()));
         switch (random.nextInt(10)) {
             case 0 -> end(chosen);
             case 1, 2 -> get(chosen);
@@ -216,7 +217,7 @@ class SerializableModelTest {
         }
     }
 
-    private void get(Running t) {
+    private void get(ActiveTransaction t) {
         long a = random.nextInt(KEYS);
         Row expected = t.seen().get(a);
         byte[] found = t.transaction.view().table(table()).get(key(a));
@@ -226,27 +227,27 @@ class SerializableModelTest {
                     t,
                     new Read(
                             false,
-                            new Place(0, a),
-                            new Place(0, a),
+                            new Position(0, a),
+                            new Position(0, a),
                             false,
                             1,
                             expected == null ? List.of() : List.of(text(expected))));
         }
     }
 
-    private static void recordRead(Running t, Read read) {
+    private static void recordRead(ActiveTransaction t, Read read) {
         t.reads.add(read);
         t.history.add(read);
     }
 
-    private void scan(Running t, boolean byIndex) {
+    private void scan(ActiveTransaction t, boolean byIndex) {
         int bound = byIndex ? VALUES : KEYS;
         long low = random.nextInt(bound);
         long high = low + random.nextInt(bound / 2);
         boolean descending = random.nextBoolean();
         int limit = random.nextBoolean() ? Integer.MAX_VALUE : 1 + random.nextInt(3);
-        Place from = byIndex ? new Place(low, 0) : new Place(0, low);
-        Place to = byIndex ? new Place(high, KEYS) : new Place(0, high);
+        Position from = byIndex ? new Position(low, 0) : new Position(0, low);
+        Position to = byIndex ? new Position(high, KEYS) : new Position(0, high);
         Read request = new Read(byIndex, from, to, descending, limit, List.of());
         List<Row> expected = run(request, t.seen());
         assertEquals(
@@ -254,7 +255,7 @@ class SerializableModelTest {
                 scan(t, request, low, high),
                 request::toString);
         if (expected.size() == limit) {
-            Place last = Place.of(byIndex, expected.get(limit - 1));
+            Position last = Position.of(byIndex, expected.get(limit - 1));
             from = descending ? last : from;
             to = descending ? to : last;
         }
@@ -271,17 +272,17 @@ class SerializableModelTest {
 
     /** Evaluates a read against model rows. */
     private static List<Row> run(Read read, Map<Long, Row> rows) {
-        TreeMap<Place, Row> ordered = new TreeMap<>();
+        TreeMap<Position, Row> ordered = new TreeMap<>();
         rows.values().forEach(row -> {
             if (read.covers(row)) {
-                ordered.put(Place.of(read.byIndex, row), row);
+                ordered.put(Position.of(read.byIndex, row), row);
             }
         });
         return (read.descending ? ordered.descendingMap() : ordered)
                 .values().stream().limit(read.limit).toList();
     }
 
-    private List<String> scan(Running t, Read request, long low, long high) {
+    private List<String> scan(ActiveTransaction t, Read request, long low, long high) {
         TableView view = t.transaction.view().table(table());
         RowCursor cursor;
         if (request.byIndex) {
@@ -299,7 +300,7 @@ class SerializableModelTest {
     }
 
     /** Inserts, updates or deletes a random row unless another transaction has locked it. */
-    private void write(Running t) {
+    private void write(ActiveTransaction t) {
         long a = random.nextInt(KEYS);
         if (running.stream().anyMatch(other -> other != t && other.own.containsKey(a))) {
             return;
@@ -307,7 +308,7 @@ class SerializableModelTest {
         Row old = t.seen().get(a);
         boolean changedSince = !t.own.containsKey(a) && t.snapshot().get(a) != committed.get(a);
         if (old != null && !t.own.containsKey(a)) {
-            recordRead(t, new Read(false, new Place(0, a), new Place(0, a), false, 1, List.of(text(old))));
+            recordRead(t, new Read(false, new Position(0, a), new Position(0, a), false, 1, List.of(text(old))));
         }
         Row row = old != null && random.nextInt(3) == 0 ? null : new Row(a, random.nextInt(VALUES));
         Runnable statement = () -> t.transaction.execute("write " + a, Cancellation.never(), scope -> {
@@ -335,7 +336,7 @@ class SerializableModelTest {
         assertEquals(ErrorCode.SERIALIZATION_FAILURE, e.code(), e::toString);
     }
 
-    private void end(Running t) {
+    private void end(ActiveTransaction t) {
         running.remove(t);
         if (random.nextInt(5) == 0) {
             t.transaction.rollback();
@@ -354,7 +355,7 @@ class SerializableModelTest {
     }
 
     /** Replays the transaction after all earlier commits and checks that its reads return the same results. */
-    private void replay(Running t) {
+    private void replay(ActiveTransaction t) {
         for (Object operation : t.history) {
             if (operation instanceof Write write) {
                 apply(serial, write.a, write.row);

@@ -41,7 +41,7 @@ class SerializableTest {
     @AfterEach
     void close() {
         db.checkInvariants();
-        db.checkNothingHeld();
+        db.checkNoLeaks();
         db.close();
     }
 

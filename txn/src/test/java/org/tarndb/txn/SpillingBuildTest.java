@@ -90,7 +90,7 @@ class SpillingBuildTest {
         load();
         BuildStatus ended = build(unique).status();
         assertEquals(BuildPhase.DONE, ended.phase());
-        assertTrue(ended.pace().spilledBytes() >= ROWS * Long.BYTES, ended::toString);
+        assertTrue(ended.metrics().spilledBytes() >= ROWS * Long.BYTES, ended::toString);
         assertIndexMatchesRows();
     }
 

@@ -35,7 +35,7 @@ class StatementTest {
     void close() {
         acknowledge();
         db.checkInvariants();
-        db.checkNothingHeld();
+        db.checkNoLeaks();
         db.close();
     }
 

@@ -334,7 +334,7 @@ public final class TestDatabase implements AutoCloseable {
     }
 
     /** Checks that no locks, transactions, prepared commits or transaction memory remain. */
-    public void checkNothingHeld() {
+    public void checkNoLeaks() {
         assertEquals(
                 0,
                 database.locks().heldCount(),

@@ -28,22 +28,22 @@ public final class TestExpressions implements RowExpressionCompiler {
     /** An expression that evaluates to a Long, a Boolean or null. */
     private interface Node {
         @Nullable
-        Object of(RowLayout layout, byte[] row);
+        Object evaluate(RowLayout layout, byte[] row);
     }
 
     private interface Operator {
         @Nullable
-        Object of(@Nullable Object left, @Nullable Object right);
+        Object apply(@Nullable Object left, @Nullable Object right);
     }
 
     private interface LongOperator {
-        Object of(long left, long right);
+        Object apply(long left, long right);
     }
 
     private record Compiled(SqlType type, List<Integer> columns, Node node) implements RowExpression {
         @Override
         public @Nullable Object evaluate(RowLayout layout, byte[] row) {
-            return node.of(layout, row);
+            return node.evaluate(layout, row);
         }
     }
 
@@ -92,7 +92,7 @@ public final class TestExpressions implements RowExpressionCompiler {
 
         private Node binary(SqlType result, Node left, Node right, Operator operator) {
             type = result;
-            return (layout, row) -> operator.of(left.of(layout, row), right.of(layout, row));
+            return (layout, row) -> operator.apply(left.evaluate(layout, row), right.evaluate(layout, row));
         }
 
         private Node or() {
@@ -123,7 +123,7 @@ public final class TestExpressions implements RowExpressionCompiler {
             if (accept("NOT")) {
                 Node negated = not();
                 return (layout, row) -> {
-                    Object value = negated.of(layout, row);
+                    Object value = negated.evaluate(layout, row);
                     return value == null ? null : !(Boolean) value;
                 };
             }
@@ -138,7 +138,7 @@ public final class TestExpressions implements RowExpressionCompiler {
                     throw syntaxError();
                 }
                 type = SqlType.BOOLEAN;
-                return (layout, row) -> (left.of(layout, row) == null) != not;
+                return (layout, row) -> (left.evaluate(layout, row) == null) != not;
             }
             for (String operator : List.of("=", "<>", "<=", ">=", "<", ">")) {
                 if (accept(operator)) {
@@ -162,7 +162,7 @@ public final class TestExpressions implements RowExpressionCompiler {
 
         private Node integerOperator(SqlType result, Node left, Node right, LongOperator operator) {
             return binary(
-                    result, left, right, (l, r) -> l == null || r == null ? null : operator.of((Long) l, (Long) r));
+                    result, left, right, (l, r) -> l == null || r == null ? null : operator.apply((Long) l, (Long) r));
         }
 
         private Node sum() {

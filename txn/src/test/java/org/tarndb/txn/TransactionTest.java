@@ -39,7 +39,7 @@ class TransactionTest {
         db.scheduler.runUntilIdle();
         commit.result();
         assertEquals(Map.of(1L, 10L), db.rows());
-        db.checkNothingHeld();
+        db.checkNoLeaks();
     }
 
     @Test
@@ -59,7 +59,7 @@ class TransactionTest {
                 ErrorCode.COMMIT_ROLLED_BACK,
                 commit.failure(TarnException.class).code());
         assertEquals(Map.of(1L, 10L), db.rows());
-        db.checkNothingHeld();
+        db.checkNoLeaks();
     }
 
     @Test
@@ -69,7 +69,7 @@ class TransactionTest {
         TarnException e = assertThrows(TarnException.class, () -> db.insert(t1, 1, 11L));
         assertEquals(ErrorCode.UNIQUE_VIOLATION, e.code());
         t1.rollback();
-        db.checkNothingHeld();
+        db.checkNoLeaks();
     }
 
     @Test
@@ -81,6 +81,6 @@ class TransactionTest {
         db.scheduler.runUntilIdle();
         assertEquals(BuildPhase.DONE, build.status().phase());
         assertEquals(Set.of("(10, 1)", "(20, 2)", "(30, 3)"), db.entries("I"));
-        db.checkNothingHeld();
+        db.checkNoLeaks();
     }
 }

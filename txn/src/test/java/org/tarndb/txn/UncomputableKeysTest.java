@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.tarndb.txn.indexbuild.TestBuild.Outcome.AGAIN;
-import static org.tarndb.txn.indexbuild.TestBuild.Outcome.NO_KEY;
-import static org.tarndb.txn.indexbuild.TestBuild.Outcome.PREPARED;
-import static org.tarndb.txn.indexbuild.TestBuild.Outcome.WAIT;
+import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.PREPARED;
+import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.RETRY;
+import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.UNCOMPUTABLE_KEY;
+import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.WAIT;
 
 import java.util.Collections;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
-import org.tarndb.txn.Schedule.Writer;
+import org.tarndb.txn.BuildFixture.Writer;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
@@ -41,22 +41,22 @@ class UncomputableKeysTest {
             IndexShape shape = this == PREDICATE
                     ? new IndexShape(List.of(new IndexColumn(1, false, false)), false).withPredicate("10 / B > 0")
                     : new IndexShape(List.of(new IndexColumn("10 / B", false, false)), this == UNIQUE_KEY);
-            return new IndexSpec(Schedule.INDEX.name(), shape, false, Collections.emptySortedMap());
+            return new IndexSpec(BuildFixture.INDEX.name(), shape, false, Collections.emptySortedMap());
         }
     }
 
-    private static void assertBuildFails(Schedule s, int a) {
+    private static void assertBuildFails(BuildFixture s, int a) {
         s.finishWith(BuildPhase.FAILED);
         String error = s.build().status().error();
         assertNotNull(error);
         assertTrue(
                 error.contains("index I") && error.contains("(A) = (" + a + ")") && error.contains("division by zero"),
                 "names index, row and cause: " + error);
-        assertFalse(s.db.indexExists(Schedule.INDEX.name()));
+        assertFalse(s.db.indexExists(BuildFixture.INDEX.name()));
     }
 
-    private static void assertRejected(Schedule s, Writer w, Runnable statement) {
-        TarnException refusal = w.begin(statement).failure(TarnException.class);
+    private static void assertRejected(BuildFixture s, Writer w, Runnable statement) {
+        TarnException refusal = w.submit(statement).failure(TarnException.class);
         assertEquals(ErrorCode.DIVISION_BY_ZERO, refusal.code());
         String message = String.valueOf(refusal.getMessage());
         assertTrue(
@@ -67,10 +67,10 @@ class UncomputableKeysTest {
     @ParameterizedTest
     @EnumSource(Kind.class)
     void confirmedInvalidRowFailsBuild(Kind kind) {
-        try (Schedule s = new Schedule(1, 1, 2, 2, 3, 0)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 2, 2, 3, 0)) {
             s.start(kind.spec());
-            s.stepOver(2);
-            s.step(NO_KEY);
+            s.runSteps(2);
+            s.step(UNCOMPUTABLE_KEY);
             assertBuildFails(s, 3);
             s.assertRows(1, 1, 2, 2, 3, 0);
         }
@@ -79,24 +79,24 @@ class UncomputableKeysTest {
     @ParameterizedTest
     @EnumSource(Kind.class)
     void ignoresRowRepairedBeforeScan(Kind kind) {
-        try (Schedule s = new Schedule(1, 1, 2, 0, 3, 0)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 2, 0, 3, 0)) {
             s.start(kind.spec());
-            s.stepOver(1);
+            s.runSteps(1);
             s.writer().update(2, 5L).delete(3).prepare().confirm();
             s.finishWith(BuildPhase.DONE);
             assertEquals(
                     kind == Kind.PREDICATE ? Set.of("(1, 1)", "(5, 2)") : Set.of("(10, 1)", "(2, 2)"),
-                    s.db.entries(Schedule.INDEX.name()));
+                    s.db.entries(BuildFixture.INDEX.name()));
         }
     }
 
     /** The step still scans the old row, because it reads the version in which it started. */
     @Test
     void retriesWhenRowIsRepairedDuringStep() {
-        try (Schedule s = new Schedule(BuildOptions.DEFAULT.withStepRows(2), 1, 1, 2, 0)) {
+        try (BuildFixture s = new BuildFixture(BuildOptions.DEFAULT.withStepRows(2), 1, 1, 2, 0)) {
             s.start(Kind.KEY.spec());
             assertEquals(
-                    AGAIN, s.stepWhile(() -> s.writer().update(2, 5L).prepare().confirm()));
+                    RETRY, s.stepWhile(() -> s.writer().update(2, 5L).prepare().confirm()));
             s.finishWith(BuildPhase.DONE);
         }
     }
@@ -104,18 +104,18 @@ class UncomputableKeysTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void waitsForPreparedInvalidRow(boolean confirmed) {
-        try (Schedule s = new Schedule(1, 1, 2, 2)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
             Writer w = s.writer().update(2, 0L).prepare();
             s.start(Kind.KEY.spec(), w);
-            s.stepOver(1);
+            s.runSteps(1);
             s.step(WAIT);
             if (confirmed) {
                 w.confirm();
                 assertBuildFails(s, 2);
             } else {
-                w.logError();
+                w.failJournalWrite();
                 s.finishWith(BuildPhase.DONE);
-                assertEquals(Set.of("(10, 1)", "(5, 2)"), s.db.entries(Schedule.INDEX.name()));
+                assertEquals(Set.of("(10, 1)", "(5, 2)"), s.db.entries(BuildFixture.INDEX.name()));
             }
         }
     }
@@ -123,17 +123,17 @@ class UncomputableKeysTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void preparedRepairDecidesBuildOutcome(boolean confirmed) {
-        try (Schedule s = new Schedule(1, 1, 2, 0)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 2, 0)) {
             s.start(Kind.UNIQUE_KEY.spec());
-            s.stepOver(1);
+            s.runSteps(1);
             Writer w = s.writer().update(2, 2L).prepare();
             s.step(PREPARED);
             if (confirmed) {
                 w.confirm();
                 s.finishWith(BuildPhase.DONE);
             } else {
-                w.logError();
-                s.step(NO_KEY);
+                w.failJournalWrite();
+                s.step(UNCOMPUTABLE_KEY);
                 assertBuildFails(s, 2);
             }
         }
@@ -141,12 +141,12 @@ class UncomputableKeysTest {
 
     @Test
     void failsWhenRepairRollsBackDuringStep() {
-        try (Schedule s = new Schedule(1, 1, 2, 0)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 2, 0)) {
             s.start(Kind.KEY.spec());
-            s.stepOver(1);
+            s.runSteps(1);
             s.confirmAll();
             Writer w = s.writer().update(2, 2L).prepare();
-            assertEquals(NO_KEY, s.stepWhile(w::logError));
+            assertEquals(UNCOMPUTABLE_KEY, s.stepWhile(w::failJournalWrite));
             assertBuildFails(s, 2);
         }
     }
@@ -154,9 +154,9 @@ class UncomputableKeysTest {
     @ParameterizedTest
     @EnumSource(Kind.class)
     void rejectsInvalidRowAtStatement(Kind kind) {
-        try (Schedule s = new Schedule(1, 1, 5, 5)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 5, 5)) {
             s.start(kind.spec());
-            s.stepOver(1);
+            s.runSteps(1);
             Writer w = s.writer();
             assertRejected(s, w, () -> s.db.insert(w.transaction, 0, 0L));
             assertRejected(s, w, () -> s.db.insert(w.transaction, 9, 0L));
@@ -174,15 +174,15 @@ class UncomputableKeysTest {
     @ParameterizedTest
     @EnumSource(Kind.class)
     void rejectsWriteFromBeforeRegistrationAtPrepare(Kind kind) {
-        try (Schedule s = new Schedule(1, 1, 2, 2)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
             Writer left = s.writer().insert(0, 0L);
             Writer right = s.writer().insert(9, 0L);
             Writer resolved = s.writer().insert(8, 0L);
             s.start(kind.spec());
-            s.stepOver(1);
+            s.runSteps(1);
             resolved.update(8, 8L).prepare();
-            left.prepareRefused(ErrorCode.DIVISION_BY_ZERO);
-            right.prepareRefused(ErrorCode.DIVISION_BY_ZERO);
+            left.assertPrepareFails(ErrorCode.DIVISION_BY_ZERO);
+            right.assertPrepareFails(ErrorCode.DIVISION_BY_ZERO);
             resolved.confirm();
             s.finishWith(BuildPhase.DONE);
             s.assertRows(1, 1, 2, 2, 8, 8);
@@ -192,16 +192,16 @@ class UncomputableKeysTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void allowsUpdatingAndDeletingUnscannedInvalidRows(boolean confirmed) {
-        try (Schedule s = new Schedule(1, 1, 5, 0, 6, 0)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 5, 0, 6, 0)) {
             s.start(Kind.UNIQUE_KEY.spec());
-            s.stepOver(1);
+            s.runSteps(1);
             Writer w = s.writer().update(5, 5L).delete(6).prepare();
             if (confirmed) {
                 w.confirm();
                 s.finishWith(BuildPhase.DONE);
                 s.assertRows(1, 1, 5, 5);
             } else {
-                w.logError();
+                w.failJournalWrite();
                 s.assertRows(1, 1, 5, 0, 6, 0);
                 assertBuildFails(s, 5);
             }
@@ -210,11 +210,11 @@ class UncomputableKeysTest {
 
     @Test
     void uniqueCheckIgnoresPreparedInvalidRows() {
-        try (Schedule s = new Schedule(1, 1, 2, 2)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
             Writer old = s.writer().insert(9, 0L).prepare();
             s.start(Kind.UNIQUE_KEY.spec(), old);
             s.writer().insert(8, 5L).prepare();
-            old.logError();
+            old.failJournalWrite();
             s.finishWith(BuildPhase.DONE);
         }
     }
@@ -222,9 +222,9 @@ class UncomputableKeysTest {
     @ParameterizedTest
     @EnumSource(Kind.class)
     void blockingCreateIndexReportsInvalidRow(Kind kind) {
-        try (Schedule s = new Schedule(1, 1, 2, 0)) {
+        try (BuildFixture s = new BuildFixture(1, 1, 2, 0)) {
             Writer w = s.writer();
-            Call<?> call = w.begin(() -> w.transaction.execute(
+            Call<?> call = w.submit(() -> w.transaction.execute(
                     "CREATE INDEX",
                     Cancellation.never(),
                     statement -> statement.createIndex(s.db.table(), kind.spec())));

@@ -66,7 +66,7 @@ final class IndexBuildsView {
     }
 
     private static @Nullable Object[] row(BuildStatus status, ZoneId zone) {
-        BuildStatus.Pace progress = status.pace();
+        BuildStatus.Metrics progress = status.metrics();
         BuildSettings settings = status.settings();
         TarnException failure = status.failure();
         return new @Nullable Object[] {
@@ -85,8 +85,8 @@ final class IndexBuildsView {
             time(progress.started(), zone),
             time(progress.estimatedEnd(), zone),
             time(progress.ended(), zone),
-            status.waitsFor() == null ? null : words(status.waitsFor()),
-            status.waitsOn().isEmpty() ? null : String.join(", ", status.waitsOn()),
+            status.waitReason() == null ? null : words(status.waitReason()),
+            status.blockers().isEmpty() ? null : String.join(", ", status.blockers()),
             (long) progress.restarts(),
             progress.spilledBytes(),
             (long) progress.rounds(),

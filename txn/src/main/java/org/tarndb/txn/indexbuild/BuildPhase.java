@@ -15,7 +15,7 @@ public enum BuildPhase {
     /** Checking existing rows against a foreign key, which is already enforced for new commits. */
     VALIDATING,
     /** Committing the catalog change that makes the index or foreign key public. */
-    PUBLISHING,
+    ACTIVATING,
     PAUSED,
     DONE,
     FAILED,

@@ -9,7 +9,7 @@ final class BuildProgress {
     private volatile BuildPhase phase = BuildPhase.REGISTERING;
     private volatile @Nullable BuildWait wait;
     private volatile long rowsDone;
-    private final LatchHolds latchHolds = new LatchHolds();
+    private final DurationHistogram latchHolds = new DurationHistogram();
     private volatile long rowsPerSecond;
     private volatile int restarts;
     private volatile int rounds;
@@ -20,7 +20,7 @@ final class BuildProgress {
     /**
      * Sets a callback for phase, wait and row count updates. It runs on the build thread and must not block or throw.
      */
-    void listen(Runnable callback) {
+    void setListener(Runnable callback) {
         listener = callback;
     }
 
@@ -60,7 +60,7 @@ final class BuildProgress {
     }
 
     void setRowsDone(long rows, long nowNanos) {
-        rowsPerSecond = meter.noted(rows, nowNanos);
+        rowsPerSecond = meter.update(rows, nowNanos);
         rowsDone = rows;
         notifyListener();
     }
@@ -81,7 +81,7 @@ final class BuildProgress {
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // Single writer.
-    void restarted() {
+    void recordRestart() {
         restarts++;
     }
 
@@ -91,7 +91,7 @@ final class BuildProgress {
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // Single writer.
-    void roundMade(int sharePercent) {
+    void recordRound(int sharePercent) {
         rounds++;
         latchSharePercent = Math.max(latchSharePercent, sharePercent);
     }
@@ -107,15 +107,15 @@ final class BuildProgress {
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // Single writer.
-    void spilled(long bytes) {
+    void recordSpill(long bytes) {
         spilledBytes += bytes;
     }
 
-    LatchHolds latchHolds() {
+    DurationHistogram latchHolds() {
         return latchHolds;
     }
 
-    void latched(long nanos) {
+    void recordLatchHold(long nanos) {
         latchHolds.add(nanos);
     }
 }

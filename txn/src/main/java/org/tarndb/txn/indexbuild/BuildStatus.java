@@ -11,9 +11,9 @@ import org.tarndb.storage.error.TarnException;
  *
  * @param indexId the ID of the index, which also identifies the build
  * @param phase the current phase; {@code PAUSED} as soon as a pause is requested
- * @param pace progress and performance counters
- * @param waitsFor the reason for waiting, or null if the build is not waiting
- * @param waitsOn the IDs of the awaited transactions in commit order; if only internal commits are pending, the
+ * @param metrics progress and performance counters
+ * @param waitReason the reason for waiting, or null if the build is not waiting
+ * @param blockers the IDs of the awaited transactions in commit order; if only internal commits are pending, the
  *     resource that they wait for, such as {@code JOURNAL}
  * @param failure the error of a failed or canceled build, otherwise null
  */
@@ -24,9 +24,9 @@ public record BuildStatus(
         BuildKind kind,
         boolean unique,
         BuildPhase phase,
-        Pace pace,
-        BuildWait.@Nullable Reason waitsFor,
-        List<String> waitsOn,
+        Metrics metrics,
+        BuildWait.@Nullable Reason waitReason,
+        List<String> blockers,
         BuildSettings settings,
         @Nullable TarnException failure) {
     /**
@@ -47,7 +47,7 @@ public record BuildStatus(
      * @param latchP99Nanos the 99th percentile of the hold times, overestimated by at most 12.5%
      * @param longestLatchNanos the longest hold time
      */
-    public record Pace(
+    public record Metrics(
             long rowsDone,
             long rowsTotal,
             long rowsPerSecond,
@@ -63,19 +63,19 @@ public record BuildStatus(
             long longestLatchNanos) {}
 
     public BuildStatus {
-        waitsOn = List.copyOf(waitsOn);
+        blockers = List.copyOf(blockers);
     }
 
     public long rowsDone() {
-        return pace.rowsDone;
+        return metrics.rowsDone;
     }
 
     public long rowsTotal() {
-        return pace.rowsTotal;
+        return metrics.rowsTotal;
     }
 
     public boolean isEnded() {
-        return pace.ended != null;
+        return metrics.ended != null;
     }
 
     /** Returns the message of {@link #failure}, or null if there is none. */

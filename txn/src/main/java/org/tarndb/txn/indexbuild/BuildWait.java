@@ -18,7 +18,7 @@ public record BuildWait(Reason reason, long csn) {
         /** A prepared transaction's outcome determines whether a row violates the foreign key. */
         REFERENCE,
         /** The commit that activates the index or foreign key is not confirmed yet. */
-        PUBLICATION,
+        ACTIVATION,
         /** The commit that removes the index of a failed or canceled build is not confirmed yet. */
         REMOVAL,
         /** A prepared transaction drops the index, its table or one of its columns. */

@@ -20,9 +20,9 @@ final class BuildWorker implements Runnable {
     private final CommitPipeline pipeline;
     private final Env env;
     private final IndexBuild build;
-    private final BuildProcedure builder;
+    private final IndexBuilder builder;
     /** Null unless the build adds a foreign key. */
-    private final @Nullable KeyValidation foreignKeyValidator;
+    private final @Nullable ForeignKeyValidator foreignKeyValidator;
 
     private final BuildProgress progress;
     /** Canceled when the database closes. The build then stays in the catalog and resumes at the next open. */
@@ -46,18 +46,18 @@ final class BuildWorker implements Runnable {
         this.shutdown = shutdown;
         this.stop = shutdown.nested();
         ProcessorShare processors = new ProcessorShare(env, pipeline, stop);
-        StepPacer pacer = new StepPacer(
+        BuildPacer pacer = new BuildPacer(
                 env.clock(), stop, build.limit(), build::isPaused, build::sortMemoryBytes, processors, progress);
         ForeignKeyTarget foreignKey = build.foreignKey();
-        this.builder = new BuildProcedure(pipeline, build.index(), progress, options, sortSpace, env.clock(), pacer);
-        this.foreignKeyValidator = foreignKey == null ? null : new KeyValidation(pipeline, foreignKey, pacer);
+        this.builder = new IndexBuilder(pipeline, build.index(), progress, options, sortSpace, env.clock(), pacer);
+        this.foreignKeyValidator = foreignKey == null ? null : new ForeignKeyValidator(pipeline, foreignKey, pacer);
     }
 
     @Override
     public void run() {
         try (Cancellation.Registration registration = stop.follow(build.cancellation())) {
             buildIndex();
-            KeyValidation validator = foreignKeyValidator;
+            ForeignKeyValidator validator = foreignKeyValidator;
             while (validator != null && !validate(validator)) {
                 throwIfStopped();
             }
@@ -66,7 +66,7 @@ final class BuildWorker implements Runnable {
         } catch (TarnException e) {
             end(e);
         } catch (RuntimeException | Error e) {
-            end(new TarnException(ErrorCode.INTERNAL_ERROR, "build of " + build.what() + " failed: " + e, e));
+            end(new TarnException(ErrorCode.INTERNAL_ERROR, "build of " + build.describe() + " failed: " + e, e));
         }
     }
 
@@ -83,16 +83,16 @@ final class BuildWorker implements Runnable {
     }
 
     /** Advances foreign key validation. Returns true once the key's activation is confirmed. */
-    private boolean validate(KeyValidation validator) {
+    private boolean validate(ForeignKeyValidator validator) {
         if (build.isPaused()) {
-            validator.letGo();
+            validator.reset();
         }
         awaitResume();
         progress.setPhase(BuildPhase.VALIDATING);
         StepOutcome outcome = validator.validate();
         while (outcome instanceof StepOutcome.Complete) {
-            progress.setPhase(BuildPhase.PUBLISHING);
-            outcome = validator.publish();
+            progress.setPhase(BuildPhase.ACTIVATING);
+            outcome = validator.activate();
             if (outcome instanceof StepOutcome.Prepared prepared) {
                 if (awaitActivation(prepared.commit())) {
                     return true;
@@ -104,7 +104,7 @@ final class BuildWorker implements Runnable {
             awaitDecided(BuildWait.Reason.REFERENCE, waitFor.csn());
         } else if (outcome instanceof StepOutcome.Violation violation) {
             throw violation.error();
-        } else if (outcome instanceof StepOutcome.Gone) {
+        } else if (outcome instanceof StepOutcome.Dropped) {
             requireNotDropped();
         }
         return false;
@@ -119,21 +119,21 @@ final class BuildWorker implements Runnable {
         awaitResume();
         StepOutcome outcome = builder.step();
         if (outcome instanceof StepOutcome.Complete) {
-            progress.setPhase(BuildPhase.PUBLISHING);
-            outcome = builder.publish();
+            progress.setPhase(BuildPhase.ACTIVATING);
+            outcome = builder.activate();
             if (outcome instanceof StepOutcome.Prepared prepared) {
                 return awaitActivation(prepared.commit());
             }
-            progress.restarted();
+            progress.recordRestart();
         }
         if (outcome instanceof StepOutcome.WaitFor waitFor) {
             progress.setPhase(BuildPhase.WAITING_FOR_DUPLICATE);
             awaitDecided(BuildWait.Reason.DUPLICATE, waitFor.csn());
-        } else if (outcome instanceof StepOutcome.Duplicate duplicate) {
+        } else if (outcome instanceof StepOutcome.Failed duplicate) {
             throw duplicate.error();
         } else if (outcome instanceof StepOutcome.NoKey noKey) {
             throw noKey.error();
-        } else if (outcome instanceof StepOutcome.Gone) {
+        } else if (outcome instanceof StepOutcome.Dropped) {
             requireNotDropped();
         }
         progress.setPhase(BuildPhase.SCANNING);
@@ -143,10 +143,10 @@ final class BuildWorker implements Runnable {
     /** Waits for the activation commit. Returns false if it was rolled back and must be retried. */
     private boolean awaitActivation(PendingCommit commit) {
         activation = commit;
-        await(BuildWait.Reason.PUBLICATION, commit, stop);
+        await(BuildWait.Reason.ACTIVATION, commit, stop);
         if (!commit.isConfirmed()) {
             pipeline.throwIfRefused();
-            progress.restarted();
+            progress.recordRestart();
             return false;
         }
         return true;
@@ -155,8 +155,8 @@ final class BuildWorker implements Runnable {
     /** Waits for the outcome of a prepared drop, and throws if the object being built is still missing. */
     private void requireNotDropped() {
         awaitDecided(BuildWait.Reason.DROP, pipeline.tip().csn());
-        if (!build.isIn(pipeline.tip())) {
-            throw build.indexDropped();
+        if (!build.existsIn(pipeline.tip())) {
+            throw build.droppedError();
         }
     }
 
@@ -235,7 +235,7 @@ final class BuildWorker implements Runnable {
      * @return false if the index must stay because it is already public and a foreign key depends on it
      */
     private boolean remove() {
-        KeyValidation validator = foreignKeyValidator;
+        ForeignKeyValidator validator = foreignKeyValidator;
         while (true) {
             StepOutcome outcome = validator == null ? builder.abort() : validator.abort();
             if (outcome instanceof StepOutcome.Prepared prepared) {
@@ -243,9 +243,9 @@ final class BuildWorker implements Runnable {
                 if (prepared.commit().isConfirmed()) {
                     return true;
                 }
-            } else if (outcome instanceof StepOutcome.Needed && isPublic()) {
+            } else if (outcome instanceof StepOutcome.InUse && isPublic()) {
                 return false;
-            } else if (outcome instanceof StepOutcome.Gone && awaitDropped()) {
+            } else if (outcome instanceof StepOutcome.Dropped && awaitDropped()) {
                 return true;
             }
         }
@@ -261,7 +261,7 @@ final class BuildWorker implements Runnable {
             await(BuildWait.Reason.REMOVAL, pending, shutdown);
             return false;
         }
-        BuildPlace state = BuildPlace.find(pipeline.confirmed(), build.index());
+        BuildState state = BuildState.find(pipeline.confirmed(), build.index());
         return state != null && state.isPublic();
     }
 
@@ -271,6 +271,6 @@ final class BuildWorker implements Runnable {
         if (pending != null) {
             await(BuildWait.Reason.DROP, pending, shutdown);
         }
-        return !build.isIn(pipeline.confirmed());
+        return !build.existsIn(pipeline.confirmed());
     }
 }

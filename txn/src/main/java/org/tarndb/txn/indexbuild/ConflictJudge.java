@@ -25,24 +25,24 @@ final class ConflictJudge {
      * Determines the outcome of a step that found conflicting rows in {@code state}. The build fails only if the rows
      * are confirmed and unchanged in the tip. If they are merely prepared, the build must wait for their outcome.
      */
-    StepOutcome judge(BuildPlace state, Conflict conflict) {
-        BuildPlace tip = BuildPlace.find(pipeline.tip(), index);
+    StepOutcome resolveConflict(BuildState state, Conflict conflict) {
+        BuildState tip = BuildState.find(pipeline.tip(), index);
         if (tip == null) {
-            return new StepOutcome.Gone();
+            return new StepOutcome.Dropped();
         }
         if (!containsConflict(tip.version(), state, conflict)) {
-            progress.restarted();
-            return new StepOutcome.Again();
+            progress.recordRestart();
+            return new StepOutcome.Retry();
         }
         if (containsConflict(pipeline.confirmed(), state, conflict)) {
             return failure(state, conflict);
         }
-        progress.restarted();
+        progress.recordRestart();
         return new StepOutcome.WaitFor(decidingCsn(state, conflict));
     }
 
     /** Returns the CSN of the first prepared version that contains the conflicting rows. */
-    private long decidingCsn(BuildPlace state, Conflict conflict) {
+    private long decidingCsn(BuildState state, Conflict conflict) {
         for (DatabaseVersion version : pipeline.openVersions()) {
             if (containsConflict(version, state, conflict)) {
                 return version.csn();
@@ -51,31 +51,31 @@ final class ConflictJudge {
         return pipeline.tip().csn();
     }
 
-    private StepOutcome failure(BuildPlace state, Conflict conflict) {
+    private StepOutcome failure(BuildState state, Conflict conflict) {
         IndexEntries entries = state.entries();
-        if (conflict instanceof Conflict.TwoRowsOneKey duplicate) {
+        if (conflict instanceof Conflict.DuplicateKey duplicate) {
             byte[] first = IndexEntries.join(duplicate.key(), duplicate.otherRowKey());
             byte[] second = IndexEntries.join(duplicate.key(), duplicate.rowKey());
-            return new StepOutcome.Duplicate(
+            return new StepOutcome.Failed(
                     index.isReplacement()
                             ? IndexLoad.damaged(state.table(), entries, first, second)
                             : IndexLoad.cannotBeUnique(state.table(), entries, first, second));
         }
-        Conflict.NoKey uncomputable = (Conflict.NoKey) conflict;
+        Conflict.UncomputableKey uncomputable = (Conflict.UncomputableKey) conflict;
         return new StepOutcome.NoKey(
                 UncomputableKeyException.cannotBeMade(entries, uncomputable.rowKey(), uncomputable.reason()));
     }
 
     /** Returns whether {@code version} contains the conflicting rows exactly as they are in {@code state}. */
-    private boolean containsConflict(DatabaseVersion version, BuildPlace state, Conflict conflict) {
-        if (conflict instanceof Conflict.TwoRowsOneKey duplicate) {
+    private boolean containsConflict(DatabaseVersion version, BuildState state, Conflict conflict) {
+        if (conflict instanceof Conflict.DuplicateKey duplicate) {
             return containsRow(version, state, duplicate.rowKey())
                     && containsRow(version, state, duplicate.otherRowKey());
         }
-        return containsRow(version, state, ((Conflict.NoKey) conflict).rowKey());
+        return containsRow(version, state, ((Conflict.UncomputableKey) conflict).rowKey());
     }
 
-    private boolean containsRow(DatabaseVersion version, BuildPlace state, byte[] rowKey) {
+    private boolean containsRow(DatabaseVersion version, BuildState state, byte[] rowKey) {
         TableVersion table = version.table(index.tableId());
         byte[] row = state.rows().get(rowKey);
         return table != null && row != null && table.rows().get(rowKey) == row;

@@ -14,7 +14,7 @@ record ForeignKeyTarget(long tableId, long keyId) {
         return table == null ? null : table.foreignKey(keyId);
     }
 
-    boolean isIn(DatabaseVersion version) {
+    boolean existsIn(DatabaseVersion version) {
         return find(version) != null;
     }
 }

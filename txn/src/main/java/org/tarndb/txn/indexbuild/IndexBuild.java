@@ -43,7 +43,7 @@ public final class IndexBuild {
     private final Cancellation cancellation = new Cancellation();
     private final Signal ended = new Signal();
     /** One entry per thread in {@link #await}, added before it reads the status so that it misses no update. */
-    private final Queue<Watch> waiters = new ConcurrentLinkedQueue<>();
+    private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
 
     private volatile BuildSettings settings;
     private volatile @Nullable Runnable endAction;
@@ -51,9 +51,9 @@ public final class IndexBuild {
     private @Nullable Milestone milestone;
 
     private volatile @Nullable TarnException error;
-    private volatile @Nullable Ending finalMetrics;
+    private volatile @Nullable FinalMetrics finalMetrics;
 
-    private record Ending(Instant at, long rowsTotal, long rowsPerSecond) {}
+    private record FinalMetrics(Instant at, long rowsTotal, long rowsPerSecond) {}
 
     @GuardedBy("this")
     private @Nullable Signal resumed;
@@ -70,7 +70,7 @@ public final class IndexBuild {
         this.started = clock.now();
         this.startedNanos = clock.nanoTime();
         this.limit = new RateLimit(clock, waits, settings.maxRowsPerSecond());
-        progress.listen(this::onProgress);
+        progress.setListener(this::onProgress);
     }
 
     /**
@@ -98,11 +98,11 @@ public final class IndexBuild {
 
     private String nameIn(DatabaseVersion version) {
         ForeignKeyDef key = foreignKey == null ? null : foreignKey.find(version);
-        BuildPlace state = foreignKey != null ? null : BuildPlace.find(version, index);
+        BuildState state = foreignKey != null ? null : BuildState.find(version, index);
         if (key != null) {
             return key.name();
         }
-        return state == null ? index.name() : state.def().name();
+        return state == null ? index.name() : state.definition().name();
     }
 
     public BuildKind kind() {
@@ -110,7 +110,7 @@ public final class IndexBuild {
     }
 
     /** Returns whether {@code catalog} contains the index or foreign key, in any state. */
-    public boolean isIn(Catalog catalog) {
+    public boolean existsIn(Catalog catalog) {
         TableDef tableDef = catalog.table(index.tableId());
         return tableDef != null
                 && (foreignKey == null
@@ -119,7 +119,7 @@ public final class IndexBuild {
     }
 
     /** Returns the object's type and name for messages, for example {@code foreign key "f"}. */
-    public String what() {
+    public String describe() {
         return BuildKind.of(index).describe(index);
     }
 
@@ -132,7 +132,7 @@ public final class IndexBuild {
     }
 
     /** Sets the action to run when the build ends. Must be called before the build thread starts. */
-    void whenEnded(Runnable action) {
+    void setEndAction(Runnable action) {
         endAction = action;
     }
 
@@ -178,12 +178,12 @@ public final class IndexBuild {
                 error);
     }
 
-    private BuildStatus.Pace metrics(DatabaseVersion confirmed) {
-        Ending end = finalMetrics;
+    private BuildStatus.Metrics metrics(DatabaseVersion confirmed) {
+        FinalMetrics end = finalMetrics;
         long done = progress.rowsDone();
         long total = end == null ? tableRowCount(confirmed) : end.rowsTotal;
         long speed = end == null ? progress.rowsPerSecond() : end.rowsPerSecond;
-        return new BuildStatus.Pace(
+        return new BuildStatus.Metrics(
                 done,
                 total,
                 speed,
@@ -208,7 +208,7 @@ public final class IndexBuild {
         return clock.now().plusMillis(Math.max(0, rows) * 1000 / perSecond);
     }
 
-    /** Returns the value of {@link BuildStatus#waitsOn} for a wait on the commits up to {@code csn}. */
+    /** Returns the value of {@link BuildStatus#blockers} for a wait on the commits up to {@code csn}. */
     private List<String> blockers(long csn) {
         List<LimboEntry> entries =
                 pipeline.limbo().stream().filter(entry -> entry.csn() <= csn).toList();
@@ -241,9 +241,9 @@ public final class IndexBuild {
      *     changes; an exception from it ends the wait but not the build
      */
     public void await(Cancellation waitCancellation, Consumer<BuildStatus> listener) {
-        Watch waiter = new Watch();
+        Waiter waiter = new Waiter();
         waiters.add(waiter);
-        try (Cancellation.Registration registration = waitCancellation.onCancel(waiter::knock)) {
+        try (Cancellation.Registration registration = waitCancellation.onCancel(waiter::wake)) {
             Milestone last = null;
             while (true) {
                 Signal wakeup = waiter.arm();
@@ -261,7 +261,7 @@ public final class IndexBuild {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new TarnException(ErrorCode.INTERRUPTED, "interrupted while waiting for build of " + what(), e)
+            throw new TarnException(ErrorCode.INTERRUPTED, "interrupted while waiting for build of " + describe(), e)
                     .withDetail("The build continues in the background.");
         } finally {
             waiters.remove(waiter);
@@ -274,7 +274,7 @@ public final class IndexBuild {
 
     /** The parts of the status whose changes are reported to listeners. */
     private record Milestone(
-            BuildPhase phase, boolean paused, BuildWait.@Nullable Reason waitsFor, long percent, boolean ended) {}
+            BuildPhase phase, boolean paused, BuildWait.@Nullable Reason waitReason, long percent, boolean ended) {}
 
     private Milestone milestone() {
         BuildWait wait = progress.currentWait();
@@ -300,11 +300,11 @@ public final class IndexBuild {
     }
 
     private void knock() {
-        waiters.forEach(Watch::knock);
+        waiters.forEach(Waiter::wake);
     }
 
     /** A reusable wake-up signal for one waiting thread. */
-    private static final class Watch {
+    private static final class Waiter {
         private volatile Signal wakeup = new Signal();
 
         /** Returns the signal that the next wake-up will set. Call this before reading the status. */
@@ -314,15 +314,15 @@ public final class IndexBuild {
             return armed;
         }
 
-        void knock() {
+        void wake() {
             wakeup.set();
         }
     }
 
     /** Requests that the build stop and remove its index. Returns immediately; has no effect on a finished build. */
     public void cancel(String reason) {
-        cancellation.cancel(
-                new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "build of " + what() + " was canceled: " + reason));
+        cancellation.cancel(new TarnException(
+                ErrorCode.INDEX_BUILD_CANCELED, "build of " + describe() + " was canceled: " + reason));
     }
 
     /**
@@ -351,7 +351,7 @@ public final class IndexBuild {
     }
 
     private boolean isIndexBuilding() {
-        BuildPlace state = BuildPlace.find(pipeline.tip(), index);
+        BuildState state = BuildState.find(pipeline.tip(), index);
         return state != null && !state.isPublic();
     }
 
@@ -390,8 +390,8 @@ public final class IndexBuild {
 
     /** Cancels the build if its index or foreign key has been dropped from {@code confirmed}. */
     void cancelIfDropped(DatabaseVersion confirmed) {
-        if (!mayBeIn(confirmed) && !isReplaced(confirmed)) {
-            cancellation.cancel(indexDropped());
+        if (!mayExistIn(confirmed) && !isReplaced(confirmed)) {
+            cancellation.cancel(droppedError());
         }
     }
 
@@ -404,18 +404,18 @@ public final class IndexBuild {
         return index.isReplacement() && tableDef != null && tableDef.index(index.replaces()) != null;
     }
 
-    TarnException indexDropped() {
-        return new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "build of " + what() + " was canceled")
+    TarnException droppedError() {
+        return new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "build of " + describe() + " was canceled")
                 .withDetail("The object being built, or an object that it depends on, was dropped.");
     }
 
     /** Returns whether {@code version} contains the object being built, or its registration is still pending. */
-    boolean mayBeIn(DatabaseVersion version) {
-        return progress.phase() == BuildPhase.REGISTERING || isIn(version);
+    boolean mayExistIn(DatabaseVersion version) {
+        return progress.phase() == BuildPhase.REGISTERING || existsIn(version);
     }
 
-    boolean isIn(DatabaseVersion version) {
-        return foreignKey != null ? foreignKey.isIn(version) : BuildPlace.find(version, index) != null;
+    boolean existsIn(DatabaseVersion version) {
+        return foreignKey != null ? foreignKey.existsIn(version) : BuildState.find(version, index) != null;
     }
 
     synchronized @Nullable Signal pauseSignal() {
@@ -427,7 +427,7 @@ public final class IndexBuild {
         long nanos = Math.max(1, clock.nanoTime() - startedNanos);
         long done = progress.rowsDone();
         long total = phase == BuildPhase.DONE ? done : Math.max(done, tableRowCount(pipeline.confirmed()));
-        finalMetrics = new Ending(clock.now(), total, Math.round(done * 1e9 / nanos));
+        finalMetrics = new FinalMetrics(clock.now(), total, Math.round(done * 1e9 / nanos));
         progress.setPhase(phase);
         ended.set();
         resume();

@@ -83,7 +83,10 @@ public final class IndexBuilds implements AutoCloseable {
         for (TableDef table : catalog.tables()) {
             for (ForeignKeyDef key : table.foreignKeys()) {
                 if (!key.isPublic()) {
-                    resume(table, RegisterForeignKey.standIn(table, key), new ForeignKeyTarget(table.id(), key.id()));
+                    resume(
+                            table,
+                            ForeignKeyRegistration.indexOrPlaceholder(table, key),
+                            new ForeignKeyTarget(table.id(), key.id()));
                 }
             }
             for (IndexDef index : table.indexes()) {
@@ -149,7 +152,7 @@ public final class IndexBuilds implements AutoCloseable {
     public IndexBuild startForeignKey(
             TableDef table, ForeignKeySpec spec, SortedMap<String, String> options, Cancellation cancellation) {
         return start(
-                new RegisterForeignKey(table, spec, objectIds.getAsLong(), objectIds.getAsLong(), options),
+                new ForeignKeyRegistration(table, spec, objectIds.getAsLong(), objectIds.getAsLong(), options),
                 cancellation);
     }
 
@@ -164,13 +167,13 @@ public final class IndexBuilds implements AutoCloseable {
      */
     public IndexBuild startReindex(
             TableDef table, IndexDef index, SortedMap<String, String> options, Cancellation cancellation) {
-        return start(new RegisterReplacement(table, index, objectIds.getAsLong(), options), cancellation);
+        return start(new ReindexRegistration(table, index, objectIds.getAsLong(), options), cancellation);
     }
 
     private IndexBuild start(Registration registration, Cancellation cancellation) {
         LockOwner owner = new RegistrationOwner(objectIds.getAsLong(), registration);
         try {
-            for (LockKey name : registration.names()) {
+            for (LockKey name : registration.nameLocks()) {
                 if (!locks.tryAcquire(owner, name, LockMode.EXCLUSIVE)) {
                     throw new TarnException(
                                     ErrorCode.OBJECT_IN_USE,
@@ -217,7 +220,9 @@ public final class IndexBuilds implements AutoCloseable {
                 TarnException error = e instanceof TarnException failure
                         ? failure
                         : new TarnException(
-                                ErrorCode.INTERNAL_ERROR, "registration of " + previous.what() + " failed: " + e, e);
+                                ErrorCode.INTERNAL_ERROR,
+                                "registration of " + previous.describe() + " failed: " + e,
+                                e);
                 previous.end(BuildPhase.FAILED, error);
             }
             throw e;
@@ -232,8 +237,8 @@ public final class IndexBuilds implements AutoCloseable {
         if (previous != null && previous.index().equals(registration.index())) {
             return previous;
         }
-        IndexBuild build =
-                new IndexBuild(pipeline, env, registration.planned(), registration.index(), registration.foreignKey());
+        IndexBuild build = new IndexBuild(
+                pipeline, env, registration.plannedTable(), registration.index(), registration.foreignKey());
         if (previous != null) { // The rollback changed which index supports the foreign key.
             TarnException canceled = previous.cancellation().reason();
             if (canceled != null) {
@@ -243,7 +248,7 @@ public final class IndexBuilds implements AutoCloseable {
                     BuildPhase.CANCELED,
                     new TarnException(
                             ErrorCode.COMMIT_ROLLED_BACK,
-                            "registration of " + previous.what()
+                            "registration of " + previous.describe()
                                     + " was rolled back and retried with a different index"));
         }
         return build;
@@ -294,7 +299,7 @@ public final class IndexBuilds implements AutoCloseable {
             }
             track(build);
             running.add(build);
-            build.whenEnded(() -> running.remove(build));
+            build.setEndAction(() -> running.remove(build));
             build.cancelIfDropped(pipeline.confirmed()); // Covers a drop confirmed before running.add().
             threads.removeIf(thread -> thread.ended().isSet());
             BuildWorker worker = worker(build);
@@ -302,7 +307,9 @@ public final class IndexBuilds implements AutoCloseable {
                 threads.add(env.threads().start("tarn-build-" + build.index().name(), worker));
             } catch (RuntimeException | Error e) {
                 worker.end(new TarnException(
-                        ErrorCode.OUT_OF_MEMORY, "could not start thread for build of " + build.what() + ": " + e, e));
+                        ErrorCode.OUT_OF_MEMORY,
+                        "could not start thread for build of " + build.describe() + ": " + e,
+                        e));
             }
         }
     }
@@ -329,7 +336,7 @@ public final class IndexBuilds implements AutoCloseable {
     public synchronized @Nullable IndexBuild find(TableName name) {
         IndexBuild foreignKeyBuild = null;
         for (IndexBuild build : builds.values()) {
-            if (!build.isEnded() && build.indexName().equals(name) && build.mayBeIn(pipeline.confirmed())) {
+            if (!build.isEnded() && build.indexName().equals(name) && build.mayExistIn(pipeline.confirmed())) {
                 if (build.kind() != BuildKind.FOREIGN_KEY) {
                     return build;
                 }
@@ -375,7 +382,7 @@ public final class IndexBuilds implements AutoCloseable {
         @Override
         public String describe() {
             return "the registration of "
-                    + registration.named(registration.index().name());
+                    + registration.qualify(registration.index().name());
         }
     }
 }

@@ -33,7 +33,7 @@ abstract class Registration implements Preparation {
     }
 
     /** Returns the locks on the names that the registration reserves. */
-    abstract List<LockKey> names();
+    abstract List<LockKey> nameLocks();
 
     /**
      * Validates the registration against {@code catalog} and returns the changes to apply.
@@ -48,11 +48,11 @@ abstract class Registration implements Preparation {
     /** Returns the foreign key to validate, or null if the build adds none. */
     abstract @Nullable ForeignKeyTarget foreignKey();
 
-    TableDef planned() {
+    TableDef plannedTable() {
         return plannedTable;
     }
 
-    TableName named(String name) {
+    TableName qualify(String name) {
         return new TableName(plannedTable.name().schema(), name);
     }
 
@@ -99,13 +99,13 @@ abstract class Registration implements Preparation {
     }
 
     void requireFreeIndexName(Catalog catalog, String name) {
-        if (catalog.index(named(name)) != null) {
+        if (catalog.index(qualify(name)) != null) {
             throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "index \"" + name + "\" already exists");
         }
     }
 
     void requireFreeConstraintName(Catalog catalog, String name) {
-        if (catalog.tableOfConstraint(named(name)) != null) {
+        if (catalog.tableOfConstraint(qualify(name)) != null) {
             throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "constraint \"" + name + "\" already exists");
         }
     }
@@ -114,9 +114,9 @@ abstract class Registration implements Preparation {
     static Registration ofIndex(TableDef plannedTable, IndexDef index) {
         return new Registration(plannedTable) {
             @Override
-            List<LockKey> names() {
-                LockKey name = Names.ofIndex(named(index.name()));
-                return index.constraint() ? List.of(name, Names.ofConstraint(named(index.name()))) : List.of(name);
+            List<LockKey> nameLocks() {
+                LockKey name = Names.ofIndex(qualify(index.name()));
+                return index.constraint() ? List.of(name, Names.ofConstraint(qualify(index.name()))) : List.of(name);
             }
 
             @Override

@@ -24,7 +24,7 @@ public final class RunningBuilds {
     }
 
     /** Cancels the builds whose index is missing from a newly confirmed version. Requires the commit latch. */
-    public void confirmed(DatabaseVersion version) {
+    public void onConfirmed(DatabaseVersion version) {
         if (version.catalog() != catalog) {
             catalog = version.catalog();
             builds.forEach(build -> build.cancelIfDropped(version));

@@ -33,14 +33,14 @@ final class SettingsChange implements Preparation {
 
     @Override
     public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
-        BuildPlace place = BuildPlace.find(tip, index);
+        BuildState place = BuildState.find(tip, index);
         if (place == null || place.isPublic()) {
             throw new TarnException(
                     ErrorCode.OBJECT_NOT_IN_STATE,
                     BuildKind.of(index).describe(index) + " is not being built: "
                             + (place == null ? "it is gone" : "it is complete"));
         }
-        settings = change.apply(BuildSettings.of(place.def().options()));
+        settings = change.apply(BuildSettings.of(place.definition().options()));
         changes =
                 Changes.ofCatalog(new CatalogChange.SetIndexOptions(index.tableId(), index.id(), settings.toOptions()));
         return ChangeApplier.apply(tip, changes, guard);

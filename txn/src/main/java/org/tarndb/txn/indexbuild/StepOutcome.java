@@ -12,21 +12,21 @@ sealed interface StepOutcome {
     record Complete() implements StepOutcome {}
 
     /** The attempt was interrupted by a pause or a concurrent change and should be repeated. */
-    record Again() implements StepOutcome {}
+    record Retry() implements StepOutcome {}
 
     /** A violation depends on prepared commits. Retry when those up to {@code csn} are confirmed or rolled back. */
     record WaitFor(long csn) implements StepOutcome {}
 
     /** Confirmed rows have a duplicate key, cause an error in an index expression, or violate the foreign key. */
-    record Duplicate(TarnException error) implements StepOutcome {}
+    record Failed(TarnException error) implements StepOutcome {}
 
     record NoKey(TarnException error) implements StepOutcome {}
 
     record Violation(TarnException error) implements StepOutcome {}
 
     /** The index cannot be removed, because a foreign key added after its activation depends on it. */
-    record Needed() implements StepOutcome {}
+    record InUse() implements StepOutcome {}
 
     /** The object being built is no longer in the tip. */
-    record Gone() implements StepOutcome {}
+    record Dropped() implements StepOutcome {}
 }

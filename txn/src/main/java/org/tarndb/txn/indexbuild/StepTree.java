@@ -21,10 +21,10 @@ final class StepTree {
     /** Rows that prevent the index from being built. */
     sealed interface Conflict {
         /** Two rows with the same key in a unique index. */
-        record TwoRowsOneKey(byte[] key, byte[] rowKey, byte[] otherRowKey) implements Conflict {}
+        record DuplicateKey(byte[] key, byte[] rowKey, byte[] otherRowKey) implements Conflict {}
 
         /** A row for which an index expression failed with {@code reason}. */
-        record NoKey(byte[] rowKey, TarnException reason) implements Conflict {}
+        record UncomputableKey(byte[] rowKey, TarnException reason) implements Conflict {}
     }
 
     private IndexEntries index;
@@ -52,7 +52,7 @@ final class StepTree {
      * Counts the covered rows that differ in {@code version}, stopping at {@code limit}. The limit must be small
      * because this method does not check for cancellation.
      */
-    long distanceTo(Tree<byte[]> version, long limit) {
+    long countChanges(Tree<byte[]> version, long limit) {
         DiffCursor<byte[]> diff = Tree.diff(rows, version, covered);
         long distance = 0;
         while (distance < limit && diff.next()) {
@@ -68,7 +68,7 @@ final class StepTree {
      * @return the first conflict, or null; the tree must be discarded after a conflict
      */
     @Nullable
-    Conflict catchUp(IndexEntries current, Tree<byte[]> version, Pace listener) {
+    Conflict catchUp(IndexEntries current, Tree<byte[]> version, Listener listener) {
         index = current;
         TreeEditor<byte[]> editor = entries.edit();
         KeyWriter writer = new KeyWriter();
@@ -85,7 +85,7 @@ final class StepTree {
                 if (!index.isUncomputable(e)) {
                     throw e;
                 }
-                return new Conflict.NoKey(diff.key(), e);
+                return new Conflict.UncomputableKey(diff.key(), e);
             }
             boolean sameKey = Arrays.equals(removed, added);
             if (removed != null && !sameKey) {
@@ -101,7 +101,7 @@ final class StepTree {
                     editor.put(added, index.value(after));
                 }
             }
-            listener.change();
+            listener.onChangeApplied();
         }
         Tree<byte[]> changed = editor.build();
         Conflict conflict = findDuplicate(written, changed, listener);
@@ -111,26 +111,26 @@ final class StepTree {
     }
 
     /** Checks the new entries for duplicates. This runs after all changes, because a key can move between rows. */
-    private @Nullable Conflict findDuplicate(List<byte[]> written, Tree<byte[]> changed, Pace listener) {
+    private @Nullable Conflict findDuplicate(List<byte[]> written, Tree<byte[]> changed, Listener listener) {
         for (byte[] entry : written) {
             byte[] key = Arrays.copyOf(entry, index.keyLength(entry));
             byte[] rowKey = index.rowKey(entry);
             byte[] other = Duplicates.otherHolder(changed, index, key, rowKey);
             if (other != null) {
-                return new Conflict.TwoRowsOneKey(key, rowKey, other);
+                return new Conflict.DuplicateKey(key, rowKey, other);
             }
-            listener.tick();
+            listener.onKeyChecked();
         }
         return null;
     }
 
     /** A callback for pacing {@link #catchUp}. An exception from it stops the work and leaves the tree unchanged. */
     @FunctionalInterface
-    interface Pace {
-        void tick();
+    interface Listener {
+        void onKeyChecked();
 
-        default void change() {
-            tick();
+        default void onChangeApplied() {
+            onKeyChecked();
         }
     }
 }

@@ -21,7 +21,7 @@ public final class RateMeter {
      * @param nowNanos the current time of a monotonic clock
      * @return the rate in rows per second, or 0 if it is not known yet
      */
-    public long noted(long rowsRead, long nowNanos) {
+    public long update(long rowsRead, long nowNanos) {
         if (count == 0 || rowsRead < rows[(count - 1) % SAMPLE_COUNT]) {
             count = 0;
             addSample(rowsRead, nowNanos);

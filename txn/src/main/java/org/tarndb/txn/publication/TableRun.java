@@ -45,7 +45,7 @@ final class TableRun {
                 restarts++;
             }
         }
-        rowsPerSecond = meter.noted(progress.rowsDone(), nowNanos);
+        rowsPerSecond = meter.update(progress.rowsDone(), nowNanos);
         last = progress;
     }
 }

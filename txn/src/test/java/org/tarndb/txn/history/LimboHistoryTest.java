@@ -62,7 +62,7 @@ class LimboHistoryTest {
             try (db) {
                 runClients();
                 db.checkInvariants();
-                db.checkNothingHeld();
+                db.checkNoLeaks();
                 Map<Integer, List<Integer>> last = lists.readAll(db.database.confirmed());
                 ListAppendCheck.check(recorder.history(), last).assertOnly(Anomaly.permittedAt(level), context);
             } catch (RuntimeException | Error e) {

@@ -11,11 +11,11 @@ final class BuildScripts {
             List.of(
                     Event.REGISTER,
                     Event.BUILD_LOGGED,
-                    Event.STEP_MADE,
+                    Event.STEP_STARTED,
                     Event.STEP_PREPARED,
-                    Event.STEP_MADE,
+                    Event.STEP_STARTED,
                     Event.STEP_PREPARED,
-                    Event.PUBLISH,
+                    Event.ACTIVATE,
                     Event.BUILD_LOGGED));
 
     private BuildScripts() {}
@@ -24,7 +24,7 @@ final class BuildScripts {
     static Script interrupted(int after, Event... events) {
         List<Event> all = new ArrayList<>(FINISH.events().subList(0, after));
         all.addAll(List.of(events));
-        if (all.contains(Event.STEP_MADE) && after % 2 == 1 && after < 7) {
+        if (all.contains(Event.STEP_STARTED) && after % 2 == 1 && after < 7) {
             all.add(Event.STEP_PREPARED);
         }
         all.add(Event.BUILD_LOGGED);

@@ -38,20 +38,20 @@ enum Change {
             return List.of(new Op.Delete(row), new Op.Insert(row, key));
         }
     },
-    MOVE_TO_THE_RIGHT {
+    INCREASE_PRIMARY_KEY {
         @Override
         List<Op> ops(long row, @Nullable Long key) {
             return List.of(new Op.Move(row, row + 3));
         }
     },
-    MOVE_TO_THE_LEFT {
+    DECREASE_PRIMARY_KEY {
         @Override
         List<Op> ops(long row, @Nullable Long key) {
             return List.of(new Op.Move(row, row - 1));
         }
     },
     /** Gives the row a new index key and then assigns its old key to another row. */
-    KEY_FROM_ROW_TO_ROW {
+    TRANSFER_KEY {
         @Override
         List<Op> ops(long row, @Nullable Long key) {
             return List.of(new Op.Update(row, key), new Op.Update(row == 8 ? 2 : row + 2, 10 * row));
@@ -82,7 +82,7 @@ enum Change {
     abstract List<Op> ops(long row, @Nullable Long key);
 
     /** Appends this change to a script. Reinserting a deleted row takes a separate statement. */
-    Script.Draft by(Script.Draft writer, long row, @Nullable Long key) {
+    Script.Builder appendTo(Script.Builder writer, long row, @Nullable Long key) {
         List<Op> ops = ops(row, key);
         if (this == DELETE_AND_INSERT) {
             return writer.statements(ops);
@@ -91,7 +91,7 @@ enum Change {
     }
 
     /** Applies {@code ops} to the initial rows and returns the expected map from column A to column B. */
-    static Map<Long, @Nullable Long> after(List<Long> pairs, List<Op> ops) {
+    static Map<Long, @Nullable Long> expectedRows(List<Long> pairs, List<Op> ops) {
         Map<Long, @Nullable Long> rows = new TreeMap<>();
         for (int i = 0; i < pairs.size(); i += 2) {
             rows.put(pairs.get(i), pairs.get(i + 1) < 0 ? null : pairs.get(i + 1));

@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.matrix.CrashScene.BuildMoment;
-import org.tarndb.txn.matrix.CrashScene.WriterMoment;
+import org.tarndb.txn.matrix.CrashSimulation.BuildStage;
+import org.tarndb.txn.matrix.CrashSimulation.WriterStage;
 
 /**
  * Simulates a power failure at every combination of build stage and writer stage. After recovery, confirmed changes
@@ -20,18 +20,18 @@ import org.tarndb.txn.matrix.CrashScene.WriterMoment;
  */
 class CrashMatrixTest {
     static Stream<Arguments> moments() {
-        return Stream.of(WriterMoment.values())
-                .flatMap(writer -> Stream.of(BuildMoment.values()).map(build -> Arguments.of(writer, build)));
+        return Stream.of(WriterStage.values())
+                .flatMap(writer -> Stream.of(BuildStage.values()).map(build -> Arguments.of(writer, build)));
     }
 
     @ParameterizedTest
     @MethodSource("moments")
-    void recoversAndResumesBuild(WriterMoment writer, BuildMoment build) {
+    void recoversAndResumesBuild(WriterStage writer, BuildStage build) {
         int number = writer.ordinal() + build.ordinal();
         for (Change change : Change.values()) {
             for (boolean writerFirst : new boolean[] {true, false}) {
                 for (boolean duplicate : new boolean[] {true, false}) {
-                    if (isSampled(number++) && writer.canBe(writerFirst, build)) {
+                    if (isSampled(number++) && writer.isReachable(writerFirst, build)) {
                         run(writer, build, change, writerFirst, duplicate ? 60L : 100L);
                     }
                 }
@@ -41,32 +41,32 @@ class CrashMatrixTest {
 
     /** Selects every ninth case unless {@code tarn.test.budget} is raised. */
     private static boolean isSampled(int number) {
-        return Schedules.BUDGET > 1 || number % 9 == 0;
+        return ScheduleRunner.BUDGET > 1 || number % 9 == 0;
     }
 
-    private static void run(WriterMoment writer, BuildMoment build, Change change, boolean writerFirst, long key) {
+    private static void run(WriterStage writer, BuildStage build, Change change, boolean writerFirst, long key) {
         String name = change + " " + writer + (writerFirst ? " before " : " after ") + build + ", key " + key;
-        Map<Long, @Nullable Long> before = Change.after(Change.ROWS, List.of());
-        Map<Long, @Nullable Long> after = Change.after(Change.ROWS, change.ops(4, key));
-        try (CrashScene scene = new CrashScene(name.hashCode())) {
+        Map<Long, @Nullable Long> before = Change.expectedRows(Change.ROWS, List.of());
+        Map<Long, @Nullable Long> after = Change.expectedRows(Change.ROWS, change.ops(4, key));
+        try (CrashSimulation scene = new CrashSimulation(name.hashCode())) {
             if (writerFirst) {
-                scene.build(BuildMoment.REGISTERED.compareTo(build) < 0 ? BuildMoment.REGISTERED : build);
+                scene.build(BuildStage.REGISTERED.compareTo(build) < 0 ? BuildStage.REGISTERED : build);
                 scene.write(writer, change.ops(4, key));
                 scene.build(build);
             } else {
                 scene.build(build);
                 scene.write(writer, change.ops(4, key));
             }
-            boolean refused = scene.isRefused();
+            boolean refused = scene.isRejected();
             scene.crashAndOpen(writerFirst);
             Map<Long, @Nullable Long> found = scene.rows();
-            switch (refused ? WriterMoment.IN_PROGRESS : writer) {
+            switch (refused ? WriterStage.IN_PROGRESS : writer) {
                 case CONFIRMED, QUORUM_CONFIRMED -> assertEquals(after, found);
                 case RECORD_BEING_WRITTEN -> assertTrue(found.equals(before) || found.equals(after), found::toString);
                 default -> assertEquals(before, found);
             }
             BuildPhase end = scene.finish();
-            if (build != BuildMoment.NOT_BEGUN) {
+            if (build != BuildStage.NOT_BEGUN) {
                 boolean isDuplicate = found.values().stream().distinct().count() < found.size();
                 assertEquals(isDuplicate ? BuildPhase.FAILED : BuildPhase.DONE, end);
             }

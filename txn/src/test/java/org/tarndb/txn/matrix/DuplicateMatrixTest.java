@@ -23,7 +23,7 @@ class DuplicateMatrixTest {
     private static final List<Long> WITH_DUPLICATE = List.of(2L, 20L, 4L, 70L, 6L, 60L, 8L, 70L);
     private static final List<Long> WITH_NULLS = List.of(2L, -1L, 4L, 40L, 6L, -1L, 8L, 80L);
 
-    private enum Clash {
+    private enum DuplicateCase {
         D1_D2_KEY_OF_A_ROW_ON_THE_LEFT(Change.ROWS, new Op.Insert(5, 20L)),
         D1_D2_KEY_OF_A_ROW_ON_THE_RIGHT(Change.ROWS, new Op.Insert(3, 80L)),
         D1_D2_UPDATE_TO_THE_KEY_OF_ANOTHER_ROW(Change.ROWS, new Op.Update(4, 60L)),
@@ -42,25 +42,26 @@ class DuplicateMatrixTest {
         final List<Long> rows;
         final List<Op> ops;
 
-        Clash(List<Long> rows, Op... ops) {
+        DuplicateCase(List<Long> rows, Op... ops) {
             this.rows = rows;
             this.ops = List.of(ops);
         }
     }
 
-    private static final List<Fate> FATES = List.of(
-            Fate.CONFIRMED,
-            Fate.LOG_ERROR,
-            Fate.ROLLBACK,
-            Fate.QUORUM_CONFIRMED,
-            Fate.LIMBO_TIMEOUT,
-            Fate.LIMBO_TIMEOUT_BEFORE_THE_LOG);
+    private static final List<WriterOutcome> FATES = List.of(
+            WriterOutcome.CONFIRMED,
+            WriterOutcome.LOG_ERROR,
+            WriterOutcome.ROLLBACK,
+            WriterOutcome.QUORUM_CONFIRMED,
+            WriterOutcome.LIMBO_TIMEOUT,
+            WriterOutcome.LIMBO_TIMEOUT_BEFORE_THE_LOG);
 
     static Stream<Arguments> clashes() {
-        return Stream.of(Clash.values()).flatMap(clash -> FATES.stream().map(fate -> Arguments.of(clash, fate)));
+        return Stream.of(DuplicateCase.values())
+                .flatMap(clash -> FATES.stream().map(fate -> Arguments.of(clash, fate)));
     }
 
-    private static int stride(Fate fate) {
+    private static int stride(WriterOutcome fate) {
         return switch (fate) {
             case QUORUM_CONFIRMED -> 298;
             case LIMBO_TIMEOUT -> 158;
@@ -71,12 +72,12 @@ class DuplicateMatrixTest {
 
     @ParameterizedTest
     @MethodSource("clashes")
-    void failsBuildOnlyOnConfirmedDuplicate(Clash clash, Fate fate) {
-        Script writer = fate.after(Script.of("T").statement(clash.ops.toArray(new Op[0])));
+    void failsBuildOnlyOnConfirmedDuplicate(DuplicateCase clash, WriterOutcome fate) {
+        Script writer = fate.complete(Script.builder("T").statement(clash.ops.toArray(new Op[0])));
         for (long stepRows : new long[] {1, 2}) {
-            new Schedules(clash + ", " + fate + ", steps of " + stepRows)
-                    .everyOrder(
-                            new Setting(clash.rows, KeyKind.PLAIN, true, stepRows),
+            new ScheduleRunner(clash + ", " + fate + ", steps of " + stepRows)
+                    .runInterleavings(
+                            new TableSetup(clash.rows, KeyKind.PLAIN, true, stepRows),
                             writer,
                             BuildScripts.FINISH,
                             stride(fate),
@@ -86,13 +87,13 @@ class DuplicateMatrixTest {
     }
 
     /** Checks that the writer was atomic and that the build's outcome matches the presence of duplicates. */
-    private static void checkEnd(Scene scene, Clash clash) {
+    private static void checkEnd(Simulation scene, DuplicateCase clash) {
         Map<Long, @Nullable Long> rows = scene.rows();
-        assertEquals(Change.after(clash.rows, scene.isConfirmed("T") ? clash.ops : List.of()), rows);
+        assertEquals(Change.expectedRows(clash.rows, scene.isConfirmed("T") ? clash.ops : List.of()), rows);
         List<Long> keys = new ArrayList<>(new TreeMap<>(rows).values());
         keys.removeIf(key -> key == null);
         boolean duplicate = keys.stream().distinct().count() < keys.size();
-        BuildPhase end = scene.buildEnded();
+        BuildPhase end = scene.finalBuildPhase();
         assertTrue(end == BuildPhase.DONE || end == BuildPhase.FAILED, () -> "unexpected final phase: " + end);
         if (clash.name().startsWith("D7")) {
             assertTrue(

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs three writers and a build with seeded random rows, changes, outcomes and interleavings. */
 class ManyWritersMatrixTest {
     private static final int PARTS = 8;
-    private static final int SEEDS = 20 * Schedules.BUDGET;
+    private static final int SEEDS = 20 * ScheduleRunner.BUDGET;
     private static final List<@Nullable Long> KEYS = java.util.Arrays.asList(20L, 40L, 60L, 80L, 100L, 200L, null);
 
     @ParameterizedTest
@@ -23,20 +23,20 @@ class ManyWritersMatrixTest {
 
     private static void play(long seed) {
         Random random = new Random(seed);
-        List<Fate> fates = new ArrayList<>();
+        List<WriterOutcome> fates = new ArrayList<>();
         List<List<Event>> scripts = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
-            Fate fate = pick(random, Fate.values());
+            WriterOutcome fate = pick(random, WriterOutcome.values());
             fates.add(fate);
             scripts.add(writer(random, "T" + i, fate).events());
         }
         scripts.add(build(random).events());
-        Setting setting =
-                new Setting(rows(random), pick(random, KeyKind.values()), random.nextInt(4) > 0, 1 + random.nextInt(3));
-        new Schedules("seed " + seed)
-                .play(
+        TableSetup setting = new TableSetup(
+                rows(random), pick(random, KeyKind.values()), random.nextInt(4) > 0, 1 + random.nextInt(3));
+        new ScheduleRunner("seed " + seed)
+                .run(
                         setting,
-                        Orders.draw(random, scripts),
+                        Interleaver.random(random, scripts),
                         "",
                         scene -> {
                             for (int i = 0; i < fates.size(); i++) {
@@ -47,23 +47,23 @@ class ManyWritersMatrixTest {
     }
 
     /** Returns a script with one or two random changes and the given outcome. */
-    private static Script writer(Random random, String name, Fate fate) {
-        Script.Draft draft = Script.of(name);
-        if (fate == Fate.CONFLICT) {
+    private static Script writer(Random random, String name, WriterOutcome fate) {
+        Script.Builder draft = Script.builder(name);
+        if (fate == WriterOutcome.CONFLICT) {
             draft.snapshot();
         }
         change(random, draft);
-        if (fate == Fate.SAVEPOINT_ROLLBACK) {
+        if (fate == WriterOutcome.SAVEPOINT_ROLLBACK) {
             draft.savepoint();
             change(random, draft);
         } else if (random.nextInt(3) == 0) {
             change(random, draft);
         }
-        return fate.after(draft);
+        return fate.complete(draft);
     }
 
-    private static void change(Random random, Script.Draft draft) {
-        pick(random, Change.values()).by(draft, 2 + 2 * random.nextInt(4), KEYS.get(random.nextInt(KEYS.size())));
+    private static void change(Random random, Script.Builder draft) {
+        pick(random, Change.values()).appendTo(draft, 2 + 2 * random.nextInt(4), KEYS.get(random.nextInt(KEYS.size())));
     }
 
     private static Script build(Random random) {

@@ -6,7 +6,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.TestBuild.Outcome;
+import org.tarndb.txn.indexbuild.ManualBuild.Outcome;
 import org.tarndb.txn.matrix.ModelVersion.Cursor;
 import org.tarndb.txn.matrix.ModelVersion.IndexState;
 import org.tarndb.txn.matrix.ModelVersion.Kind;
@@ -17,9 +17,9 @@ import org.tarndb.txn.matrix.ModelVersion.Kind;
  */
 final class ModelBuild {
     /** A step that is scanning version {@code from} up to the cursor {@code end}. */
-    record Begun(ModelVersion from, Cursor end) {}
+    record Step(ModelVersion from, Cursor end) {}
 
-    private final ModelOrder order;
+    private final ModelPipeline order;
     private final KeyKind kind;
     private final boolean unique;
     private final long stepRows;
@@ -36,14 +36,14 @@ final class ModelBuild {
     private @Nullable BuildPhase pendingPhase;
     private @Nullable BuildPhase finalPhase;
 
-    ModelBuild(ModelOrder order, KeyKind kind, boolean unique, long stepRows) {
+    ModelBuild(ModelPipeline order, KeyKind kind, boolean unique, long stepRows) {
         this.order = order;
         this.kind = kind;
         this.unique = unique;
         this.stepRows = stepRows;
     }
 
-    boolean isBegun() {
+    boolean isStarted() {
         return registration != null || registered;
     }
 
@@ -57,7 +57,7 @@ final class ModelBuild {
 
     /** Returns the final phase, or null if the build has not ended. */
     @Nullable
-    BuildPhase ended() {
+    BuildPhase finalPhase() {
         return finalPhase;
     }
 
@@ -82,7 +82,7 @@ final class ModelBuild {
         paused = finalPhase == null;
     }
 
-    void resumeAfterPause() {
+    void resume() {
         paused = false;
         proceed();
     }
@@ -91,28 +91,28 @@ final class ModelBuild {
 
     /** Starts a step. Returns null if the index is complete or dropped. */
     @Nullable
-    Begun beginStep() {
+    Step beginStep() {
         ModelVersion tip = order.tip();
         if (!tip.hasIndex() || tip.cursor.isEnd()) {
             return null;
         }
         List<Long> keys = List.copyOf(tip.rows.keySet());
         long last = tip.rowsCovered() + Math.min(stepRows, keys.size()) - 1;
-        return new Begun(tip, last >= keys.size() - 1 ? Cursor.END : new Cursor(keys.get((int) last)));
+        return new Step(tip, last >= keys.size() - 1 ? Cursor.END : new Cursor(keys.get((int) last)));
     }
 
     /** Returns the allowed outcomes of a step. There can be several if the rows contain more than one duplicate. */
-    Set<Outcome> outcomesOf(@Nullable Begun step) {
+    Set<Outcome> outcomesOf(@Nullable Step step) {
         ModelVersion tip = order.tip();
         if (step == null) {
-            return EnumSet.of(tip.hasIndex() ? Outcome.COMPLETE : Outcome.GONE);
+            return EnumSet.of(tip.hasIndex() ? Outcome.COMPLETE : Outcome.DROPPED);
         }
         List<Row[]> before = unique ? step.from.duplicates(kind, step.end) : List.of();
         if (!before.isEmpty()) {
             return classifyDuplicates(before);
         }
         if (!tip.hasIndex() || tip.cursor != step.from.cursor) {
-            return EnumSet.of(Outcome.AGAIN);
+            return EnumSet.of(Outcome.RETRY);
         }
         List<Row[]> now = unique ? tip.duplicates(kind, step.end) : List.of();
         return now.isEmpty() ? EnumSet.of(Outcome.PREPARED) : classifyDuplicates(now);
@@ -124,9 +124,9 @@ final class ModelBuild {
         ModelVersion tip = order.tip();
         for (Row[] pair : pairs) {
             if (!tip.hasIndex()) {
-                outcomes.add(Outcome.GONE);
+                outcomes.add(Outcome.DROPPED);
             } else if (!hasBoth(tip.rows, pair)) {
-                outcomes.add(Outcome.AGAIN);
+                outcomes.add(Outcome.RETRY);
             } else {
                 outcomes.add(hasBoth(order.confirmed().rows, pair) ? Outcome.DUPLICATE : Outcome.WAIT);
             }
@@ -138,19 +138,19 @@ final class ModelBuild {
         return rows.get(pair[0].a) == pair[0] && rows.get(pair[1].a) == pair[1];
     }
 
-    void install(Begun step) {
+    void install(Step step) {
         order.addIndex(Kind.STEP, order.tip().index, step.end);
     }
 
-    Outcome publish() {
+    Outcome activate() {
         ModelVersion tip = order.tip();
         if (!tip.hasIndex()) {
-            return Outcome.GONE;
+            return Outcome.DROPPED;
         }
         if (!tip.cursor.isEnd()) {
-            return Outcome.AGAIN;
+            return Outcome.RETRY;
         }
-        activation = order.addIndex(Kind.PUBLICATION, IndexState.PUBLIC, Cursor.END);
+        activation = order.addIndex(Kind.ACTIVATION, IndexState.PUBLIC, Cursor.END);
         return Outcome.PREPARED;
     }
 
@@ -160,7 +160,7 @@ final class ModelBuild {
     void proceed() {
         ModelVersion registering = registration;
         if (registering != null) {
-            if (registering.cut) {
+            if (registering.rolledBack) {
                 register();
                 return;
             }
@@ -185,7 +185,7 @@ final class ModelBuild {
         }
         ModelVersion waitingFor = awaited;
         if (waitingFor != null) {
-            if (waitingFor.isOpen()) {
+            if (waitingFor.isPending()) {
                 return false;
             }
             awaited = null;
@@ -203,7 +203,7 @@ final class ModelBuild {
      */
     private void activateIfComplete() {
         if (beginStep() == null && order.tip().hasIndex()) {
-            publish();
+            activate();
         }
     }
 
@@ -218,7 +218,7 @@ final class ModelBuild {
 
     private boolean advance() {
         attempted = true;
-        Begun step = beginStep();
+        Step step = beginStep();
         Set<Outcome> outcomes = outcomesOf(step);
         Outcome outcome = outcomes.contains(Outcome.DUPLICATE)
                 ? Outcome.DUPLICATE
@@ -226,11 +226,11 @@ final class ModelBuild {
         switch (outcome) {
             case PREPARED -> install(java.util.Objects.requireNonNull(step));
             case COMPLETE -> {
-                publish();
+                activate();
                 awaited = activation;
             }
             case DUPLICATE -> pendingPhase = BuildPhase.FAILED;
-            case GONE -> {
+            case DROPPED -> {
                 if (order.limbo().isEmpty()) {
                     pendingPhase = BuildPhase.CANCELED;
                 } else {

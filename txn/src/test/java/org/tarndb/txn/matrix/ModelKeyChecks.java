@@ -7,10 +7,10 @@ import org.tarndb.storage.error.ErrorCode;
 
 /** The model of the uniqueness checks that run at the end of a {@link ModelStatement}. */
 final class ModelKeyChecks {
-    private record Taken(Object key, long a) {}
+    private record KeyClaim(Object key, long a) {}
 
     private final ModelWriter writer;
-    private final List<Taken> claims = new ArrayList<>();
+    private final List<KeyClaim> claims = new ArrayList<>();
     private final ModelWait commitWait;
     private int checked;
     private @Nullable Row awaitedHolder;
@@ -21,7 +21,7 @@ final class ModelKeyChecks {
     }
 
     void add(Object key, long a) {
-        claims.add(new Taken(key, a));
+        claims.add(new KeyClaim(key, a));
     }
 
     void clear() {
@@ -38,14 +38,14 @@ final class ModelKeyChecks {
         }
     }
 
-    private void check(Taken claim, boolean wasBuilding) {
+    private void check(KeyClaim claim, boolean wasBuilding) {
         Row row = writer.delta().get(claim.a);
         if (row == null || !claim.key.equals(writer.uniqueKey(row))) {
             return;
         }
         for (Row own : writer.delta().values()) {
             if (own != null && own.a != claim.a && claim.key.equals(writer.uniqueKey(own))) {
-                throw new StatementEnd.Refusal(ErrorCode.UNIQUE_VIOLATION);
+                throw new StatementSignal.Failure(ErrorCode.UNIQUE_VIOLATION);
             }
         }
         while (true) {
@@ -61,15 +61,15 @@ final class ModelKeyChecks {
             if (holder == null) {
                 ModelVersion confirmed = writer.order.confirmed();
                 if (confirmed.ordinal < tip.ordinal && findIndexedHolder(confirmed, claim) != null) {
-                    writer.buildOn(tip);
+                    writer.dependOn(tip);
                 }
                 return;
             }
             if (isConfirmed(holder)) {
-                throw new StatementEnd.Refusal(ErrorCode.UNIQUE_VIOLATION);
+                throw new StatementSignal.Failure(ErrorCode.UNIQUE_VIOLATION);
             }
             awaitedHolder = holder;
-            commitWait.until(tip);
+            commitWait.setTarget(tip);
         }
     }
 
@@ -77,7 +77,7 @@ final class ModelKeyChecks {
     private void failIfStillHeld(@Nullable Row holder) {
         Row now = holder == null ? null : writer.tip().rows.get(holder.a);
         if (now != null && now == holder && isConfirmed(now)) {
-            throw new StatementEnd.Refusal(ErrorCode.UNIQUE_VIOLATION);
+            throw new StatementSignal.Failure(ErrorCode.UNIQUE_VIOLATION);
         }
     }
 
@@ -85,7 +85,7 @@ final class ModelKeyChecks {
         return writer.order.confirmed().rows.get(row.a) == row;
     }
 
-    private @Nullable Row findIndexedHolder(ModelVersion version, Taken claim) {
+    private @Nullable Row findIndexedHolder(ModelVersion version, KeyClaim claim) {
         for (Row other : version.rows.values()) {
             if (version.hasIndex()
                     && version.cursor.covers(other.a)

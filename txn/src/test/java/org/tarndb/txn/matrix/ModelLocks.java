@@ -24,7 +24,7 @@ final class ModelLocks {
     }
 
     /** Withdraws a waiting request. */
-    void giveUp(ModelWriter writer, Object key) {
+    void cancelRequest(ModelWriter writer, Object key) {
         List<ModelWriter> queue = queues.get(key);
         if (queue != null) {
             queue.remove(writer);

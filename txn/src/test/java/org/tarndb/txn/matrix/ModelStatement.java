@@ -34,7 +34,7 @@ final class ModelStatement {
         this.commitWait = new ModelWait(writer);
         this.deltaBefore = new TreeMap<>(writer.delta());
         this.version = writer.versionToRead();
-        this.view = ModelOrder.with(version.rows, deltaBefore);
+        this.view = ModelPipeline.apply(version.rows, deltaBefore);
     }
 
     NavigableMap<Long, @Nullable Row> deltaBefore() {
@@ -44,30 +44,30 @@ final class ModelStatement {
     /** Runs or resumes the statement. Returns true if it finished and false if it is blocked. */
     boolean run() {
         if (writer.isDoomed() && nextOp == 0 && !rowStarted) {
-            throw new StatementEnd.Refusal(ErrorCode.DEPENDENCY_ROLLED_BACK);
+            throw new StatementSignal.Failure(ErrorCode.DEPENDENCY_ROLLED_BACK);
         }
         try {
             while (true) {
                 try {
                     runRemaining();
-                    writer.buildOn(version);
+                    writer.dependOn(version);
                     return true;
-                } catch (StatementEnd.Restart e) {
+                } catch (StatementSignal.Restart e) {
                     restart();
                 }
             }
-        } catch (StatementEnd.Waits e) {
+        } catch (StatementSignal.Blocked e) {
             return false;
         }
     }
 
     private void restart() {
         if (writer.isDoomed()) {
-            throw new StatementEnd.Refusal(ErrorCode.DEPENDENCY_ROLLED_BACK);
+            throw new StatementSignal.Failure(ErrorCode.DEPENDENCY_ROLLED_BACK);
         }
         writer.setDelta(new TreeMap<>(deltaBefore));
         version = writer.tip();
-        view = ModelOrder.with(version.rows, deltaBefore);
+        view = ModelPipeline.apply(version.rows, deltaBefore);
         nextOp = 0;
         rowStarted = false;
         insertions.clear();
@@ -141,8 +141,8 @@ final class ModelStatement {
         Row current = delta.containsKey(a) ? delta.get(a) : writer.tip().rows.get(a);
         if (current != read) {
             throw writer.repeatableRead
-                    ? new StatementEnd.Refusal(ErrorCode.SERIALIZATION_FAILURE)
-                    : StatementEnd.Restart.INSTANCE;
+                    ? new StatementSignal.Failure(ErrorCode.SERIALIZATION_FAILURE)
+                    : StatementSignal.Restart.INSTANCE;
         }
         rowLocked = true;
         return read;
@@ -170,7 +170,7 @@ final class ModelStatement {
 
     private void requireAbsent(Row row) {
         if (writer.delta().get(row.a) != null) {
-            throw new StatementEnd.Refusal(ErrorCode.UNIQUE_VIOLATION);
+            throw new StatementSignal.Failure(ErrorCode.UNIQUE_VIOLATION);
         }
         while (!writer.delta().containsKey(row.a)) {
             commitWait.await();
@@ -179,17 +179,17 @@ final class ModelStatement {
             Row confirmed = writer.order.confirmed().rows.get(row.a);
             if (current == null) {
                 if (writer.repeatableRead && version.rows.containsKey(row.a)) {
-                    throw new StatementEnd.Refusal(ErrorCode.SERIALIZATION_FAILURE);
+                    throw new StatementSignal.Failure(ErrorCode.SERIALIZATION_FAILURE);
                 }
                 if (confirmed != null) {
-                    writer.buildOn(tip);
+                    writer.dependOn(tip);
                 }
                 break;
             }
             if (current == confirmed) {
-                throw new StatementEnd.Refusal(ErrorCode.UNIQUE_VIOLATION);
+                throw new StatementSignal.Failure(ErrorCode.UNIQUE_VIOLATION);
             }
-            commitWait.until(tip);
+            commitWait.setTarget(tip);
         }
     }
 
@@ -216,20 +216,20 @@ final class ModelStatement {
         }
         awaitedLock = key;
         if (writer.isDoomed()) {
-            giveUp();
-            throw new StatementEnd.Refusal(ErrorCode.DEPENDENCY_ROLLED_BACK);
+            cancelLockRequest();
+            throw new StatementSignal.Failure(ErrorCode.DEPENDENCY_ROLLED_BACK);
         }
         if (writer.locks.isInCycle(writer)) {
-            giveUp();
-            throw new StatementEnd.Refusal(ErrorCode.DEADLOCK_DETECTED);
+            cancelLockRequest();
+            throw new StatementSignal.Failure(ErrorCode.DEADLOCK_DETECTED);
         }
-        throw StatementEnd.Waits.INSTANCE;
+        throw StatementSignal.Blocked.INSTANCE;
     }
 
-    void giveUp() {
+    void cancelLockRequest() {
         Object key = awaitedLock;
         if (key != null) {
-            writer.locks.giveUp(writer, key);
+            writer.locks.cancelRequest(writer, key);
         }
     }
 }

@@ -15,7 +15,7 @@ final class ModelVersion {
         TRANSACTION,
         REGISTRATION,
         STEP,
-        PUBLICATION,
+        ACTIVATION,
         REMOVAL,
         DROPPED_INDEX,
         DROPPED_TABLE
@@ -71,7 +71,7 @@ final class ModelVersion {
 
     boolean decisionDurable;
     boolean confirmed;
-    boolean cut;
+    boolean rolledBack;
 
     ModelVersion(
             long ordinal,
@@ -100,12 +100,12 @@ final class ModelVersion {
         return (!journaled || durable) && (!synchronous || decisionDurable);
     }
 
-    boolean isOfBuild() {
-        return kind == Kind.REGISTRATION || kind == Kind.STEP || kind == Kind.PUBLICATION || kind == Kind.REMOVAL;
+    boolean isBuildCommit() {
+        return kind == Kind.REGISTRATION || kind == Kind.STEP || kind == Kind.ACTIVATION || kind == Kind.REMOVAL;
     }
 
-    boolean isOpen() {
-        return !confirmed && !cut;
+    boolean isPending() {
+        return !confirmed && !rolledBack;
     }
 
     boolean hasIndex() {

@@ -12,7 +12,7 @@ final class ModelWait {
         this.writer = writer;
     }
 
-    void until(ModelVersion version) {
+    void setTarget(ModelVersion version) {
         last = version;
     }
 
@@ -32,9 +32,9 @@ final class ModelWait {
         }
         if (writer.order.limbo().stream().anyMatch(version -> version.ordinal <= awaited.ordinal)) {
             if (writer.isDoomed()) {
-                throw new StatementEnd.Refusal(ErrorCode.DEPENDENCY_ROLLED_BACK);
+                throw new StatementSignal.Failure(ErrorCode.DEPENDENCY_ROLLED_BACK);
             }
-            throw StatementEnd.Waits.INSTANCE;
+            throw StatementSignal.Blocked.INSTANCE;
         }
         last = null;
     }

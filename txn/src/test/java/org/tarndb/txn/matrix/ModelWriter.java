@@ -19,11 +19,11 @@ final class ModelWriter {
         IN_STATEMENT,
         /** Waiting for the outcome of {@link #commit}. */
         PREPARED,
-        OVER
+        ENDED
     }
 
     final String name;
-    final ModelOrder order;
+    final ModelPipeline order;
     final ModelLocks locks;
     final KeyKind kind;
     final boolean unique;
@@ -45,7 +45,7 @@ final class ModelWriter {
 
     ModelWriter(
             String name,
-            ModelOrder order,
+            ModelPipeline order,
             ModelLocks locks,
             KeyKind kind,
             boolean unique,
@@ -121,7 +121,7 @@ final class ModelWriter {
         return prepared != null && prepared.ordinal > order.confirmed().ordinal ? prepared : order.confirmed();
     }
 
-    void buildOn(ModelVersion version) {
+    void dependOn(ModelVersion version) {
         if (!repeatableRead && version.ordinal > newestToRead().ordinal) {
             baseVersion = version;
         }
@@ -154,7 +154,7 @@ final class ModelWriter {
                         beginNext();
                     }
                 }
-            } catch (StatementEnd.Refusal e) {
+            } catch (StatementSignal.Failure e) {
                 error = e.code();
                 pending.clear();
                 delta = Objects.requireNonNull(statement).deltaBefore();
@@ -165,11 +165,11 @@ final class ModelWriter {
             }
         } else if (state == State.PREPARED) {
             ModelVersion awaited = Objects.requireNonNull(commit);
-            if (!awaited.isOpen()) {
+            if (!awaited.isPending()) {
                 error = awaited.confirmed
                         ? null
                         : readOnly ? ErrorCode.DEPENDENCY_ROLLED_BACK : ErrorCode.COMMIT_ROLLED_BACK;
-                state = State.OVER;
+                state = State.ENDED;
             }
         }
     }
@@ -182,7 +182,7 @@ final class ModelWriter {
     /** Cancels the blocked statement and undoes its changes. */
     void cancelStatement() {
         ModelStatement running = Objects.requireNonNull(statement);
-        running.giveUp();
+        running.cancelLockRequest();
         error = ErrorCode.QUERY_CANCELED;
         pending.clear();
         delta = running.deltaBefore();
@@ -207,7 +207,7 @@ final class ModelWriter {
     }
 
     private void end() {
-        state = State.OVER;
+        state = State.ENDED;
         locks.releaseAll(this);
     }
 
@@ -248,7 +248,7 @@ final class ModelWriter {
         if (!tip.hasIndex()) {
             return false;
         }
-        NavigableMap<Long, Row> rows = ModelOrder.with(tip.rows, delta);
+        NavigableMap<Long, Row> rows = ModelPipeline.apply(tip.rows, delta);
         for (Row row : rows.values()) {
             Row old = tip.rows.get(row.a);
             Object key = uniqueKey(row);
@@ -285,7 +285,7 @@ final class ModelWriter {
     }
 
     /** Aborts the transaction if it depends on {@code first} or a later version, which were rolled back. */
-    void noteCut(ModelVersion first) {
+    void onRollback(ModelVersion first) {
         doomed |= (state == State.IDLE || state == State.IN_STATEMENT) && newestOrdinal >= first.ordinal;
     }
 

@@ -17,11 +17,12 @@ import org.tarndb.txn.indexbuild.BuildPhase;
  */
 class OneWriterMatrixTest {
     static Stream<Arguments> fates() {
-        return Stream.of(Fate.values()).flatMap(fate -> Stream.of(Arguments.of(fate, true), Arguments.of(fate, false)));
+        return Stream.of(WriterOutcome.values())
+                .flatMap(fate -> Stream.of(Arguments.of(fate, true), Arguments.of(fate, false)));
     }
 
     /** Returns the sampling interval for the default test budget. Longer scripts have more interleavings. */
-    private static int stride(Fate fate, boolean unique) {
+    private static int stride(WriterOutcome fate, boolean unique) {
         int stride = switch (fate) {
             case QUORUM_CONFIRMED -> 283;
             case QUORUM_FASTER_THAN_THE_LOG -> 653;
@@ -34,21 +35,21 @@ class OneWriterMatrixTest {
 
     @ParameterizedTest
     @MethodSource("fates")
-    void buildSucceedsInEveryInterleaving(Fate fate, boolean unique) {
+    void buildSucceedsInEveryInterleaving(WriterOutcome fate, boolean unique) {
         for (Change change : Change.values()) {
-            Setting setting = new Setting(Change.ROWS, KeyKind.PLAIN, unique, 2);
-            Script writer = fate.of("T", change, 4, 100L);
-            Map<Long, Long> before = Change.after(Change.ROWS, List.of());
-            Map<Long, Long> after = Change.after(Change.ROWS, change.ops(4, 100L));
-            new Schedules(change + ", " + fate + (unique ? ", unique" : ""))
-                    .everyOrder(
+            TableSetup setting = new TableSetup(Change.ROWS, KeyKind.PLAIN, unique, 2);
+            Script writer = fate.script("T", change, 4, 100L);
+            Map<Long, Long> before = Change.expectedRows(Change.ROWS, List.of());
+            Map<Long, Long> after = Change.expectedRows(Change.ROWS, change.ops(4, 100L));
+            new ScheduleRunner(change + ", " + fate + (unique ? ", unique" : ""))
+                    .runInterleavings(
                             setting,
                             writer,
                             BuildScripts.FINISH,
                             stride(fate, unique),
                             scene -> fate.begin(scene, "T"),
                             scene -> {
-                                assertEquals(BuildPhase.DONE, scene.buildEnded());
+                                assertEquals(BuildPhase.DONE, scene.finalBuildPhase());
                                 assertEquals(
                                         scene.isConfirmed("T") ? after : before,
                                         scene.rows(),

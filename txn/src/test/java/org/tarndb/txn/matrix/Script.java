@@ -10,14 +10,14 @@ record Script(String name, List<Event> events) {
     }
 
     /** Returns a builder for the script of the named writer. */
-    static Draft of(String writer) {
-        return new Draft(writer, new ArrayList<>());
+    static Builder builder(String writer) {
+        return new Builder(writer, new ArrayList<>());
     }
 
-    record Draft(String writer, List<Event> events) {
-        private Draft add(String description, java.util.function.BiConsumer<Scene, SceneWriter> action) {
+    record Builder(String writer, List<Event> events) {
+        private Builder add(String description, java.util.function.BiConsumer<Simulation, WriterDriver> action) {
             events.add(new Event(writer + ": " + description, scene -> {
-                SceneWriter driver = scene.writer(writer);
+                WriterDriver driver = scene.writer(writer);
                 if (driver != null) {
                     action.accept(scene, driver);
                 }
@@ -25,14 +25,14 @@ record Script(String name, List<Event> events) {
             return this;
         }
 
-        Draft statement(Op... ops) {
+        Builder statement(Op... ops) {
             return add(
                     List.of(ops).toString(),
                     (scene, driver) -> scene.whenIdle(driver, () -> driver.execute(List.of(List.of(ops)))));
         }
 
         /** Adds one event that runs each operation as a separate statement. */
-        Draft statements(List<Op> ops) {
+        Builder statements(List<Op> ops) {
             return add(
                     "separate statements " + ops,
                     (scene, driver) -> scene.whenIdle(
@@ -40,51 +40,51 @@ record Script(String name, List<Event> events) {
                             () -> driver.execute(ops.stream().map(List::of).toList())));
         }
 
-        Draft savepoint() {
+        Builder savepoint() {
             return add("savepoint", (scene, driver) -> scene.whenIdle(driver, driver::setSavepoint));
         }
 
-        Draft rollbackToSavepoint() {
+        Builder rollbackToSavepoint() {
             return add("rollback to savepoint", (scene, driver) -> scene.whenIdle(driver, driver::rollbackToSavepoint));
         }
 
-        Draft snapshot() {
+        Builder snapshot() {
             return add("takes its snapshot", (scene, driver) -> scene.whenIdle(driver, driver::takeSnapshot));
         }
 
-        Draft rollback() {
+        Builder rollback() {
             return add("rollback", (scene, driver) -> scene.whenIdle(driver, driver::rollback));
         }
 
-        Draft prepare() {
+        Builder prepare() {
             return add("prepare", (scene, driver) -> scene.whenIdle(driver, driver::prepare));
         }
 
-        Draft logWritten() {
+        Builder logWritten() {
             return add("log written", (scene, driver) -> scene.journal().logWritten(driver));
         }
 
-        Draft logFailed() {
+        Builder logFailed() {
             return add("log failed", (scene, driver) -> scene.journal().logFailed(driver));
         }
 
-        Draft acknowledged() {
+        Builder acknowledged() {
             return add("quorum acknowledges", (scene, driver) -> scene.journal().acknowledge());
         }
 
-        Draft decisionWritten() {
+        Builder decisionWritten() {
             return add("decision written", (scene, driver) -> scene.journal().logAll());
         }
 
-        Draft timeOut() {
+        Builder timeOut() {
             return add("quorum times out", (scene, driver) -> scene.journal().timeOut());
         }
 
-        Draft cancelStatement() {
-            return add("statement canceled", Scene::cancelStatement);
+        Builder cancelStatement() {
+            return add("statement canceled", Simulation::cancelStatement);
         }
 
-        Script end() {
+        Script build() {
             return new Script(writer, events);
         }
     }

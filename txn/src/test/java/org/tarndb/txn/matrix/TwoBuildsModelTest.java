@@ -33,7 +33,7 @@ import org.tarndb.txn.Transaction;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.IndexBuild;
-import org.tarndb.txn.indexbuild.TestBuild;
+import org.tarndb.txn.indexbuild.ManualBuild;
 
 /**
  * Runs two concurrent builds on one table with random writers, for every pair of index definitions. After each event,
@@ -41,7 +41,7 @@ import org.tarndb.txn.indexbuild.TestBuild;
  * duplicate.
  */
 class TwoBuildsModelTest {
-    private static final int SEEDS = Schedules.BUDGET;
+    private static final int SEEDS = ScheduleRunner.BUDGET;
     private static final int EVENTS = 60;
     private static final int WRITERS = 3;
     private static final int KEYS = 8;
@@ -83,7 +83,7 @@ class TwoBuildsModelTest {
 
         Run(KeyKind first, KeyKind second, long seed) {
             random = new Random(first.ordinal() + 31L * (second.ordinal() + 31 * seed));
-            db = new TestDatabase(seed, OPTIONS, STEPS, Scene.TABLE);
+            db = new TestDatabase(seed, OPTIONS, STEPS, Simulation.TABLE);
             db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
             builds = List.of(new Build("I", first), new Build("J", second));
             for (int i = 0; i < WRITERS; i++) {
@@ -116,7 +116,7 @@ class TwoBuildsModelTest {
             }
             assertTrue(isQuiet(), "all participants must finish");
             builds.forEach(Build::checkEnd);
-            db.checkNothingHeld();
+            db.checkNoLeaks();
         }
 
         private boolean isQuiet() {
@@ -176,7 +176,7 @@ class TwoBuildsModelTest {
             private final TableName name;
             private final KeyKind kind;
             private final boolean unique = random.nextInt(3) > 0;
-            private final TestBuild moves;
+            private final ManualBuild moves;
             private @Nullable Call<IndexBuild> start;
             private boolean threadRunning;
             private boolean isInStep;
@@ -186,7 +186,7 @@ class TwoBuildsModelTest {
             Build(String name, KeyKind kind) {
                 this.name = new TableName("PUBLIC", name);
                 this.kind = kind;
-                moves = new TestBuild(db.pipeline(), this.name, STEPS, db.scheduler);
+                moves = new ManualBuild(db.pipeline(), this.name, STEPS, db.scheduler);
             }
 
             private boolean isRegistered() {
@@ -280,10 +280,11 @@ class TwoBuildsModelTest {
             void noteDuplicates() {
                 DatabaseVersion confirmed = db.database.confirmedVersion();
                 TableDef table = Objects.requireNonNull(confirmed.catalog().table(TestDatabase.T));
-                List<Object> keys = Entries.rows(table, Objects.requireNonNull(confirmed.table(table.id()))).stream()
-                        .map(kind::uniqueKey)
-                        .filter(Objects::nonNull)
-                        .toList();
+                List<Object> keys =
+                        IndexContents.rows(table, Objects.requireNonNull(confirmed.table(table.id()))).stream()
+                                .map(kind::uniqueKey)
+                                .filter(Objects::nonNull)
+                                .toList();
                 duplicateSeen |= new HashSet<>(keys).size() < keys.size();
             }
 
@@ -293,11 +294,11 @@ class TwoBuildsModelTest {
                 IndexVersion entries = index == null ? null : trees.index(index.id());
                 if (index != null && entries != null) {
                     assertEquals(
-                            Entries.expected(
-                                    Entries.rows(table, trees),
+                            IndexContents.expected(
+                                    IndexContents.rows(table, trees),
                                     row -> entries.cursor().covers(db.key(row.a)),
                                     kind),
-                            Entries.found(table, index, entries),
+                            IndexContents.actual(table, index, entries),
                             () -> "entries of index " + name + " in version " + version.csn());
                 }
             }
@@ -350,7 +351,7 @@ class TwoBuildsModelTest {
                             .toList();
                     trace.add(actor.name() + " " + ops);
                     call = actor.call(() -> running.execute(ops.toString(), Cancellation.never(), scope -> {
-                        ops.forEach(op -> SceneWriter.run(db, scope, op));
+                        ops.forEach(op -> WriterDriver.run(db, scope, op));
                         return 0;
                     }));
                 }

@@ -139,7 +139,7 @@ final class OnlineBuilds {
                 throw e;
             }
         }
-        return !build.isIn(session.database().confirmed().catalog());
+        return !build.existsIn(session.database().confirmed().catalog());
     }
 
     /**
@@ -154,13 +154,13 @@ final class OnlineBuilds {
         if (build.status().phase() == BuildPhase.DONE) {
             throw new TarnException(
                     ErrorCode.OBJECT_NOT_IN_STATE,
-                    "build of " + build.what() + " completed before it could be canceled");
+                    "build of " + build.describe() + " completed before it could be canceled");
         }
         if (!removed) {
             TarnException cause = session.database().refusal();
             throw new TarnException(
                             cause == null ? ErrorCode.DATABASE_CLOSED : cause.code(),
-                            "could not cancel build of " + build.what() + ": "
+                            "could not cancel build of " + build.describe() + ": "
                                     + (cause == null ? "database is closed" : cause.primaryMessage()),
                             cause)
                     .withDetail("The build has stopped but may resume when the database is reopened.");

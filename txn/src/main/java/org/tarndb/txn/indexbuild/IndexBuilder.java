@@ -1,0 +1,266 @@
+package org.tarndb.txn.indexbuild;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.JournalRecord;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Tree;
+import org.tarndb.storage.version.BuildCursor;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.commit.ChangeApplier;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.commit.CommitRecord;
+import org.tarndb.txn.commit.IndexLoad;
+import org.tarndb.txn.commit.KeyGuard;
+import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.commit.Preparation;
+import org.tarndb.txn.commit.RowGate;
+import org.tarndb.txn.commit.SortSpace;
+import org.tarndb.txn.commit.UncomputableKeyException;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.indexbuild.StepTree.Conflict;
+
+/**
+ * The operations of an index build: step, activate and abort.
+ *
+ * <p>Each operation is a single attempt that blocks only for pacing; {@link BuildWorker} waits for commits and retries.
+ * Every attempt reads the build cursor from the tip (the newest prepared version), so a rolled-back step needs no
+ * cleanup. Not thread-safe.
+ */
+final class IndexBuilder {
+    private final CommitPipeline pipeline;
+    private final IndexDef index;
+    private final BuildProgress progress;
+    private final BuildOptions options;
+    private final SortSpace sortSpace;
+    private final CatchUpThrottle throttle;
+    private final Clock clock;
+    private final StepControl control;
+    private final ConflictJudge judge;
+    private long stepRows;
+    /** The cursor at which the next step starts unless a step is rolled back. Null before the first step. */
+    private @Nullable BuildCursor expectedCursor;
+
+    IndexBuilder(
+            CommitPipeline pipeline,
+            IndexDef index,
+            BuildProgress progress,
+            BuildOptions options,
+            SortSpace sortSpace,
+            Clock clock,
+            StepControl control) {
+        this.pipeline = pipeline;
+        this.index = index;
+        this.progress = progress;
+        this.options = options;
+        this.sortSpace = sortSpace;
+        this.throttle = new CatchUpThrottle(pipeline, clock, progress, options.sliceNanos());
+        this.clock = clock;
+        this.control = control;
+        this.judge = new ConflictJudge(pipeline, index, progress);
+        this.stepRows = options.stepRows();
+    }
+
+    /** Indexes the next range of rows and prepares a commit that advances the build cursor past them. */
+    StepOutcome step() {
+        BuildState state = BuildState.find(pipeline.tip(), index);
+        if (state == null) {
+            return new StepOutcome.Dropped();
+        }
+        if (state.index().isComplete()) {
+            return new StepOutcome.Complete();
+        }
+        detectRestart(state.index().cursor());
+        BuildCursor end = state.cursorAfter(stepRows);
+        long scanStartNanos = clock.nanoTime();
+        IndexEntries entries = state.entries();
+        KeyRange range = state.rangeTo(end);
+        long rowCount = state.rows().count(range);
+        Cursor<byte[]> cursor = state.rows().cursor(range);
+        Tree<byte[]> tree;
+        IndexLoad.Duplicate duplicate;
+        try (IndexLoad load = IndexLoad.read(
+                entries,
+                cursor,
+                rowCount,
+                sortSpace,
+                sortBytes(),
+                control.reading(state.rowsCovered()),
+                control::check)) {
+            if (load.rowsRead() < rowCount) {
+                if (load.rowsRead() == 0) {
+                    return new StepOutcome.Retry();
+                }
+                end = BuildCursor.at(cursor.key());
+            }
+            progress.setRowsDone(state.rowsCovered() + load.rowsRead(), clock.nanoTime());
+            progress.setPhase(BuildPhase.SORTING);
+            tree = load.into(state.index().entries());
+            duplicate = load.duplicate();
+        } catch (UncomputableKeyException e) {
+            return judge.resolveConflict(state, new Conflict.UncomputableKey(e.rowKey(), e.reason()));
+        }
+        control.check(); // A very small step may not have reached a cancellation check.
+        if (duplicate != null) {
+            return judge.resolveConflict(state, conflict(entries, duplicate));
+        }
+        if (tree == null) {
+            throw TarnException.internal("index load returned neither a tree nor a duplicate");
+        }
+        return install(state, new StepTree(entries, BuildState.upTo(end), state.rows(), tree), end, scanStartNanos);
+    }
+
+    /** Counts a restart if a rollback has moved the cursor back. */
+    private void detectRestart(BuildCursor cursor) {
+        if (expectedCursor != null && !expectedCursor.equals(cursor)) {
+            progress.recordRestart();
+        }
+        expectedCursor = cursor;
+    }
+
+    private long sortBytes() {
+        long configured = control.sortMemoryBytes();
+        return configured == 0 ? options.sortMemoryBytes() : configured;
+    }
+
+    private static Conflict conflict(IndexEntries entries, IndexLoad.Duplicate found) {
+        return new Conflict.DuplicateKey(
+                Arrays.copyOf(found.next(), entries.keyLength(found.next())),
+                entries.rowKey(found.entry()),
+                entries.rowKey(found.next()));
+    }
+
+    /**
+     * Catches the tree up with the tip and installs it, applying the last few changes under the commit latch. If
+     * catching up does not converge, halves the step size for the next attempt.
+     */
+    private StepOutcome install(BuildState from, StepTree tree, BuildCursor end, long scanStartNanos) {
+        StepCommit install = new StepCommit(index, tree, from.index().cursor(), end, options, clock, progress);
+        progress.setPhase(BuildPhase.CATCHING_UP);
+        throttle.startStep(scanStartNanos);
+        while (throttle.nextRound()) {
+            control.checkInRound(1); // Sleeping here would only increase the backlog.
+            BuildState state = BuildState.find(pipeline.tip(), index);
+            if (state == null || state.index().cursor() != from.index().cursor()) {
+                return new StepOutcome.Retry();
+            }
+            long installThreshold = installThreshold();
+            if (tree.countChanges(state.rows(), installThreshold) >= installThreshold) {
+                Conflict conflict = catchUp(tree, state);
+                if (conflict != null) {
+                    return judge.resolveConflict(state, conflict);
+                }
+                continue;
+            }
+            try {
+                PendingCommit prepared = pipeline.prepare(install, null);
+                expectedCursor = end;
+                return new StepOutcome.Prepared(prepared);
+            } catch (StepCommit.AbandonedException e) {
+                if (e.reason() instanceof StepCommit.Cause.Conflicting found) {
+                    return judge.resolveConflict(found.state(), found.conflict());
+                }
+                if (e.reason() instanceof StepCommit.Cause.Stale) {
+                    return new StepOutcome.Retry();
+                }
+                throttle.recordFailedInstall();
+            }
+        }
+        stepRows = Math.max(1, Math.min(stepRows, from.rows().size()) / 2);
+        progress.recordRestart();
+        return new StepOutcome.Retry();
+    }
+
+    /** Returns the number of pending changes below which the step is installed without another round. */
+    private long installThreshold() {
+        long budget = Math.max(
+                StepCommit.MIN_LATCHED_CHANGES,
+                throttle.changesPerSlice() / 2); // More arrive while acquiring the latch.
+        return Math.min(budget, options.maxLatchedChanges());
+    }
+
+    /** Runs one catch-up round. Returns the first conflict found, or null. */
+    private @Nullable Conflict catchUp(StepTree tree, BuildState state) {
+        progress.recordRound(throttle.sharePercent());
+        StepTree.Listener pace = checking(throttle.startRound());
+        try {
+            return tree.catchUp(state.entries(), state.rows(), pace);
+        } finally {
+            throttle.endRound();
+        }
+    }
+
+    private StepTree.Listener checking(StepTree.Listener pace) {
+        long[] ticks = {0};
+        return new StepTree.Listener() {
+            @Override
+            public void onKeyChecked() {
+                check();
+                pace.onKeyChecked();
+            }
+
+            @Override
+            public void onChangeApplied() {
+                check();
+                pace.onChangeApplied();
+            }
+
+            private void check() {
+                if (ticks[0]++ % RowGate.CHECK_ROWS == 0) {
+                    throttle.recordSleep(control.checkInRound(throttle.minDutyCycle()));
+                }
+            }
+        };
+    }
+
+    /** Prepares the commit that makes the index public, provided that the index is complete in the tip. */
+    StepOutcome activate() {
+        return prepare(new CatalogChange.PublishIndex(index), true);
+    }
+
+    /** Prepares the commit that removes the index. */
+    StepOutcome abort() {
+        try {
+            return prepare(new CatalogChange.DropIndex(index), false);
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.SCHEMA_CHANGED) {
+                throw e;
+            }
+            return new StepOutcome.InUse();
+        }
+    }
+
+    private StepOutcome prepare(CatalogChange change, boolean mustBeComplete) {
+        Changes changes = Changes.ofCatalog(change);
+        JournalRecord record = CommitRecord.encode(changes);
+        try {
+            return new StepOutcome.Prepared(pipeline.prepare(
+                    new Preparation() {
+                        @Override
+                        public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
+                            BuildState state = BuildState.find(tip, index);
+                            if (state == null
+                                    || (mustBeComplete && !state.index().isComplete())) {
+                                throw new StepCommit.AbandonedException(new StepCommit.Cause.Stale());
+                            }
+                            return ChangeApplier.apply(tip, changes, guard);
+                        }
+
+                        @Override
+                        public JournalRecord record() {
+                            return record;
+                        }
+                    },
+                    null));
+        } catch (StepCommit.AbandonedException e) {
+            return BuildState.find(pipeline.tip(), index) == null ? new StepOutcome.Dropped() : new StepOutcome.Retry();
+        }
+    }
+}

@@ -1,0 +1,236 @@
+package org.tarndb.txn.indexbuild;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyState;
+import org.tarndb.storage.catalog.IndexColumn;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.ReferentialAction;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.env.ManualClock;
+import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.ControlledJournal;
+import org.tarndb.storage.sort.SortFiles;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.commit.CommitMode;
+import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.commit.RowGate;
+import org.tarndb.txn.commit.SortSpace;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.memory.MemoryAccount;
+import org.tarndb.txn.view.Delta;
+
+/**
+ * Tests that every loop of a build checks for cancellation at least once per {@link RowGate#CHECK_ROWS} rows, and that
+ * every check can stop the build. {@code EntrySorterTest} covers the loops inside the sort.
+ */
+class CancellationChecksTest {
+    private static final int ROWS = 9 * RowGate.CHECK_ROWS;
+    private static final long SLICE_NANOS = 1_000_000;
+    private static final TableDef TABLE = new TableDef(
+            1,
+            new TableName("PUBLIC", "T"),
+            List.of(new ColumnDef("A", SqlType.INTEGER, false, null), new ColumnDef("B", SqlType.INTEGER, true, null)),
+            List.of(0),
+            "T_PKEY",
+            List.of());
+    private static final IndexDef INDEX =
+            new IndexDef(2, "I", 1, List.of(new IndexColumn(1, false, false)), true, false, IndexState.BUILDING);
+    private static final ForeignKeyDef KEY = new ForeignKeyDef(
+            3,
+            "K",
+            List.of(0),
+            1,
+            ForeignKeyDef.PRIMARY_KEY,
+            ReferentialAction.NO_ACTION,
+            ReferentialAction.NO_ACTION,
+            false,
+            false,
+            ForeignKeyDef.PRIMARY_KEY,
+            ForeignKeyState.VALIDATING);
+
+    private final ControlledJournal journal = new ControlledJournal();
+    private final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, journal);
+    private final BuildProgress progress = new BuildProgress();
+    private final SimulatedFileSystem files = new SimulatedFileSystem();
+    private final MemoryAccount memory = new MemoryAccount(256 << 20);
+    private final CountingPacer pacer = new CountingPacer();
+
+    /** A pacer that counts cancellation checks by phase. */
+    private final class CountingPacer implements StepControl {
+        private final Map<BuildPhase, Long> looks = new EnumMap<>(BuildPhase.class);
+        private Runnable onLook = () -> {};
+
+        @Override
+        public void check() {
+            looks.merge(progress.phase(), 1L, Long::sum);
+            onLook.run();
+        }
+
+        @Override
+        public RowGate reading(long rowsBefore) {
+            return RowGate.reporting(read -> check());
+        }
+
+        long looks(BuildPhase phase) {
+            return looks.getOrDefault(phase, 0L);
+        }
+
+        long allLooks() {
+            return looks.values().stream().mapToLong(Long::longValue).sum();
+        }
+    }
+
+    @BeforeEach
+    void registerTheIndex() {
+        journal.start(pipeline);
+        prepare(Changes.ofCatalog(new CatalogChange.CreateTable(TABLE)));
+        prepare(Changes.ofCatalog(new CatalogChange.CreateIndex(INDEX)));
+    }
+
+    private void prepare(Changes changes) {
+        pipeline.prepare(changes, CommitMode.DEFAULT, null);
+        journal.acknowledgeAll();
+    }
+
+    /** Commits {@code count} rows {@code (a, a + offset)} with consecutive keys. */
+    private void write(long first, long count, long offset) {
+        Delta delta = Delta.EMPTY;
+        for (long a = first; a < first + count; a++) {
+            byte[] row = TABLE.layout().encode(new Object[] {a, a + offset});
+            delta = delta.put(TABLE.id(), TABLE.keyCodec().encode(a), row);
+        }
+        prepare(Changes.ofRows(delta));
+    }
+
+    private IndexBuilder builder(BuildOptions options) {
+        SortSpace space = new SortSpace(SortFiles.in(files, Path.of("/db/tmp")), memory);
+        return new IndexBuilder(pipeline, INDEX, progress, options, space, new ManualClock(), pacer);
+    }
+
+    private static BuildOptions options(long stepRows, long sortBytes) {
+        return new BuildOptions(stepRows, 1_000, SLICE_NANOS, sortBytes);
+    }
+
+    private void step(IndexBuilder builder) {
+        pacer.looks.clear();
+        progress.setPhase(BuildPhase.SCANNING);
+        assertInstanceOf(StepOutcome.Prepared.class, builder.step());
+    }
+
+    private void assertLooks(BuildPhase phase, long rows) {
+        long looks = pacer.looks(phase);
+        assertTrue(looks >= rows / RowGate.CHECK_ROWS, looks + " checks in " + rows + " rows " + phase);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {64 << 10, 64 << 20})
+    void checksWhileScanningAndLoading(long sortBytes) {
+        write(0, ROWS, 0);
+        step(builder(options(ROWS, sortBytes)));
+        assertLooks(BuildPhase.SCANNING, ROWS);
+        assertLooks(BuildPhase.SORTING, ROWS);
+    }
+
+    @Test
+    void checksWhileMergingWithEarlierSteps() {
+        write(0, 2 * ROWS, 0);
+        IndexBuilder builder = builder(options(ROWS, 64 << 20));
+        step(builder);
+        step(builder);
+        assertLooks(BuildPhase.SORTING, 2 * ROWS);
+    }
+
+    /** Expects one check for the insertions, one for the duplicate search and one after the load. */
+    @Test
+    void checksWhileInsertingFewEntries() {
+        write(0, ROWS, 0);
+        step(builder(options(ROWS - 100, 64 << 20)));
+        step(builder(options(ROWS, 64 << 20)));
+        assertEquals(3, pacer.looks(BuildPhase.SORTING));
+    }
+
+    /** Each changed row counts twice: once when it is applied and once when its key is checked for duplicates. */
+    @Test
+    void checksWhileCatchingUp() {
+        write(0, ROWS, 0);
+        int changes = 3 * RowGate.CHECK_ROWS;
+        pacer.onLook = () -> {
+            pacer.onLook = () -> {};
+            write(0, changes, ROWS);
+        };
+        step(builder(options(ROWS, 64 << 20)));
+        assertEquals(1, progress.rounds());
+        assertLooks(BuildPhase.CATCHING_UP, 2L * changes);
+    }
+
+    /** Installation needs only one check, because the options limit the rows applied under the latch. */
+    @Test
+    void checksBeforeInstalling() {
+        write(0, 10, 0);
+        step(builder(options(ROWS, 64 << 20)));
+        assertEquals(1, pacer.looks(BuildPhase.CATCHING_UP));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> new BuildOptions(ROWS, RowGate.CHECK_ROWS + 1, SLICE_NANOS, 64 << 20));
+    }
+
+    @Test
+    void checksWhileValidatingForeignKey() {
+        write(0, ROWS, 0);
+        prepare(Changes.ofCatalog(new CatalogChange.AddForeignKey(TABLE.id(), KEY)));
+        progress.setPhase(BuildPhase.VALIDATING);
+        ForeignKeyValidator validation =
+                new ForeignKeyValidator(pipeline, new ForeignKeyTarget(TABLE.id(), KEY.id()), pacer);
+        assertInstanceOf(StepOutcome.Complete.class, validation.validate());
+        assertLooks(BuildPhase.VALIDATING, ROWS);
+    }
+
+    @Test
+    void cancellationAtAnyCheckReleasesResources() {
+        write(0, ROWS, 0);
+        long[] remaining = new long[1];
+        long lastCanceled = -1;
+        boolean canceled = true;
+        for (long cancelAt = 0; canceled; cancelAt++) {
+            remaining[0] = cancelAt;
+            pacer.onLook = () -> {
+                if (remaining[0]-- == 0) {
+                    throw new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "test request");
+                }
+            };
+            DatabaseVersion before = pipeline.tip();
+            try {
+                step(builder(options(ROWS, 64 << 10)));
+                canceled = false;
+            } catch (TarnException e) {
+                assertEquals(ErrorCode.INDEX_BUILD_CANCELED, e.code());
+                assertSame(before, pipeline.tip());
+                lastCanceled = cancelAt;
+            }
+            assertEquals(List.of(), files.allFiles());
+            assertEquals(0, memory.transactionBytes());
+        }
+        assertEquals(pacer.allLooks() - 1, lastCanceled);
+    }
+}

@@ -1,0 +1,168 @@
+package org.tarndb.txn.matrix;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.testkit.Actor;
+import org.tarndb.storage.testkit.Call;
+import org.tarndb.txn.TestDatabase;
+import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.indexbuild.ManualBuild;
+import org.tarndb.txn.indexbuild.ManualBuild.Outcome;
+
+/**
+ * A driver that applies build events to the database and the model. The test runs the steps itself, then hands over to
+ * the build's own thread for activation, failure or cancellation.
+ */
+final class BuildDriver {
+    private final Simulation scene;
+    private final TableSetup setting;
+    private final TestDatabase db;
+    private final ManualBuild moves;
+    private final ModelBuild model;
+    private @Nullable Actor registrar;
+    private @Nullable Call<IndexBuild> registering;
+
+    BuildDriver(Simulation scene, TableSetup setting, BuildOptions options) {
+        this.scene = scene;
+        this.setting = setting;
+        this.db = scene.db();
+        db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
+        moves = new ManualBuild(db.pipeline(), Simulation.INDEX, options, db.scheduler);
+        model = new ModelBuild(scene.order(), setting.kind(), setting.unique(), setting.stepRows());
+    }
+
+    private Actor thread() {
+        return db.scheduler.background("tarn-build");
+    }
+
+    void register() {
+        registrar = db.scheduler.actor("CREATE INDEX");
+        registrar.hold();
+        registering = registrar.call(() ->
+                db.database.builds().start(db.table(), setting.kind().spec(Simulation.INDEX.name(), setting.unique())));
+        model.register();
+    }
+
+    /** Runs a step. The schedule's events up to {@link Event#STEP_PREPARED} run during its scan. */
+    void step() {
+        if (model.isRunning() || !model.isStarted()) {
+            return;
+        }
+        ModelBuild.Step step = model.beginStep();
+        boolean[] isDone = {false};
+        Outcome outcome = moves.step(() -> {
+            if (!isDone[0]) {
+                isDone[0] = true;
+                scene.playUntil(Event.STEP_PREPARED);
+            }
+        });
+        Set<Outcome> expected = model.outcomesOf(step);
+        scene.log(outcome.toString());
+        assertTrue(expected.contains(outcome), () -> "expected step outcome " + expected + " but is " + outcome);
+        if (outcome == Outcome.PREPARED && step != null) {
+            model.install(step);
+        } else if (outcome == Outcome.DUPLICATE) {
+            run();
+        }
+    }
+
+    /** Lets the build thread activate a complete index, or checks the result of a premature activation attempt. */
+    void activate() {
+        if (model.isRunning() || !model.isStarted()) {
+            return;
+        }
+        if (model.isRegistered() && scene.order().tip().cursor.isEnd()) {
+            run();
+        } else {
+            Outcome expected = model.activate();
+            assertEquals(expected, moves.activate());
+        }
+    }
+
+    void run() {
+        if (model.isRegistered() && !model.isRunning()) {
+            thread().proceed();
+            model.run();
+        }
+    }
+
+    void pause() {
+        ifActive(build -> {
+            build.pause();
+            model.pause();
+        });
+    }
+
+    void resume() {
+        ifActive(build -> {
+            build.resume();
+            model.resume();
+        });
+    }
+
+    void cancel() {
+        ifActive(build -> {
+            build.cancel("scheduled event");
+            model.cancel();
+            scene.settle();
+        });
+    }
+
+    private void ifActive(Consumer<IndexBuild> action) {
+        Call<IndexBuild> started = registering;
+        if (started != null && started.isDone() && model.finalPhase() == null) {
+            action.accept(started.result());
+        }
+    }
+
+    /** Runs the build until it blocks, in both the database and the model. */
+    void proceed() {
+        if (registrar != null) {
+            registrar.proceed();
+        }
+        if (model.isRunning()) {
+            thread().proceed();
+        }
+        model.proceed();
+    }
+
+    void check() {
+        Call<IndexBuild> started = registering;
+        if (started == null) {
+            return;
+        }
+        assertEquals(model.isRegistered(), started.isDone(), () -> "the registration is confirmed: " + model);
+        if (started.isDone()) {
+            IndexBuild real = started.result();
+            assertEquals(model.finalPhase() != null, real.isEnded(), () -> model + ", but: " + real.status());
+            if (model.finalPhase() != null) {
+                assertEquals(model.finalPhase(), real.status().phase(), () -> String.valueOf(real.status()));
+            }
+            boolean failed = real.status().phase() == BuildPhase.FAILED;
+            assertTrue(
+                    !failed || scene.checker().duplicateSeen(),
+                    () -> "build failed without a confirmed duplicate: " + real.status());
+        }
+    }
+
+    /** Returns whether the build never started or has ended. */
+    boolean isQuiet() {
+        return !model.isStarted() || model.finalPhase() != null;
+    }
+
+    @Nullable
+    BuildPhase finalPhase() {
+        return model.finalPhase();
+    }
+
+    @Override
+    public String toString() {
+        return model.toString();
+    }
+}

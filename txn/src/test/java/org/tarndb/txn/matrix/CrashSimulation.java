@@ -1,0 +1,253 @@
+package org.tarndb.txn.matrix;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.journal.Durability;
+import org.tarndb.storage.testkit.Actor;
+import org.tarndb.storage.testkit.Call;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.txn.DatabaseOptions;
+import org.tarndb.txn.TestDatabase;
+import org.tarndb.txn.Transaction;
+import org.tarndb.txn.commit.CommitMode;
+import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.indexbuild.ManualBuild;
+import org.tarndb.txn.quorum.LocalQuorum;
+import org.tarndb.txn.view.ReadView;
+import org.tarndb.txn.view.RowCursor;
+import org.tarndb.txn.view.TableView;
+
+/** A database on simulated files in which a unique index build and a writer can be stopped at a chosen stage. */
+final class CrashSimulation implements AutoCloseable {
+    /** The build's stage at the time of the crash. */
+    enum BuildStage {
+        NOT_BEGUN,
+        REGISTERED,
+        /** The second two-row step is scanning. */
+        IN_A_STEP,
+        AFTER_A_STEP,
+        SCANNED,
+        ACTIVATION_PREPARED,
+        ACTIVATED
+    }
+
+    /** The writer's stage at the time of the crash. */
+    enum WriterStage {
+        IN_PROGRESS,
+        PREPARED,
+        RECORD_BEING_WRITTEN,
+        CONFIRMED,
+        QUORUM_UNDECIDED,
+        DECISION_NOT_WRITTEN,
+        QUORUM_CONFIRMED;
+
+        boolean isSynchronous() {
+            return compareTo(QUORUM_UNDECIDED) >= 0;
+        }
+
+        /**
+         * Returns whether the combination is reachable. Confirming the activation also flushes an earlier writer's
+         * record, so that writer cannot still be pending.
+         */
+        boolean isReachable(boolean beforeTheBuild, BuildStage build) {
+            boolean settled = this == IN_PROGRESS || this == CONFIRMED || this == QUORUM_CONFIRMED;
+            return settled || !beforeTheBuild || build != BuildStage.ACTIVATED;
+        }
+    }
+
+    private static final Predicate<String> HELD =
+            name -> name.startsWith("tarn-build") || name.startsWith("tarn journal");
+    private static final BuildOptions STEPS = BuildOptions.DEFAULT.withStepRows(2);
+
+    private final long seed;
+    private SimulatedFileSystem files = new SimulatedFileSystem();
+    private LocalQuorum quorum = new LocalQuorum(1, 1);
+    private TestDatabase db;
+    private BuildStage reached = BuildStage.NOT_BEGUN;
+    private @Nullable Call<?> commit;
+    private @Nullable SimulatedFileSystem crashedInStep;
+
+    CrashSimulation(long seed) {
+        this.seed = seed;
+        db = open();
+        List<Object[]> rows = new ArrayList<>();
+        for (int i = 0; i < Change.ROWS.size(); i += 2) {
+            rows.add(new Row(Change.ROWS.get(i), Change.ROWS.get(i + 1), 0).values());
+        }
+        db.insert(rows);
+    }
+
+    private TestDatabase open() {
+        quorum = new LocalQuorum(1, 1);
+        DatabaseOptions options = DatabaseOptions.defaults().withQuorum(quorum).withLimboTimeout(Duration.ofDays(1));
+        return TestDatabase.onYieldingFiles(seed, files, options, STEPS, HELD, Simulation.TABLE);
+    }
+
+    private Actor journal() {
+        return db.scheduler.background("tarn journal");
+    }
+
+    /** Advances the build to the given stage. */
+    void build(BuildStage moment) {
+        ManualBuild moves = new ManualBuild(db.pipeline(), Simulation.INDEX, STEPS, db.scheduler);
+        while (reached.compareTo(moment) < 0) {
+            reached = BuildStage.values()[reached.ordinal() + 1];
+            switch (reached) {
+                case REGISTERED -> {
+                    Call<IndexBuild> start = db.scheduler
+                            .actor("CREATE INDEX")
+                            .call(() -> db.database
+                                    .builds()
+                                    .start(db.table(), KeyKind.PLAIN.spec(Simulation.INDEX.name(), true)));
+                    journal().proceed();
+                    db.scheduler.runUntilIdle();
+                    start.result();
+                }
+                case IN_A_STEP -> {
+                    moves.step();
+                    moves.step(() -> crashedInStep = moment == BuildStage.IN_A_STEP ? files.crash(seed) : null);
+                }
+                case AFTER_A_STEP -> crashedInStep = null;
+                case SCANNED -> {
+                    for (int i = 0; i < 4; i++) {
+                        moves.step();
+                    }
+                }
+                case ACTIVATION_PREPARED -> moves.activate();
+                case ACTIVATED -> journal().proceed();
+                case NOT_BEGUN -> throw new IllegalStateException();
+            }
+            db.scheduler.runUntilIdle();
+            db.checkInvariants();
+        }
+    }
+
+    void write(WriterStage moment, List<Op> ops) {
+        Transaction transaction = db.begin();
+        transaction.setCommitMode(new CommitMode(Durability.DEFAULT, moment.isSynchronous()));
+        Actor actor = db.scheduler.actor("T");
+        Call<?> statements = actor.call(() -> {
+            for (Op op : ops) {
+                transaction.execute(op.toString(), Cancellation.never(), scope -> {
+                    WriterDriver.run(db, scope, op);
+                    return 0;
+                });
+            }
+        });
+        Throwable refusal = statements.failure();
+        if (moment == WriterStage.IN_PROGRESS || refusal != null) {
+            return;
+        }
+        Call<?> committing = actor.call(transaction::commit);
+        commit = committing;
+        if (committing.isDone()) { // The commit was rejected.
+            committing.failure();
+            return;
+        }
+        if (moment == WriterStage.RECORD_BEING_WRITTEN) {
+            for (int turns = (int) Math.floorMod(seed, 4L); turns >= 0; turns--) {
+                journal().proceedOnce();
+            }
+        } else if (moment != WriterStage.PREPARED) {
+            journal().proceed();
+        }
+        if (moment == WriterStage.DECISION_NOT_WRITTEN || moment == WriterStage.QUORUM_CONFIRMED) {
+            quorum.acknowledge(0, quorum.appendedCsn());
+        }
+        if (moment == WriterStage.QUORUM_CONFIRMED) {
+            journal().proceed();
+        }
+        db.scheduler.runUntilIdle();
+        if (moment == WriterStage.CONFIRMED || moment == WriterStage.QUORUM_CONFIRMED) {
+            committing.result();
+        }
+        db.checkInvariants();
+    }
+
+    /** Returns whether the writer never prepared its commit. */
+    boolean isRejected() {
+        Call<?> committing = commit;
+        return committing == null || (committing.isDone() && committing.failure() != null);
+    }
+
+    /**
+     * Crashes and reopens the database. If {@code useStepImage} is set, uses the crash image taken during a step, if any.
+     */
+    void crashAndOpen(boolean useStepImage) {
+        SimulatedFileSystem inStep = crashedInStep;
+        SimulatedFileSystem crashed = inStep != null && useStepImage ? inStep : files.crash(seed);
+        Call<?> committing = commit;
+        if (committing != null) {
+            committing.failure();
+        }
+        db.close();
+        files = crashed;
+        db = open();
+        db.checkInvariants();
+    }
+
+    Map<Long, @Nullable Long> rows() {
+        Map<Long, @Nullable Long> rows = new TreeMap<>();
+        scan(null).forEach(row -> rows.put(row.a, row.b));
+        return rows;
+    }
+
+    private List<Row> scan(@Nullable IndexDef index) {
+        ReadView view = db.database.confirmed();
+        TableDef table = view.catalog().table(TestDatabase.T);
+        assertNotNull(table);
+        TableView rows = view.table(table);
+        List<Row> found = new ArrayList<>();
+        RowCursor cursor = index == null ? rows.scan(KeyRange.all(), false) : rows.scan(index, KeyRange.all(), false);
+        while (cursor.next()) {
+            found.add(WriterDriver.decode(table, cursor.row()));
+        }
+        return found;
+    }
+
+    /** Finishes the resumed build, verifies the index and returns the final phase, or null if there was no build. */
+    @Nullable
+    BuildPhase finish() {
+        IndexBuild build = db.database.builds().find(Simulation.INDEX);
+        journal().unhold();
+        if (build != null) {
+            db.scheduler.background("tarn-build").unhold();
+        }
+        db.scheduler.runUntilIdle();
+        db.checkInvariants();
+        IndexDef index = db.database.confirmedVersion().catalog().index(Simulation.INDEX);
+        if (index != null) {
+            assertTrue(index.isPublic(), "the index is public");
+            List<String> expected = scan(null).stream()
+                    .sorted(KeyKind.PLAIN.order())
+                    .map(Row::toString)
+                    .toList();
+            assertEquals(
+                    expected, scan(index).stream().map(Row::toString).toList(), "index scan must match table scan");
+        }
+        db.checkNoLeaks();
+        return build == null
+                ? (index == null ? null : BuildPhase.DONE)
+                : build.status().phase();
+    }
+
+    @Override
+    public void close() {
+        db.close();
+    }
+}

@@ -1,0 +1,130 @@
+package org.tarndb.txn.matrix;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.testkit.Actor;
+import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.TestDatabase;
+import org.tarndb.txn.Transaction;
+import org.tarndb.txn.matrix.ModelVersion.Cursor;
+import org.tarndb.txn.matrix.ModelVersion.IndexState;
+import org.tarndb.txn.matrix.ModelVersion.Kind;
+
+/** A driver that drops the index or the table in both the database and the model. */
+final class DropDriver {
+    private final Simulation scene;
+    private final TestDatabase db;
+    private final ModelPipeline order;
+    private @Nullable Actor actor;
+    /** The model action of a drop that is not prepared yet, otherwise null. */
+    private @Nullable Supplier<ModelVersion> pendingDrop;
+
+    private @Nullable ModelVersion dropped;
+
+    DropDriver(Simulation scene) {
+        this.scene = scene;
+        this.db = scene.db();
+        this.order = scene.order();
+    }
+
+    void dropTable() {
+        if (canDrop()) {
+            begin(statement -> statement.dropTable(db.table()), order::dropTable);
+            proceedInModel();
+        }
+    }
+
+    /** Drops the index if it is confirmed as public. This does not wait for writers. */
+    void dropIndex() {
+        if (canDrop() && order.limbo().isEmpty() && order.tip().index == IndexState.PUBLIC) {
+            begin(
+                    statement -> statement.dropIndex(Simulation.INDEX),
+                    () -> order.addIndex(Kind.DROPPED_INDEX, IndexState.ABSENT, Cursor.NOTHING));
+            prepareInModel();
+        }
+    }
+
+    /** Excludes drops that other writers could queue behind, because the model has no table lock queue. */
+    private boolean canDrop() {
+        return actor == null && order.tip().hasTable && (scene.writers().size() == 1 || !hasActiveWriter());
+    }
+
+    private boolean hasActiveWriter() {
+        return scene.writers().stream().anyMatch(writer -> writer.model.isWriting());
+    }
+
+    private void begin(Consumer<StatementScope> statement, Supplier<ModelVersion> inModel) {
+        Transaction transaction = db.begin();
+        Actor dropper = db.scheduler.actor("DROP");
+        dropper.hold();
+        dropper.call(() -> {
+            transaction.execute("DROP", Cancellation.never(), scope -> {
+                statement.accept(scope);
+                return 0;
+            });
+            transaction.commit();
+        });
+        assertTrue(dropper.isBlocked(), () -> "the drop waits for a writer or for the journal: " + dropper.failure());
+        actor = dropper;
+        pendingDrop = inModel;
+    }
+
+    private void proceedInModel() {
+        if (!hasActiveWriter()) {
+            prepareInModel();
+        }
+    }
+
+    private void prepareInModel() {
+        Supplier<ModelVersion> next = pendingDrop;
+        if (next != null) {
+            dropped = next.get();
+            pendingDrop = null;
+        }
+    }
+
+    void proceed() {
+        Actor dropper = actor;
+        if (dropper != null) {
+            dropper.proceed();
+            proceedInModel();
+        }
+    }
+
+    void logWritten() {
+        ModelVersion drop = dropped;
+        if (drop != null) {
+            scene.journal().logUpTo(drop);
+        }
+    }
+
+    void logFailed() {
+        ModelVersion drop = dropped;
+        if (drop != null) {
+            scene.journal().reject(drop);
+        }
+    }
+
+    /** Returns whether an in-progress writer is blocking the drop. */
+    boolean isWaiting() {
+        return pendingDrop != null;
+    }
+
+    void check() {
+        Actor dropper = actor;
+        ModelVersion drop = dropped;
+        if (dropper == null) {
+            return;
+        }
+        boolean isOpen = drop == null || drop.isPending();
+        assertEquals(isOpen, dropper.isBlocked(), () -> "the drop: " + dropper.failure());
+        if (drop != null && !isOpen) {
+            assertEquals(drop.rolledBack, dropper.failure() != null, () -> "the drop: " + dropper.failure());
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package org.tarndb.txn.matrix;
+
+import java.util.List;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.TestDatabase;
+import org.tarndb.txn.quorum.LocalQuorum;
+
+/** A driver that applies journal and quorum events to both the database and the model. */
+final class JournalDriver {
+    private final Simulation scene;
+    private final TestDatabase db;
+    private final ModelPipeline order;
+    private final LocalQuorum quorum;
+
+    JournalDriver(Simulation scene, LocalQuorum quorum) {
+        this.scene = scene;
+        this.db = scene.db();
+        this.order = scene.order();
+        this.quorum = quorum;
+    }
+
+    void logWritten(WriterDriver writer) {
+        ModelVersion commit = writer.model.commit();
+        if (commit != null && commit.kind == ModelVersion.Kind.TRANSACTION) {
+            logUpTo(commit);
+        }
+    }
+
+    void logFailed(WriterDriver writer) {
+        ModelVersion commit = writer.model.commit();
+        if (commit != null && commit.kind == ModelVersion.Kind.TRANSACTION) {
+            reject(commit);
+        }
+    }
+
+    /** Makes the journal durable up to the build's newest record. */
+    void logBuild() {
+        ModelVersion last = null;
+        for (ModelVersion version : order.limbo()) {
+            if (version.journaled && !version.durable && version.isBuildCommit()) {
+                last = version;
+            }
+        }
+        if (last != null) {
+            logUpTo(last);
+        }
+    }
+
+    void logUpTo(ModelVersion commit) {
+        if (commit.isPending() && !commit.durable) {
+            db.journal.acknowledge(csnOf(commit));
+            order.markDurable(commit);
+        }
+    }
+
+    void reject(ModelVersion commit) {
+        if (commit.isPending() && !commit.durable) {
+            db.journal.reject(csnOf(commit));
+            order.reject(commit);
+            notifyRollback(commit);
+        }
+    }
+
+    private long csnOf(ModelVersion commit) {
+        List<DatabaseVersion> versions = db.pipeline().openVersions();
+        return versions.get(order.openVersions().indexOf(commit)).csn();
+    }
+
+    private void notifyRollback(ModelVersion first) {
+        scene.writers().forEach(writer -> writer.model.onRollback(first));
+    }
+
+    void acknowledge() {
+        quorum.acknowledge(0, quorum.appendedCsn());
+        order.acknowledge();
+    }
+
+    void logAll() {
+        db.journal.acknowledgeAll();
+        order.markAllDurable();
+    }
+
+    /** Advances time past the quorum timeout, which rolls back the oldest undecided commit and all later ones. */
+    void timeOut() {
+        ModelVersion first = order.firstUndecided();
+        db.scheduler.advance(Simulation.LIMBO_TIMEOUT.toNanos());
+        if (first != null) {
+            scene.writers().stream()
+                    .filter(writer -> writer.model.commit() == first)
+                    .forEach(WriterDriver::proceed);
+            order.rollBackFrom(first);
+            notifyRollback(first);
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package org.tarndb.txn.matrix;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * A runner for a group of named schedules. Use {@code -Dtarn.test.schedule=REGEX} to select schedules by name, and
+ * {@code -Dtarn.test.budget=2} or higher to run all interleavings instead of a sample.
+ */
+final class ScheduleRunner {
+    static final int BUDGET = Integer.getInteger("tarn.test.budget", 1);
+    private static final Pattern NAME_FILTER = Pattern.compile(System.getProperty("tarn.test.schedule", ""));
+
+    private final String group;
+    private int sampleOffset;
+
+    ScheduleRunner(String group) {
+        this.group = group;
+    }
+
+    /** Runs the interleavings of a writer and a build, or every {@code stride}-th one with the default budget. */
+    void runInterleavings(
+            TableSetup setting,
+            Script writer,
+            Script build,
+            int stride,
+            Consumer<Simulation> beginWriters,
+            Consumer<Simulation> finalCheck) {
+        int[] index = {0};
+        Interleaver.forEach(writer.events(), build.events(), schedule -> {
+            if (BUDGET > 1 || (index[0] + sampleOffset) % stride == 0) {
+                run(setting, schedule, " #" + index[0], beginWriters, finalCheck);
+            }
+            index[0]++;
+        });
+        sampleOffset++;
+    }
+
+    /** Runs one schedule unless the name filter excludes it. */
+    void run(
+            TableSetup setting,
+            List<Event> schedule,
+            String name,
+            Consumer<Simulation> beginWriters,
+            Consumer<Simulation> finalCheck) {
+        String fullName = group + name;
+        if (!NAME_FILTER.matcher(fullName).find()) {
+            return;
+        }
+
+        try (Simulation scene = new Simulation(setting)) {
+            beginWriters.accept(scene);
+            scene.play(schedule);
+            scene.finish();
+            finalCheck.accept(scene);
+        } catch (AssertionError | RuntimeException e) {
+            throw new AssertionError(
+                    "replay with -Dtarn.test.schedule='" + Pattern.quote(fullName) + "$': " + e.getMessage(), e);
+        }
+    }
+}
