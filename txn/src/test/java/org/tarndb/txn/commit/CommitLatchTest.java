@@ -12,57 +12,57 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class CommitLatchTest {
     private final CommitLatch latch = new CommitLatch();
-    private final List<String> turns = new CopyOnWriteArrayList<>();
+    private final List<String> acquisitions = new CopyOnWriteArrayList<>();
 
-    /** A thread that waits for the latch, which the caller holds, and has run out of patience. */
-    private Thread impatientThread() {
+    /** Starts a thread that waits for the latch, and returns once it has waited past the fairness threshold. */
+    private Thread startStarvingThread() {
         Thread thread = new Thread(
                 () -> {
                     latch.lock();
-                    turns.add("waiter");
+                    acquisitions.add("waiter");
                     assertEquals(1, latch.holdCount());
                     latch.unlock();
                 },
                 "waiter");
         thread.start();
-        while (thread.getState() != Thread.State.WAITING) { // for as long as it is patient, it waits for a time
+        while (thread.getState() != Thread.State.WAITING) { // The state is TIMED_WAITING until the threshold.
             Thread.onSpinWait();
         }
         return thread;
     }
 
-    /** Often: a thread that wakes may be quicker than one that could pass it. */
+    /** Repeats the race, because the waiter could win a single round by chance. */
     @Test
-    void nobodyPassesAThreadThatHasWaitedForLong() throws InterruptedException {
+    void doesNotOvertakeStarvingThread() throws InterruptedException {
         for (int round = 0; round < 60; round++) {
-            turns.clear();
+            acquisitions.clear();
             latch.lock();
-            Thread waiter = impatientThread();
+            Thread waiter = startStarvingThread();
             latch.unlock();
             latch.lock();
-            turns.add("passer-by");
+            acquisitions.add("newcomer");
             latch.unlock();
             waiter.join();
-            assertEquals(List.of("waiter", "passer-by"), turns, "round " + round);
+            assertEquals(List.of("waiter", "newcomer"), acquisitions, "round " + round);
         }
     }
 
     @Test
-    void theHolderEntersAgainPastThoseWhoWait() throws InterruptedException {
+    void isReentrantWhileOthersWait() throws InterruptedException {
         latch.lock();
-        Thread waiter = impatientThread();
+        Thread waiter = startStarvingThread();
         latch.lock();
         assertEquals(2, latch.holdCount());
         latch.unlock();
-        assertTrue(turns.isEmpty());
+        assertTrue(acquisitions.isEmpty());
         latch.unlock();
         waiter.join();
-        assertEquals(List.of("waiter"), turns);
+        assertEquals(List.of("waiter"), acquisitions);
         assertEquals(0, latch.impatientThreads());
     }
 
     @Test
-    void anInterruptedWaitGoesOnAndKeepsTheInterrupt() throws InterruptedException {
+    void keepsWaitingAndPreservesInterruptStatus() throws InterruptedException {
         latch.lock();
         boolean[] interrupted = new boolean[1];
         Thread waiter = new Thread(() -> {
@@ -82,7 +82,7 @@ class CommitLatchTest {
     }
 
     @Test
-    void oneThreadAtATime() throws InterruptedException {
+    void providesMutualExclusion() throws InterruptedException {
         int[] count = new int[1];
         Thread[] threads = new Thread[4];
         for (int i = 0; i < threads.length; i++) {

@@ -22,7 +22,7 @@ import org.tarndb.storage.testkit.Interleavings;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.status.TransactionId;
 
-/** Threads that prepare, a thread that confirms and rolls back, and those who read and wait without the latch. */
+/** Explores thread interleavings of committers, the journal thread and latch-free readers. */
 @Tag(Interleavings.TAG)
 @Timeout(120)
 class CommitPipelineInterleavingTest {
@@ -36,20 +36,20 @@ class CommitPipelineInterleavingTest {
         final AtomicInteger rolledBack = new AtomicInteger();
         private final int commits;
 
-        /** @param commits after which the journal stops */
+        /** @param commits the number of commit attempts after which the journal stops */
         Scene(int commits) {
             this.commits = commits;
             journal.start(pipeline);
         }
 
-        PendingCommit prepare(@Nullable Dependent dependent) {
-            return pipeline.prepare(ThreadedJournal.NOTHING, dependent);
+        PendingCommit prepare(@Nullable Dependent transaction) {
+            return pipeline.prepare(ThreadedJournal.NOTHING, transaction);
         }
 
-        /** Commits, and counts what became of it; whether it was confirmed. */
-        boolean commit(Waits waits, @Nullable Dependent dependent) {
+        /** Commits, counts the outcome, and returns whether the commit was confirmed. */
+        boolean commit(Waits waits, @Nullable Dependent transaction) {
             try {
-                PendingCommit commit = prepare(dependent);
+                PendingCommit commit = prepare(transaction);
                 commit.awaitConfirmed(waits);
                 assertTrue(commit.isConfirmed());
                 assertTrue(pipeline.confirmed().csn() >= commit.csn());
@@ -75,118 +75,118 @@ class CommitPipelineInterleavingTest {
     }
 
     @Test
-    void everyCommitIsConfirmedOrRolledBackAndEveryWaiterWakes() {
+    void decidesEveryCommitAndWakesEveryWaiter() {
         explore(() -> {
-            Scene scene = new Scene(3);
+            Scene fixture = new Scene(3);
             inParallel(
-                    () -> scene.commit(waits, null),
-                    () -> scene.commit(waits, null),
-                    () -> scene.commit(waits, null),
+                    () -> fixture.commit(waits, null),
+                    () -> fixture.commit(waits, null),
+                    () -> fixture.commit(waits, null),
                     () -> {
-                        scene.journal.rejectNext();
-                        scene.journal.confirmAll();
+                        fixture.journal.rejectNext();
+                        fixture.journal.confirmAll();
                     },
-                    () -> assertOrder(scene.pipeline));
-            assertTrue(scene.rolledBack.get() >= 1);
-            scene.assertAllDecided();
+                    () -> assertOrder(fixture.pipeline));
+            assertTrue(fixture.rolledBack.get() >= 1);
+            fixture.assertAllDecided();
         });
     }
 
-    /** I1 and I2, as anybody sees them at any time. */
+    /** Asserts that the limbo is in CSN order and that the confirmed version never moves backward. */
     private static void assertOrder(CommitPipeline pipeline) {
         long confirmed = 0;
         for (int i = 0; i < 3; i++) {
             long last = -1;
             List<DatabaseVersion> open = pipeline.openVersions();
             for (DatabaseVersion version : open) {
-                assertTrue(version.csn() > last, "I2: in CSN order");
+                assertTrue(version.csn() > last, "versions must be in CSN order");
                 last = version.csn();
             }
-            assertTrue(open.get(0).csn() >= confirmed, "I1: the confirmed version went back");
+            assertTrue(open.get(0).csn() >= confirmed, "confirmed version moved backward");
             confirmed = pipeline.confirmed().csn();
-            assertTrue(confirmed >= open.get(0).csn(), "I1: the confirmed version went back");
+            assertTrue(confirmed >= open.get(0).csn(), "confirmed version moved backward");
         }
     }
 
-    /**
-     * A transaction reads the tip while that is rolled back: either it does not see what is rolled back, or it is told and
-     * can't commit.
-     */
+    /** A transaction that reads the tip during a rollback either misses the rolled-back commit or cannot commit. */
     @Test
-    void whoReadWhatIsRolledBackIsDoomed() {
+    void readerOfRolledBackVersionCannotCommit() {
         explore(() -> {
-            Scene scene = new Scene(1);
+            Scene fixture = new Scene(1);
             Dependent reader = new Dependent(new TransactionId(1, 1));
-            scene.pipeline.register(reader);
-            PendingCommit doubtful = scene.prepare(null);
+            fixture.pipeline.register(reader);
+            PendingCommit pending = fixture.prepare(null);
             inParallel(
                     () -> {
-                        DatabaseVersion read = scene.pipeline.tipFor(reader);
-                        boolean committed = scene.commit(waits, reader);
-                        assertFalse(committed && read.csn() == doubtful.csn(), "it built on what was rolled back");
+                        DatabaseVersion read = fixture.pipeline.tipFor(reader);
+                        boolean committed = fixture.commit(waits, reader);
+                        assertFalse(committed && read.csn() == pending.csn(), "committed after reading a rollback");
                     },
                     () -> {
-                        scene.journal.rejectNext();
-                        scene.journal.confirmAll();
+                        fixture.journal.rejectNext();
+                        fixture.journal.confirmAll();
                     });
-            assertFalse(doubtful.isConfirmed());
-            scene.assertAllDecided();
+            assertFalse(pending.isConfirmed());
+            fixture.assertAllDecided();
         });
     }
 
-    /** It may also be doomed without need, when it looks twice. */
+    /** The converse is not required: a reader that retried may be aborted unnecessarily. */
     @Test
-    void theEndOfACascadeFindsEveryReaderOfItDoomed() {
+    void cascadingRollbackAbortsAllReaders() {
         explore(() -> {
-            Scene scene = new Scene(0);
+            Scene fixture = new Scene(0);
             Dependent reader = new Dependent(new TransactionId(1, 1));
-            scene.pipeline.register(reader);
-            PendingCommit first = scene.prepare(null);
-            scene.prepare(null);
+            fixture.pipeline.register(reader);
+            PendingCommit first = fixture.prepare(null);
+            fixture.prepare(null);
             DatabaseVersion[] read = new DatabaseVersion[1];
-            inParallel(() -> read[0] = scene.pipeline.tipFor(reader), scene.journal::rejectNext);
+            inParallel(() -> read[0] = fixture.pipeline.tipFor(reader), fixture.journal::rejectNext);
             assertTrue(read[0].csn() < first.csn() || reader.doom().isCancelled());
         });
     }
 
     @Test
-    void nothingMovesWhileTheLatchIsHeld() {
+    void holdingLatchFreezesVersions() {
         explore(() -> {
-            Scene scene = new Scene(2);
+            Scene fixture = new Scene(2);
             inParallel(
-                    () -> scene.commit(waits, null), () -> scene.commit(waits, null), scene.journal::confirmAll, () -> {
-                        scene.pipeline.holdLatch();
+                    () -> fixture.commit(waits, null),
+                    () -> fixture.commit(waits, null),
+                    fixture.journal::confirmAll,
+                    () -> {
+                        fixture.pipeline.holdLatch();
                         try {
-                            DatabaseVersion tip = scene.pipeline.tip();
-                            DatabaseVersion confirmed = scene.pipeline.confirmed();
-                            assertTrue(scene.pipeline.limboSize() <= 2); // by the same thread: goes on
-                            assertSame(tip, scene.pipeline.tip());
-                            assertSame(confirmed, scene.pipeline.confirmed());
+                            DatabaseVersion tip = fixture.pipeline.tip();
+                            DatabaseVersion confirmed = fixture.pipeline.confirmed();
+                            assertTrue(fixture.pipeline.limboSize() <= 2); // Reenters the latch.
+                            assertSame(tip, fixture.pipeline.tip());
+                            assertSame(confirmed, fixture.pipeline.confirmed());
                         } finally {
-                            scene.pipeline.releaseLatch();
+                            fixture.pipeline.releaseLatch();
                         }
                     });
-            scene.assertAllDecided();
-            assertEquals(2, scene.confirmed.get());
+            fixture.assertAllDecided();
+            assertEquals(2, fixture.confirmed.get());
         });
     }
 
     @Test
-    void aWaitForAnothersFateEndsWithItOrWithItsCancellation() {
+    void waitEndsOnOutcomeOrCancellation() {
         explore(() -> {
-            Scene scene = new Scene(0);
-            PendingCommit other = scene.prepare(null);
+            Scene fixture = new Scene(0);
+            PendingCommit other = fixture.prepare(null);
             Cancellation cancellation = new Cancellation();
             inParallel(
                     () -> assertTrue(other.awaitDecided(waits, Waits.NO_DEADLINE, Cancellation.never())),
-                    () -> awaitOrBeCancelled(other, cancellation),
+                    () -> awaitUnlessCanceled(other, cancellation),
                     () -> cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "stop")),
-                    () -> scene.pipeline.durable(other.csn()));
+                    () -> fixture.pipeline.durable(other.csn()));
             assertTrue(other.isConfirmed());
         });
     }
 
-    private void awaitOrBeCancelled(PendingCommit other, Cancellation cancellation) {
+    private void awaitUnlessCanceled(PendingCommit other, Cancellation cancellation) {
         try {
             assertTrue(other.awaitDecided(waits, Waits.NO_DEADLINE, cancellation));
         } catch (TarnException e) {
@@ -195,22 +195,22 @@ class CommitPipelineInterleavingTest {
     }
 
     @Test
-    void aClosedPipelineTakesNothingAndLosesNothing() {
+    void closeRejectsOrKeepsEachConcurrentCommit() {
         explore(() -> {
-            Scene scene = new Scene(0);
-            TarnException why = new TarnException(ErrorCode.DATABASE_CLOSED, "by the test");
-            AtomicInteger refused = new AtomicInteger();
+            Scene fixture = new Scene(0);
+            TarnException reason = new TarnException(ErrorCode.DATABASE_CLOSED, "closed");
+            AtomicInteger rejected = new AtomicInteger();
             Interleavings.Action preparer = () -> {
                 try {
-                    scene.prepare(null);
+                    fixture.prepare(null);
                 } catch (TarnException e) {
                     assertEquals(ErrorCode.DATABASE_CLOSED, e.code());
-                    refused.incrementAndGet();
+                    rejected.incrementAndGet();
                 }
             };
-            inParallel(preparer, preparer, () -> scene.pipeline.close(why));
-            assertEquals(2, refused.get() + scene.pipeline.limboSize());
-            assertEquals(scene.pipeline.limboSize(), scene.pipeline.tip().csn());
+            inParallel(preparer, preparer, () -> fixture.pipeline.close(reason));
+            assertEquals(2, rejected.get() + fixture.pipeline.limboSize());
+            assertEquals(fixture.pipeline.limboSize(), fixture.pipeline.tip().csn());
         });
     }
 }

@@ -20,21 +20,21 @@ import org.tarndb.txn.quorum.Quorum;
 import org.tarndb.txn.status.TransactionId;
 
 class CommitPipelineTest {
-    /** A journal whose {@code append} throws when told to: it is out of memory, or its thread has died. */
+    /** A journal whose {@code append} can be made to throw an OutOfMemoryError. */
     private static final class ThrowingJournal implements Journal {
         private @Nullable Listener listener;
         private boolean throwing;
         private long lastCsn;
 
         @Override
-        public void start(Listener toldOfRecords) {
-            listener = toldOfRecords;
+        public void start(Listener newListener) {
+            listener = newListener;
         }
 
         @Override
         public void append(long csn, JournalRecord record, Durability durability) {
             if (throwing) {
-                throw new OutOfMemoryError("by the test");
+                throw new OutOfMemoryError("injected");
             }
             lastCsn = csn;
         }
@@ -69,31 +69,30 @@ class CommitPipelineTest {
         return pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateSchema(name)), CommitMode.DEFAULT, null);
     }
 
-    /** I7: a commit that failed is nowhere, and no later record confirms it. */
     @Test
-    void commitThatTheJournalDidNotTakeIsNowhere() {
+    void laterRecordDoesNotConfirmFailedAppend() {
         journal.start(pipeline);
         DatabaseVersion before = pipeline.tip();
         journal.throwing = true;
-        assertThrows(OutOfMemoryError.class, () -> createSchema("LOST"));
+        assertThrows(OutOfMemoryError.class, () -> createSchema("lost"));
         assertSame(before, pipeline.tip());
         assertEquals(0, pipeline.limboSize());
         assertEquals(1, pipeline.openVersions().size());
 
         journal.throwing = false;
-        PendingCommit kept = createSchema("KEPT");
+        PendingCommit kept = createSchema("kept");
         journal.acknowledge();
         assertTrue(kept.isConfirmed());
-        assertTrue(pipeline.confirmed().catalog().schemas().contains("KEPT"));
-        assertTrue(!pipeline.confirmed().catalog().schemas().contains("LOST"));
+        assertTrue(pipeline.confirmed().catalog().schemas().contains("kept"));
+        assertTrue(!pipeline.confirmed().catalog().schemas().contains("lost"));
     }
 
     @Test
-    void commitThatTheJournalDidNotTakeLeavesThoseBeforeIt() {
+    void failedAppendKeepsEarlierCommits() {
         journal.start(pipeline);
-        PendingCommit earlier = createSchema("EARLIER");
+        PendingCommit earlier = createSchema("earlier");
         journal.throwing = true;
-        assertThrows(OutOfMemoryError.class, () -> createSchema("LOST"));
+        assertThrows(OutOfMemoryError.class, () -> createSchema("lost"));
         assertSame(earlier.version(), pipeline.tip());
         assertEquals(List.of(pipeline.confirmed(), earlier.version()), pipeline.openVersions());
         journal.acknowledge();
@@ -101,28 +100,28 @@ class CommitPipelineTest {
     }
 
     @Test
-    void preparationThatThrowsLeavesThePipelineUsable() {
+    void staysUsableAfterPreparationThrows() {
         journal.start(pipeline);
         assertThrows(
                 IllegalStateException.class,
                 () -> pipeline.prepare(
                         (tip, guard) -> {
-                            throw new IllegalStateException("by the test");
+                            throw new IllegalStateException("injected");
                         },
                         null));
-        createSchema("S");
+        createSchema("s");
         journal.acknowledge();
-        assertTrue(pipeline.confirmed().catalog().schemas().contains("S"));
+        assertTrue(pipeline.confirmed().catalog().schemas().contains("s"));
         assertEquals(0, pipeline.limboSize());
     }
 
-    /** R11: a cascade that comes between the reading of the tip and the note of what was read is seen. */
+    /** Injects a rollback between reading the tip and recording the dependency on it. */
     @Test
-    void cascadeWhileTheTipIsReadIsNotMissed() {
+    void tipForRetriesAfterConcurrentRollback() {
         journal.start(pipeline);
         DatabaseVersion before = pipeline.tip();
-        PendingCommit rejected = createSchema("REJECTED");
-        Dependent dependent = new Dependent(new TransactionId(1, 1)) {
+        PendingCommit rejected = createSchema("rejected");
+        Dependent reader = new Dependent(new TransactionId(1, 1)) {
             @Override
             void dependOn(long csn) {
                 if (csn == rejected.csn()) {
@@ -132,23 +131,23 @@ class CommitPipelineTest {
                 super.dependOn(csn);
             }
         };
-        pipeline.register(dependent);
-        assertSame(before, pipeline.tipFor(dependent));
+        pipeline.register(reader);
+        assertSame(before, pipeline.tipFor(reader));
     }
 
-    /** Answers while it is handed a record, from when it is told to. */
+    /** A quorum that, once enabled, acknowledges each record from within {@code appended}. */
     private static final class AnsweringQuorum implements Quorum {
         private @Nullable Listener listener;
-        private boolean answering;
+        private boolean enabled;
 
         @Override
-        public void start(Listener toldOfAcknowledgements) {
-            listener = toldOfAcknowledgements;
+        public void start(Listener newListener) {
+            listener = newListener;
         }
 
         @Override
         public void appended(long csn) {
-            if (answering && listener != null) {
+            if (enabled && listener != null) {
                 listener.reached(csn);
             }
         }
@@ -158,22 +157,22 @@ class CommitPipelineTest {
     }
 
     @Test
-    void whatAQuorumReachesWhileItIsHandedADecisionIsDecidedToo() {
+    void handlesAcknowledgmentDuringDecisionAppend() {
         AnsweringQuorum quorum = new AnsweringQuorum();
-        CommitPipeline decided = new CommitPipeline(
+        CommitPipeline replicated = new CommitPipeline(
                 Origin.of(DatabaseVersion.empty()),
                 journal,
                 new QuorumOptions(quorum, Long.MAX_VALUE, Clock.system()),
                 version -> {});
-        journal.start(decided);
-        quorum.start(decided::quorumReached);
+        journal.start(replicated);
+        quorum.start(replicated::quorumReached);
         CommitMode synchronous = CommitMode.DEFAULT.withSynchronous(true);
         PendingCommit first =
-                decided.prepare(Changes.ofCatalog(new CatalogChange.CreateSchema("FIRST")), synchronous, null);
+                replicated.prepare(Changes.ofCatalog(new CatalogChange.CreateSchema("first")), synchronous, null);
         PendingCommit second =
-                decided.prepare(Changes.ofCatalog(new CatalogChange.CreateSchema("SECOND")), synchronous, null);
-        quorum.answering = true;
-        decided.quorumReached(first.csn());
+                replicated.prepare(Changes.ofCatalog(new CatalogChange.CreateSchema("second")), synchronous, null);
+        quorum.enabled = true;
+        replicated.quorumReached(first.csn());
         journal.acknowledge();
         assertTrue(first.isConfirmed());
         assertTrue(second.isConfirmed());

@@ -41,10 +41,10 @@ class CommitRecordTest {
         return joined.toByteArray();
     }
 
-    private static Changes random(Random random) {
+    private static Changes randomChanges(Random random) {
         List<CatalogChange> catalog = new ArrayList<>();
         for (int i = random.nextInt(4); i > 0; i--) {
-            catalog.add(change(random, i));
+            catalog.add(randomCatalogChange(random, i));
         }
         Delta delta = Delta.EMPTY;
         for (int i = random.nextInt(30); i > 0; i--) {
@@ -57,10 +57,10 @@ class CommitRecordTest {
         return new Changes(catalog, delta, Map.of());
     }
 
-    private static CatalogChange change(Random random, long id) {
+    private static CatalogChange randomCatalogChange(Random random, long id) {
         IndexDef index = new IndexDef(
                 id,
-                "I",
+                "i",
                 7,
                 List.of(new IndexColumn(0, random.nextBoolean(), random.nextBoolean())),
                 random.nextBoolean(),
@@ -68,14 +68,14 @@ class CommitRecordTest {
                 random.nextBoolean() ? IndexState.PUBLIC : IndexState.BUILDING);
         TableDef table = new TableDef(
                 id,
-                new TableName("S", "T"),
-                List.of(new ColumnDef("A", SqlType.decimal(20, 3), false, null)),
+                new TableName("s", "t"),
+                List.of(new ColumnDef("a", SqlType.decimal(20, 3), false, null)),
                 List.of(0),
-                "P",
+                "p",
                 List.of(index));
         ForeignKeyDef key = new ForeignKeyDef(
                 id,
-                "F",
+                "f",
                 List.of(0, 2),
                 9,
                 random.nextInt(3),
@@ -85,28 +85,28 @@ class CommitRecordTest {
                 random.nextBoolean(),
                 random.nextInt(3));
         return switch (random.nextInt(21)) {
-            case 0 -> new CatalogChange.CreateSchema("S");
-            case 1 -> new CatalogChange.DropSchema("S");
+            case 0 -> new CatalogChange.CreateSchema("s");
+            case 1 -> new CatalogChange.DropSchema("s");
             case 2 -> new CatalogChange.CreateTable(table);
             case 3 -> new CatalogChange.DropTable(id);
             case 4 -> new CatalogChange.CreateIndex(index);
             case 5 -> new CatalogChange.PublishIndex(index);
-            case 6 -> new CatalogChange.SetProperty("P", "value");
-            case 7 -> new CatalogChange.SetProperty("P", null);
+            case 6 -> new CatalogChange.SetProperty("p", "value");
+            case 7 -> new CatalogChange.SetProperty("p", null);
             case 8 -> new CatalogChange.SetTableOptions(id, new TreeMap<>(Map.of("O", "TRUE")));
-            case 9 -> new CatalogChange.AddCheck(id, new CheckDef("C", "A > 0"));
-            case 10 -> new CatalogChange.DropCheck(id, "C");
+            case 9 -> new CatalogChange.AddCheck(id, new CheckDef("c", "A > 0"));
+            case 10 -> new CatalogChange.DropCheck(id, "c");
             case 11 -> new CatalogChange.AddForeignKey(id, key);
             case 12 -> new CatalogChange.DropForeignKey(id, 1_000 + id);
             case 13 -> new CatalogChange.SetIndexOptions(id, 1_000 + id, new TreeMap<>(Map.of("O", "1")));
             case 14 -> new CatalogChange.PublishForeignKey(id, 1_000 + id);
             case 15 -> new CatalogChange.Reindex(id, 1_000 + id);
-            case 16 -> new CatalogChange.AlterTable(id, new TableChange.RenameIndex(1_000 + id, "J"));
-            case 17 -> new CatalogChange.AlterTable(id, new TableChange.RenameConstraint("A", "B"));
+            case 16 -> new CatalogChange.AlterTable(id, new TableChange.RenameIndex(1_000 + id, "j"));
+            case 17 -> new CatalogChange.AlterTable(id, new TableChange.RenameConstraint("a", "b"));
             case 18 ->
                 new CatalogChange.SetPublication(new PublicationDef(
                         id,
-                        "P",
+                        "p",
                         List.of(id, 9L),
                         "file:///t",
                         true,
@@ -115,15 +115,15 @@ class CommitRecordTest {
                         3,
                         4,
                         true));
-            case 19 -> new CatalogChange.DropPublication("P");
+            case 19 -> new CatalogChange.DropPublication("p");
             default -> new CatalogChange.DropIndex(index);
         };
     }
 
     @Test
-    void changesAreReadBack() {
+    void roundTripsRandomChanges() {
         for (long seed = 0; seed < 1_000; seed++) {
-            Changes changes = random(new Random(seed));
+            Changes changes = randomChanges(new Random(seed));
             JournalRecord record = CommitRecord.encode(changes);
             Changes read = ((JournalEntry.Commit) CommitRecord.decode(record, "the test")).changes();
             assertArrayEquals(bytes(record), bytes(CommitRecord.encode(read)), "seed " + seed);
@@ -141,7 +141,7 @@ class CommitRecordTest {
                     byte[] row =
                             read.delta().changesOf(changes.delta().tableId(i)).get(rows.key());
                     if (rows.value() == Delta.DELETED) {
-                        assertSame(Delta.DELETED, row, "compared by reference");
+                        assertSame(Delta.DELETED, row, "tombstone must keep its identity");
                     } else {
                         assertArrayEquals(rows.value(), row);
                     }
@@ -151,11 +151,11 @@ class CommitRecordTest {
     }
 
     @Test
-    void damageIsAlwaysNamed() {
-        int refused = 0;
+    void reportsCorruptionWithFileErrorCodes() {
+        int rejected = 0;
         for (long seed = 0; seed < 10_000; seed++) {
             Random random = new Random(seed);
-            byte[] record = bytes(CommitRecord.encode(random(random)));
+            byte[] record = bytes(CommitRecord.encode(randomChanges(random)));
             byte[] damaged =
                     random.nextInt(4) == 0 ? Arrays.copyOf(record, random.nextInt(record.length)) : record.clone();
             for (int i = random.nextInt(3); i >= 0 && damaged.length > 0; i--) {
@@ -169,15 +169,15 @@ class CommitRecordTest {
                         otherVersion ? ErrorCode.FILE_FORMAT_UNKNOWN : ErrorCode.FILE_CORRUPTED,
                         e.code(),
                         "seed " + seed + ": " + e);
-                refused++;
+                rejected++;
             }
         }
-        assertTrue(refused > 3_000, "refused " + refused);
+        assertTrue(rejected > 3_000, "rejected " + rejected);
     }
 
     @Test
-    void anEarlierFormatIsRefusedByItsVersion() {
-        byte[] record = bytes(CommitRecord.encode(random(new Random(1))));
+    void rejectsOlderFormatVersion() {
+        byte[] record = bytes(CommitRecord.encode(randomChanges(new Random(1))));
         record[0] = 1;
         TarnException e = assertThrows(
                 TarnException.class, () -> CommitRecord.decode(JournalRecord.of(record), "the test's record"));

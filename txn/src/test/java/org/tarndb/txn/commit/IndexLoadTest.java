@@ -40,17 +40,17 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.memory.MemoryAccount;
 
-/** The entries of rows, read in two steps, against those of a plain map. */
+/** Compares bulk-loaded index entries with a sorted map. */
 class IndexLoadTest {
     private static final TableDef TABLE = new TableDef(
             1,
-            new TableName("PUBLIC", "T"),
+            new TableName("public", "t"),
             List.of(
-                    new ColumnDef("A", SqlType.INTEGER, false, null),
-                    new ColumnDef("B", SqlType.INTEGER, true, null),
-                    new ColumnDef("C", SqlType.BIGINT, true, null)),
+                    new ColumnDef("a", SqlType.INTEGER, false, null),
+                    new ColumnDef("b", SqlType.INTEGER, true, null),
+                    new ColumnDef("c", SqlType.BIGINT, true, null)),
             List.of(0),
-            "T_PKEY",
+            "t_pkey",
             List.of());
 
     private final SimulatedFileSystem files = new SimulatedFileSystem();
@@ -61,7 +61,7 @@ class IndexLoadTest {
         IndexShape shape = new IndexShape(List.of(new IndexColumn(1, false, false)), unique);
         IndexDef def = new IndexDef(
                 2,
-                "I",
+                "i",
                 1,
                 including ? shape.withIncluded(List.of(2)) : shape,
                 false,
@@ -128,7 +128,7 @@ class IndexLoadTest {
     }
 
     @Test
-    void twoStepsMakeTheEntriesOfAllRows() {
+    void loadsAllEntriesInTwoSteps() {
         int duplicates = 0;
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);
@@ -146,7 +146,7 @@ class IndexLoadTest {
             if (tree == null) {
                 duplicates++;
             } else {
-                assertSame(all, tree);
+                assertEntries(all, tree);
             }
             assertEquals(List.of(), files.allFiles());
             assertEquals(0, memory.transactionBytes());
@@ -154,29 +154,29 @@ class IndexLoadTest {
         assertTrue(duplicates > 20 && duplicates < 280, duplicates + " duplicates");
     }
 
-    /** A few rows, whose entries are put in one by one, and one of them has the key of an earlier row. */
+    /** The second step is small enough to insert entries individually. Row 1005 duplicates an earlier key. */
     @ParameterizedTest
     @ValueSource(longs = {0, 777, 999})
-    void fewEntriesAreComparedWithThoseThatWereThere(long holder) {
+    void smallStepDetectsDuplicateOfExistingEntry(long duplicatedKey) {
         IndexEntries index = index(true, false);
         TreeEditor<byte[]> editor = Tree.<byte[]>empty().edit();
         for (long a = 0; a < 1_010; a++) {
-            long b = a == 1_005 ? holder : a;
+            long b = a == 1_005 ? duplicatedKey : a;
             editor.put(TABLE.keyCodec().encode(a), TABLE.layout().encode(new Object[] {a, b, 0L}));
         }
         Tree<byte[]> rows = editor.build();
         byte[] middle = TABLE.keyCodec().encode(1_000L);
-        Tree<byte[]> many = step(index, rows, new KeyRange(null, true, middle, false), Tree.empty(), 1 << 20);
-        assertNotNull(many);
-        assertEquals(1_000, many.size());
-        assertNull(step(index, rows, new KeyRange(middle, true, null, true), many, 1 << 20));
+        Tree<byte[]> firstStep = step(index, rows, new KeyRange(null, true, middle, false), Tree.empty(), 1 << 20);
+        assertNotNull(firstStep);
+        assertEquals(1_000, firstStep.size());
+        assertNull(step(index, rows, new KeyRange(middle, true, null, true), firstStep, 1 << 20));
         byte[] duplicate = TABLE.keyCodec().encode(1_005L);
-        Tree<byte[]> few = step(index, rows, new KeyRange(middle, true, duplicate, false), many, 1 << 20);
-        assertNotNull(few);
-        assertEquals(1_005, few.size());
+        Tree<byte[]> secondStep = step(index, rows, new KeyRange(middle, true, duplicate, false), firstStep, 1 << 20);
+        assertNotNull(secondStep);
+        assertEquals(1_005, secondStep.size());
     }
 
-    private static void assertSame(Map<byte[], byte[]> expected, Tree<byte[]> tree) {
+    private static void assertEntries(Map<byte[], byte[]> expected, Tree<byte[]> tree) {
         assertEquals(expected.size(), tree.size());
         Cursor<byte[]> cursor = tree.cursor(KeyRange.all());
         expected.forEach((key, value) -> {
@@ -187,9 +187,9 @@ class IndexLoadTest {
         assertFalse(cursor.next());
     }
 
-    /** It takes memory while it runs, and less than it wants where there is less. */
+    /** The reservation is capped by the budget in the first load and by the row count in the second. */
     @Test
-    void memoryIsTakenFromTheAccountAndGivenBack() {
+    void reservesAndReleasesSortMemory() {
         IndexEntries index = index(false, false);
         Tree<byte[]> rows = rows(new Random(1), 20_000, 1 << 30);
         long[] held = new long[1];
@@ -208,23 +208,23 @@ class IndexLoadTest {
     }
 
     @Test
-    void aLoadThatIsCanceledLeavesNothing() {
+    void cancellationReleasesFilesAndMemory() {
         IndexEntries index = index(false, false);
         Tree<byte[]> rows = rows(new Random(1), 20_000, 1 << 30);
-        int[] left = new int[1];
+        int[] checksLeft = new int[1];
         Runnable check = () -> {
-            if (left[0]-- == 0) {
+            if (checksLeft[0]-- == 0) {
                 throw new TarnException(ErrorCode.QUERY_CANCELED, "canceled");
             }
         };
         Tree<byte[]> tree = null;
-        for (int at = 0; tree == null; at++) {
-            left[0] = at;
+        for (int cancelAt = 0; tree == null; cancelAt++) {
+            checksLeft[0] = cancelAt;
             try {
                 tree = IndexLoad.entries(index, rows, Tree.empty(), space, 64 << 10, check);
             } catch (TarnException e) {
                 assertEquals(ErrorCode.QUERY_CANCELED, e.code());
-                assertTrue(at < 1_000);
+                assertTrue(cancelAt < 1_000);
             }
             assertEquals(List.of(), files.allFiles());
             assertEquals(0, memory.transactionBytes());
@@ -233,9 +233,9 @@ class IndexLoadTest {
     }
 
     @Test
-    void withoutTemporaryFilesAllIsSortedInMemory() {
+    void sortsInMemoryWithoutTemporaryFiles() {
         IndexEntries index = index(true, true);
         Tree<byte[]> rows = rows(new Random(2), 3_000, 1 << 30);
-        assertSame(expected(index, rows), IndexLoad.entries(index, rows, Tree.empty(), SortSpace.HEAP, 1, () -> {}));
+        assertEntries(expected(index, rows), IndexLoad.entries(index, rows, Tree.empty(), SortSpace.HEAP, 1, () -> {}));
     }
 }

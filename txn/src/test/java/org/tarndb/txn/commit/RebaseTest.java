@@ -34,17 +34,17 @@ import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.view.Delta;
 import org.tarndb.txn.view.DeltaIndexes;
 
-/** A transaction put on top of a tip that moved gives the same version as one applied to that tip. */
+/** Verifies that rebasing changes onto a tip is equivalent to applying them to that tip. */
 class RebaseTest {
     private static final int SEEDS = 60 * Integer.getInteger("tarn.test.budget", 1);
     private static final int KEYS = 400;
     private static final TableDef TABLE = new TableDef(
             1,
-            new TableName("PUBLIC", "T"),
-            List.of(new ColumnDef("A", SqlType.INTEGER, false, null), new ColumnDef("B", SqlType.INTEGER, true, null)),
+            new TableName("public", "t"),
+            List.of(new ColumnDef("a", SqlType.INTEGER, false, null), new ColumnDef("b", SqlType.INTEGER, true, null)),
             List.of(0),
-            "T_PKEY",
-            List.of(index(2, "PLAIN", false), index(3, "UNIQ", true)));
+            "t_pkey",
+            List.of(index(2, "plain", false), index(3, "uniq", true)));
 
     private static IndexDef index(long id, String name, boolean unique) {
         return new IndexDef(id, name, 1, List.of(new IndexColumn(1, false, false)), unique, false, IndexState.PUBLIC);
@@ -67,11 +67,11 @@ class RebaseTest {
         return ChangeApplier.apply(version, Changes.ofRows(delta), KeyGuard.NONE);
     }
 
-    /** Changes of keys with this remainder, so that two such deltas are disjoint, also in their unique keys. */
-    private static Delta randomDelta(Random random, int remainder, int changes) {
+    /** Returns random changes to even or odd keys. Write sets of different parity share no row or unique key. */
+    private static Delta randomWriteSet(Random random, int parity, int changes) {
         Delta delta = Delta.EMPTY;
         for (int i = 0; i < changes; i++) {
-            long a = 2L * random.nextInt(KEYS) + remainder;
+            long a = 2L * random.nextInt(KEYS) + parity;
             delta = random.nextInt(4) == 0
                     ? delta.put(1, TABLE.keyCodec().encode(a), Delta.DELETED)
                     : put(delta, a, random.nextInt(5) == 0 ? null : a + 2L * KEYS * random.nextInt(3));
@@ -80,14 +80,15 @@ class RebaseTest {
     }
 
     @Test
-    void equalsApplyingToTheNewTip() {
+    void matchesApplyingToNewerTip() {
         for (long seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);
-            DatabaseVersion base = apply(apply(empty(), randomDelta(random, 0, 200)), randomDelta(random, 1, 200));
-            Delta own = randomDelta(random, 0, 1 + random.nextInt(100));
-            DatabaseVersion mine = apply(base, own);
-            DatabaseVersion tip = apply(base, randomDelta(random, 1, random.nextInt(50)));
-            DatabaseVersion rebased = Rebase.onto(base, mine, tip, Changes.ofRows(own), new DeltaIndexes(), 1_000);
+            DatabaseVersion base =
+                    apply(apply(empty(), randomWriteSet(random, 0, 200)), randomWriteSet(random, 1, 200));
+            Delta own = randomWriteSet(random, 0, 1 + random.nextInt(100));
+            DatabaseVersion applied = apply(base, own);
+            DatabaseVersion tip = apply(base, randomWriteSet(random, 1, random.nextInt(50)));
+            DatabaseVersion rebased = Rebase.onto(base, applied, tip, Changes.ofRows(own), new DeltaIndexes(), 1_000);
             assertNotNull(rebased, "seed " + seed);
             assertEquals(contents(apply(tip, own)), contents(rebased), "seed " + seed);
             assertTrue(
@@ -97,14 +98,14 @@ class RebaseTest {
         }
     }
 
-    /** A tip that went back in a cascade is a tip that moved. */
+    /** A cascading rollback moves the tip backward. */
     @Test
-    void equalsApplyingToAnEarlierTip() {
+    void matchesApplyingToOlderTip() {
         for (long seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);
-            DatabaseVersion tip = apply(empty(), randomDelta(random, 0, 200));
-            DatabaseVersion base = apply(tip, randomDelta(random, 1, 50));
-            Delta own = randomDelta(random, 0, 50);
+            DatabaseVersion tip = apply(empty(), randomWriteSet(random, 0, 200));
+            DatabaseVersion base = apply(tip, randomWriteSet(random, 1, 50));
+            Delta own = randomWriteSet(random, 0, 50);
             DatabaseVersion rebased =
                     Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), new DeltaIndexes(), 1_000);
             assertNotNull(rebased);
@@ -113,7 +114,7 @@ class RebaseTest {
     }
 
     @Test
-    void givesUpBeyondItsBudget() {
+    void givesUpWhenBudgetIsExceeded() {
         DatabaseVersion base = empty();
         Delta own = put(Delta.EMPTY, 1, 1L);
         Delta others = Delta.EMPTY;
@@ -127,9 +128,9 @@ class RebaseTest {
                 "10 rows, 20 entries");
     }
 
-    /** The statements of both were older than the index, so no lock kept the others from taking the key. */
+    /** This happens when both statements ran before the index existed and so took no key locks. */
     @Test
-    void givesUpWhenOthersTookAKeyOfAUniqueIndex() {
+    void givesUpOnConcurrentDuplicateKey() {
         DatabaseVersion base = empty();
         Delta own = put(Delta.EMPTY, 1, 7L);
         DatabaseVersion tip = apply(base, put(Delta.EMPTY, 2, 7L));
@@ -137,11 +138,11 @@ class RebaseTest {
     }
 
     @Test
-    void givesUpWhenAnIndexCameOrItsBuildCursorMoved() {
+    void givesUpWhenIndexIsAddedOrCursorMoves() {
         DatabaseVersion base = empty();
         Delta own = put(Delta.EMPTY, 1, 7L);
         IndexDef late = new IndexDef(
-                9, "LATE", 1, List.of(new IndexColumn(1, false, false)), false, false, IndexState.BUILDING);
+                9, "late", 1, List.of(new IndexColumn(1, false, false)), false, false, IndexState.BUILDING);
         DatabaseVersion registered =
                 ChangeApplier.apply(base, Changes.ofCatalog(new CatalogChange.CreateIndex(late)), KeyGuard.NONE);
         assertNull(Rebase.onto(base, apply(base, own), registered, Changes.ofRows(own), new DeltaIndexes(), 1_000));
@@ -152,11 +153,11 @@ class RebaseTest {
                 registered, apply(registered, own), stepped, Changes.ofRows(own), new DeltaIndexes(), 1_000));
     }
 
-    /** The new tree shares no node with the old one: a budget of differences would not bound the search for them. */
+    /** The old and new trees share no nodes, so the budget would not bound the cost of comparing them. */
     @Test
-    void givesUpWhenAnIndexGotOtherEntries() {
+    void givesUpWhenIndexTreeIsReplaced() {
         IndexDef replacement = new IndexDef(
-                        9, "PLAIN", 1, List.of(new IndexColumn(1, false, false)), false, false, IndexState.BUILDING)
+                        9, "plain", 1, List.of(new IndexColumn(1, false, false)), false, false, IndexState.BUILDING)
                 .replacing(2);
         DatabaseVersion base = ChangeApplier.apply(
                 apply(empty(), put(Delta.EMPTY, 2, 5L)),
@@ -168,35 +169,40 @@ class RebaseTest {
         assertNull(Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), new DeltaIndexes(), 1_000));
         assertNull(
                 Rebase.onto(tip, apply(tip, own), base, Changes.ofRows(own), new DeltaIndexes(), 1_000),
-                "the tip went back in a cascade");
+                "must also give up when the replacement is rolled back");
     }
 
-    /** Both statements were older than the registration, so no lock kept one of the two from the key. */
+    /** This happens when both statements ran before the index was registered and so took no key locks. */
     @Test
-    void refusesAKeyThatOthersPreparedRightOfABuildCursor() {
+    void rejectsDuplicateBeyondBuildCursor() {
         IndexDef late =
-                new IndexDef(9, "LATE", 1, List.of(new IndexColumn(1, false, false)), true, false, IndexState.BUILDING);
+                new IndexDef(9, "late", 1, List.of(new IndexColumn(1, false, false)), true, false, IndexState.BUILDING);
         DatabaseVersion base =
                 ChangeApplier.apply(empty(), Changes.ofCatalog(new CatalogChange.CreateIndex(late)), KeyGuard.NONE);
         Delta own = put(put(Delta.EMPTY, 1, 7L), 3, 8L);
-        DatabaseVersion mine = apply(base, own);
+        DatabaseVersion applied = apply(base, own);
         TarnException e = assertThrows(
                 TarnException.class,
                 () -> Rebase.onto(
                         base,
-                        mine,
+                        applied,
                         apply(base, put(Delta.EMPTY, 2, 7L)),
                         Changes.ofRows(own),
                         new DeltaIndexes(),
                         1_000));
         assertEquals(ErrorCode.UNIQUE_VIOLATION, e.code());
-        assertTrue(String.valueOf(e.getMessage()).contains("LATE"), e.getMessage());
+        assertTrue(String.valueOf(e.getMessage()).contains("late"), e.getMessage());
         assertNull(
                 Rebase.onto(
-                        base, mine, apply(base, put(Delta.EMPTY, 2, 7L)), Changes.ofRows(own), new DeltaIndexes(), 0),
-                "rows beyond the budget are not looked at");
+                        base,
+                        applied,
+                        apply(base, put(Delta.EMPTY, 2, 7L)),
+                        Changes.ofRows(own),
+                        new DeltaIndexes(),
+                        0),
+                "rows beyond the budget must not be scanned");
         assertNotNull(Rebase.onto(
-                base, mine, apply(base, put(Delta.EMPTY, 2, 9L)), Changes.ofRows(own), new DeltaIndexes(), 1_000));
+                base, applied, apply(base, put(Delta.EMPTY, 2, 9L)), Changes.ofRows(own), new DeltaIndexes(), 1_000));
     }
 
     private static List<TreeSet<String>> contents(DatabaseVersion version) {

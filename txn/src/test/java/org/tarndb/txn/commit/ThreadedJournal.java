@@ -10,9 +10,9 @@ import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.version.DatabaseVersion;
 
-/** A journal whose thread is the caller of its methods: it waits for a record and decides about it. */
+/** A journal driven by a test thread, which waits for records and confirms or rejects them. */
 final class ThreadedJournal implements Journal {
-    /** A commit that changes nothing but the CSN, and has a record. */
+    /** A journaled commit that only advances the CSN. */
     static final Preparation NOTHING = new Preparation() {
         @Override
         public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
@@ -41,23 +41,23 @@ final class ThreadedJournal implements Journal {
         return pipeline;
     }
 
-    /** Makes each record durable that comes, until {@link #stop}. */
+    /** Confirms records as they arrive until {@link #stop} is called. */
     void confirmAll() throws InterruptedException {
         for (long csn; (csn = records.take()) != STOP; ) {
             pipeline().durable(csn);
         }
     }
 
-    /** Waits for a record, and rolls it back with all that follow. */
+    /** Waits for a record and rejects it together with all later records. */
     void rejectNext() throws InterruptedException {
         long first = records.take();
-        CommitPipeline told = pipeline();
-        told.holdLatch(); // nobody appends between the cascade and the clearing
+        CommitPipeline target = pipeline();
+        target.holdLatch(); // Prevents appends between the rollback and clearing the queue.
         try {
-            told.failed(first, false, new TarnException(ErrorCode.COMMIT_ROLLED_BACK, "by the test"));
+            target.failed(first, false, new TarnException(ErrorCode.COMMIT_ROLLED_BACK, "injected"));
             records.removeIf(csn -> csn != STOP);
         } finally {
-            told.releaseLatch();
+            target.releaseLatch();
         }
     }
 

@@ -5,36 +5,37 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.tarndb.txn.IsolationLevel;
 
-/** What a history may show that a serial one would not. */
+/** A deviation from serial execution. The names G0 to G2 are Adya's; see the package documentation. */
 public enum Anomaly {
-    /** A value that nobody appended was read. */
+    /** A read returned a value that was never appended. */
     GARBAGE_READ,
-    /** A value is in a list twice. */
+    /** A list contains a value twice. */
     DUPLICATE,
-    /** A committed append is not in the list that was read at the very end. */
+    /** A committed append is missing from the final list. */
     LOST_APPEND,
-    /** Two lists that were read of one key: neither is the beginning of the other. */
+    /** A read returned a list that is not a prefix of the final list. */
     INCOMPATIBLE_ORDER,
-    /** A transaction does not see its own appends, or in a snapshot two different lists. */
+    /** A transaction did not see its own appends. */
     INTERNAL,
     /** Dirty write: a cycle of writes that overwrite each other. */
     G0,
-    /** Aborted read: what a rolled back transaction wrote was read. */
+    /** Aborted read: a read returned a value written by a rolled-back transaction. */
     G1A,
-    /** Intermediate read: what a transaction wrote, and then wrote over, was read. */
+    /** Intermediate read: a read returned a state that its writer later overwrote. */
     G1B,
-    /** Circular information flow: a cycle of writes and reads of what was written. */
+    /** Circular information flow: a cycle of write-write and write-read dependencies. */
     G1C,
     /** A cycle with one anti-dependency: read skew, lost update. */
     G_SINGLE,
-    /** A cycle with several anti-dependencies, of which no two follow each other. */
+    /** A cycle with several anti-dependencies, none of them adjacent. */
     G_NONADJACENT,
     /** Any other cycle with anti-dependencies: write skew. */
     G2_ITEM;
 
     /**
-     * What may be seen at a level. READ COMMITTED is Adya's PL-2, REPEATABLE READ here is snapshot isolation, where every
-     * cycle has two anti-dependencies in a row (Fekete et al., "Making Snapshot Isolation Serializable", TODS 2005).
+     * Returns the anomalies that a level permits. READ COMMITTED is Adya's PL-2. REPEATABLE READ is snapshot isolation,
+     * where every cycle has two adjacent anti-dependencies (Fekete et al., "Making Snapshot Isolation Serializable",
+     * TODS 2005).
      */
     public static Set<Anomaly> permittedAt(IsolationLevel level) {
         return switch (level) {

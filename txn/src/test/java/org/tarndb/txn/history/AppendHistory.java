@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A history of appends and reads, with what is looked up in it: who appended a value, who committed. */
+/** A recorded history, indexed by the writer of each value and by commit status. */
 final class AppendHistory {
     private final List<HistoryTransaction> all;
     private final Map<Integer, List<Integer>> lists;
     private final Map<Integer, HistoryTransaction> writers = new HashMap<>();
     private final List<HistoryTransaction> committed = new ArrayList<>();
-    private final Map<Integer, Integer> places = new HashMap<>();
+    private final Map<Integer, Integer> positions = new HashMap<>();
 
     AppendHistory(List<HistoryTransaction> all, Map<Integer, List<Integer>> lists) {
         this.all = all;
@@ -29,7 +29,7 @@ final class AppendHistory {
                 }
             }
             if (transaction.outcome() == Outcome.COMMITTED || (transaction.outcome() == Outcome.UNKNOWN && seen)) {
-                places.put(transaction.id(), committed.size());
+                positions.put(transaction.id(), committed.size());
                 committed.add(transaction);
             }
         }
@@ -44,24 +44,22 @@ final class AppendHistory {
     }
 
     boolean isCommitted(HistoryTransaction transaction) {
-        return places.containsKey(transaction.id());
+        return positions.containsKey(transaction.id());
     }
 
-    /** A committed transaction's place in {@link #committed()}. */
+    /** Returns a transaction's position in {@link #committed()}. */
     int place(HistoryTransaction transaction) {
-        Integer place = places.get(transaction.id());
+        Integer place = positions.get(transaction.id());
         if (place == null) {
             throw new IllegalArgumentException("not committed: " + transaction);
         }
         return place;
     }
 
-    /** All lists at the very end. */
     Map<Integer, List<Integer>> lists() {
         return lists;
     }
 
-    /** A list at the very end. */
     List<Integer> list(int key) {
         return lists.getOrDefault(key, List.of());
     }
@@ -71,21 +69,22 @@ final class AppendHistory {
         return writers.get(value);
     }
 
-    /** The values of a list that was read, up to the reader's own. */
+    /** Returns the values that a read saw before the reader's first own append. */
     List<Integer> others(HistoryTransaction reader, Step.Read read) {
         int count = 0;
-        while (count < read.values().size() && !isBy(reader, read.values().get(count))) {
+        while (count < read.values().size()
+                && !isWrittenBy(reader, read.values().get(count))) {
             count++;
         }
         return read.values().subList(0, count);
     }
 
-    private boolean isBy(HistoryTransaction transaction, int value) {
+    private boolean isWrittenBy(HistoryTransaction transaction, int value) {
         HistoryTransaction writer = writers.get(value);
         return writer != null && writer.id() == transaction.id();
     }
 
-    /** Whether the list was like this at some time. */
+    /** Returns whether the values are a prefix of the final list. */
     boolean isBeginning(int key, List<Integer> values) {
         List<Integer> whole = list(key);
         return values.size() <= whole.size() && values.equals(whole.subList(0, values.size()));

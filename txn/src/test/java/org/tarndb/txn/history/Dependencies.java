@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.tarndb.txn.history.DependencyGraph.Kind;
 
-/** Infers who depends on whom: a list at the end is the order of its versions. */
+/** Infers the dependency graph of a history. Each final list defines the order of the writes to its key. */
 final class Dependencies {
     private final AppendHistory history;
     private final DependencyGraph graph;
@@ -50,17 +50,17 @@ final class Dependencies {
         int seen = read.values().size();
         HistoryTransaction overwriter = seen == all.size() ? null : history.writer(all.get(seen));
         if (overwriter != null) {
-            add(reader, overwriter, Kind.READ_WRITE, "did not see (" + read + ") what was written by");
+            add(reader, overwriter, Kind.READ_WRITE, "did not see (" + read + ") the write of");
         }
     }
 
-    private void add(HistoryTransaction from, HistoryTransaction to, Kind kind, String how) {
+    private void add(HistoryTransaction from, HistoryTransaction to, Kind kind, String relation) {
         if (history.isCommitted(from) && history.isCommitted(to)) {
-            graph.add(history.place(from), history.place(to), kind, "T" + from.id() + " " + how + " T" + to.id());
+            graph.add(history.place(from), history.place(to), kind, "T" + from.id() + " " + relation + " T" + to.id());
         }
     }
 
-    /** A chain of nodes, one for each end of a transaction, keeps the edges few. */
+    /** Adds real-time edges. A chain of auxiliary nodes, one per transaction end, keeps their number linear. */
     private void addRealTime() {
         List<HistoryTransaction> byEnd = new ArrayList<>(history.committed());
         byEnd.sort(Comparator.comparingLong(HistoryTransaction::ended));
@@ -84,7 +84,7 @@ final class Dependencies {
                         chain + ended - 1,
                         history.place(beginning),
                         Kind.REAL_TIME,
-                        "before the begin of T" + beginning.id());
+                        "before the start of T" + beginning.id());
             }
         }
     }

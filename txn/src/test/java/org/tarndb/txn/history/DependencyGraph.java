@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Which transaction comes before which, and why. Nodes are numbered from 0. */
+/** A directed graph of ordering constraints between transactions. Nodes are numbered from 0. */
 final class DependencyGraph {
     enum Kind {
-        /** The second wrote the version after the first's. */
+        /** The target overwrote the source's version. */
         WRITE_WRITE,
-        /** The second read the version that the first wrote. */
+        /** The target read the source's version. */
         WRITE_READ,
-        /** The first read a version, and the second wrote the one after it: the anti-dependency. */
+        /** An anti-dependency: the target overwrote the version that the source read. */
         READ_WRITE,
-        /** The first had ended before the second began. */
+        /** The source ended before the target began. */
         REAL_TIME
     }
 
@@ -42,12 +42,11 @@ final class DependencyGraph {
         }
     }
 
-    /** The edges that are part of some cycle. */
     List<Edge> edgesOnCycles() {
         int[] component = new StronglyConnected(edges).components();
         List<Edge> found = new ArrayList<>();
-        for (List<Edge> leaving : edges) {
-            for (Edge edge : leaving) {
+        for (List<Edge> outgoing : edges) {
+            for (Edge edge : outgoing) {
                 if (component[edge.from] == component[edge.to]) {
                     found.add(edge);
                 }
@@ -57,26 +56,27 @@ final class DependencyGraph {
     }
 
     /**
-     * A shortest cycle that begins with this edge and goes back over edges of these kinds alone; empty when there is none.
+     * Returns a shortest cycle that starts with {@code first}, or an empty list.
      *
-     * @param adjacent whether one anti-dependency may follow another
+     * @param kinds the kinds allowed for the remaining edges
+     * @param allowAdjacent whether two anti-dependencies may be adjacent
      */
-    List<Edge> cycle(Edge first, Set<Kind> back, boolean adjacent) {
+    List<Edge> cycle(Edge first, Set<Kind> kinds, boolean allowAdjacent) {
         Place start = new Place(first.to, first.kind == Kind.READ_WRITE);
-        Map<Place, Arrival> arrivals = new HashMap<>();
+        Map<Place, Arrival> predecessors = new HashMap<>();
         Deque<Place> frontier = new ArrayDeque<>(List.of(start));
         while (!frontier.isEmpty()) {
-            Place place = frontier.removeFirst();
-            if (place.node == first.from && (adjacent || !place.afterReadWrite || first.kind != Kind.READ_WRITE)) {
-                return path(first, place, arrivals);
+            Place state = frontier.removeFirst();
+            if (state.node == first.from && (allowAdjacent || !state.afterReadWrite || first.kind != Kind.READ_WRITE)) {
+                return path(first, state, predecessors);
             }
-            for (Edge edge : edges.get(place.node)) {
+            for (Edge edge : edges.get(state.node)) {
                 boolean readWrite = edge.kind == Kind.READ_WRITE;
                 Place next = new Place(edge.to, readWrite);
-                if (back.contains(edge.kind)
-                        && (adjacent || !readWrite || !place.afterReadWrite)
+                if (kinds.contains(edge.kind)
+                        && (allowAdjacent || !readWrite || !state.afterReadWrite)
                         && !next.equals(start)
-                        && arrivals.putIfAbsent(next, new Arrival(edge, place)) == null) {
+                        && predecessors.putIfAbsent(next, new Arrival(edge, state)) == null) {
                     frontier.add(next);
                 }
             }
@@ -84,11 +84,11 @@ final class DependencyGraph {
         return List.of();
     }
 
-    private static List<Edge> path(Edge first, Place end, Map<Place, Arrival> arrivals) {
+    private static List<Edge> path(Edge first, Place end, Map<Place, Arrival> predecessors) {
         List<Edge> path = new ArrayList<>();
-        Place place = end;
-        for (Arrival arrival; (arrival = arrivals.get(place)) != null; place = arrival.from) {
-            path.add(arrival.edge);
+        Place state = end;
+        for (Arrival predecessor; (predecessor = predecessors.get(state)) != null; state = predecessor.from) {
+            path.add(predecessor.edge);
         }
         path.add(first);
         Collections.reverse(path);

@@ -23,11 +23,7 @@ public final class Findings {
         return Set.copyOf(examples.keySet());
     }
 
-    /**
-     * Fails when there is an anomaly that is not permitted.
-     *
-     * @param context printed then: the level, and the seed
-     */
+    /** Asserts that only permitted anomalies were found. {@code context} starts the failure message. */
     public void assertOnly(Set<Anomaly> permitted, String context) {
         Map<Anomaly, List<String>> forbidden = new EnumMap<>(examples);
         forbidden.keySet().removeAll(permitted);

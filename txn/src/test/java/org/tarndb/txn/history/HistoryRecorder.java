@@ -7,9 +7,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Collects a history. Thread-safe; each recording belongs to one thread. */
+/** A thread-safe collector of transaction histories. Each {@link Recording} is confined to one thread. */
 public final class HistoryRecorder {
-    private final AtomicLong moments = new AtomicLong();
+    private final AtomicLong logicalClock = new AtomicLong();
     private final AtomicInteger ids = new AtomicInteger();
     private final AtomicInteger values = new AtomicInteger();
     private final Queue<HistoryTransaction> ended = new ConcurrentLinkedQueue<>();
@@ -17,14 +17,14 @@ public final class HistoryRecorder {
     /** A transaction in progress. */
     public final class Recording {
         private final int id = ids.incrementAndGet();
-        private final long began = moments.incrementAndGet();
+        private final long began = logicalClock.incrementAndGet();
         private final List<Step> steps = new ArrayList<>();
 
         public int id() {
             return id;
         }
 
-        /** The value for an append that is about to be made. */
+        /** Records an append and returns the unique value to write. */
         public int append(int key) {
             int value = values.incrementAndGet();
             steps.add(new Step.Append(key, value));
@@ -36,7 +36,7 @@ public final class HistoryRecorder {
         }
 
         public void end(Outcome outcome) {
-            ended.add(new HistoryTransaction(id, steps, outcome, began, moments.incrementAndGet()));
+            ended.add(new HistoryTransaction(id, steps, outcome, began, logicalClock.incrementAndGet()));
         }
     }
 
@@ -44,7 +44,7 @@ public final class HistoryRecorder {
         return new Recording();
     }
 
-    /** What has ended so far. */
+    /** Returns the completed transactions. */
     public List<HistoryTransaction> history() {
         return List.copyOf(ended);
     }

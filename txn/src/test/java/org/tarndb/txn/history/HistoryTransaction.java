@@ -3,11 +3,11 @@ package org.tarndb.txn.history;
 import java.util.List;
 
 /**
- * A transaction as its client saw it.
+ * A transaction as observed by its client.
  *
- * @param steps in order; an append that failed is among them
- * @param began a moment before its first step; moments are numbers that grow, no clock
- * @param ended a moment after its outcome was known
+ * @param steps the operations in order, including failed appends
+ * @param began a logical time before the first step
+ * @param ended a logical time after the outcome was known
  */
 public record HistoryTransaction(int id, List<Step> steps, Outcome outcome, long began, long ended) {
     public HistoryTransaction {

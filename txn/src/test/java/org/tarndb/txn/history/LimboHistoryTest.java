@@ -18,9 +18,8 @@ import org.tarndb.txn.Transaction;
 import org.tarndb.txn.indexbuild.BuildOptions;
 
 /**
- * Histories with a long limbo: the journal confirms late and often refuses, so prepared transactions roll back with all
- * that follow, while indexes are built and dropped. What a client was shown must have been confirmed, whatever became of it.
- * A failure prints its seed: {@code -Dtarn.test.seed=N} runs that schedule alone.
+ * Checks isolation while the journal delays and rejects records and indexes are built and dropped. Despite frequent
+ * cascading rollbacks, clients must see only confirmed data. Replay a failure with {@code -Dtarn.test.seed=N}.
  */
 class LimboHistoryTest {
     private static final int SCHEDULES = 20 * Integer.getInteger("tarn.test.budget", 1);
@@ -30,7 +29,7 @@ class LimboHistoryTest {
 
     @ParameterizedTest
     @EnumSource
-    void onlyPermittedAnomalies(IsolationLevel level) {
+    void showsOnlyPermittedAnomalies(IsolationLevel level) {
         Long seed = Long.getLong("tarn.test.seed");
         if (seed != null) {
             new Run(seed, level).run();
@@ -73,8 +72,8 @@ class LimboHistoryTest {
         private void runClients() {
             List<Actor> actors = new ArrayList<>();
             for (int i = 0; i < CLIENTS; i++) {
-                Random own = new Random(random.nextLong());
-                actors.add(db.scheduler.actor("client " + i, () -> client(own)));
+                Random clientRandom = new Random(random.nextLong());
+                actors.add(db.scheduler.actor("client " + i, () -> client(clientRandom)));
             }
             actors.add(db.scheduler.actor("builder", this::build));
             while (!actors.stream().allMatch(Actor::isIdle)) {
@@ -88,7 +87,7 @@ class LimboHistoryTest {
             actors.forEach(actor -> assertEquals(null, actor.failure()));
         }
 
-        /** Confirms a part of the limbo, or rolls a part back. */
+        /** Confirms a random prefix of the limbo or rolls back a random suffix. */
         private void decideSome() {
             List<Long> pending = db.journal.pendingCsns();
             if (!pending.isEmpty()) {
@@ -101,17 +100,17 @@ class LimboHistoryTest {
             }
         }
 
-        private void client(Random own) {
+        private void client(Random clientRandom) {
             for (int i = 0; i < TRANSACTIONS; i++) {
                 HistoryRecorder.Recording recording = recorder.begin();
                 Transaction transaction = db.database.begin(level, false);
                 Outcome outcome = Outcome.ROLLED_BACK;
                 try {
-                    for (int steps = 1 + own.nextInt(4); steps > 0; steps--) {
-                        step(own, transaction, recording);
+                    for (int steps = 1 + clientRandom.nextInt(4); steps > 0; steps--) {
+                        step(clientRandom, transaction, recording);
                         db.scheduler.yieldTurn();
                     }
-                    if (own.nextInt(8) > 0) {
+                    if (clientRandom.nextInt(8) > 0) {
                         transaction.commit();
                         outcome = Outcome.COMMITTED;
                     }
@@ -124,9 +123,9 @@ class LimboHistoryTest {
             }
         }
 
-        private void step(Random own, Transaction transaction, HistoryRecorder.Recording recording) {
-            int key = own.nextInt(LISTS);
-            switch (own.nextInt(8)) {
+        private void step(Random clientRandom, Transaction transaction, HistoryRecorder.Recording recording) {
+            int key = clientRandom.nextInt(LISTS);
+            switch (clientRandom.nextInt(8)) {
                 case 0, 1, 2 -> recording.read(key, lists.read(transaction, key));
                 case 3 ->
                     lists.readAll(transaction.queryView(Cancellation.never())).forEach(recording::read);
@@ -139,23 +138,23 @@ class LimboHistoryTest {
                 try {
                     db.database
                             .builds()
-                            .start(lists.table(), ListTable.index("I", i % 2 == 0))
+                            .start(lists.table(), ListTable.index("i", i % 2 == 0))
                             .await(Cancellation.never());
                 } catch (TarnException e) {
-                    throwUnlessRolledBack(e); // the registration itself was refused
+                    throwUnlessRolledBack(e); // The journal rejected the registration.
                     continue;
                 }
-                while (!dropped()) {
+                while (!tryDropIndex()) {
                     db.scheduler.yieldTurn();
                 }
             }
         }
 
-        private boolean dropped() {
+        private boolean tryDropIndex() {
             Transaction transaction = db.begin();
             try {
                 transaction.execute("DROP INDEX", Cancellation.never(), statement -> {
-                    statement.dropIndex(new TableName("PUBLIC", "I"));
+                    statement.dropIndex(new TableName("public", "i"));
                     return 0;
                 });
                 transaction.commit();

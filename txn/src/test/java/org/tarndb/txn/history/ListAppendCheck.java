@@ -25,9 +25,9 @@ public final class ListAppendCheck {
     }
 
     /**
-     * Checks a history. Dependencies include real time: who began after another's commit had returned comes after it.
+     * Checks a history, including real-time order: a transaction must follow those that ended before it began.
      *
-     * @param lists what each list holds after the last transaction has ended: all that was ever committed
+     * @param lists the final contents of each list
      */
     public static Findings check(List<HistoryTransaction> history, Map<Integer, List<Integer>> lists) {
         ListAppendCheck check = new ListAppendCheck(new AppendHistory(history, lists));
@@ -41,23 +41,23 @@ public final class ListAppendCheck {
         if (new HashSet<>(values).size() < values.size()) {
             findings.add(Anomaly.DUPLICATE, "the list " + key + " ends as " + values);
         }
-        checkOrigins("at the end, key " + key, values);
+        checkWriters("at the end, key " + key, values);
     }
 
-    /** Whether all values were appended by transactions that committed. */
-    private boolean checkOrigins(String where, List<Integer> values) {
-        boolean sound = true;
+    /** Reports values that no committed transaction appended, and returns true if there are none. */
+    private boolean checkWriters(String context, List<Integer> values) {
+        boolean valid = true;
         for (int value : values) {
             HistoryTransaction writer = history.writer(value);
             if (writer == null) {
-                findings.add(Anomaly.GARBAGE_READ, where + ": " + value + " was never appended");
-                sound = false;
+                findings.add(Anomaly.GARBAGE_READ, context + ": " + value + " was never appended");
+                valid = false;
             } else if (!history.isCommitted(writer)) {
-                findings.add(Anomaly.G1A, where + ": " + value + " was appended by " + writer);
-                sound = false;
+                findings.add(Anomaly.G1A, context + ": " + value + " was appended by " + writer);
+                valid = false;
             }
         }
-        return sound;
+        return valid;
     }
 
     private void checkSteps(HistoryTransaction transaction) {
@@ -81,13 +81,13 @@ public final class ListAppendCheck {
         }
     }
 
-    /** Also for one that rolled back: what it was shown was to be a committed state. */
+    /** Checks a read. Even a transaction that rolls back must have seen a committed state. */
     private void checkRead(HistoryTransaction reader, Step.Read read, List<Integer> ownValues) {
         List<Integer> others = history.others(reader, read);
         if (!read.values().subList(others.size(), read.values().size()).equals(ownValues)) {
             findings.add(Anomaly.INTERNAL, read + " after its own " + ownValues + " by " + reader);
         }
-        if (!checkOrigins(read + " by T" + reader.id(), others)) {
+        if (!checkWriters(read + " by T" + reader.id(), others)) {
             return;
         }
         if (!history.isBeginning(read.key(), others)) {
@@ -104,14 +104,14 @@ public final class ListAppendCheck {
         if (writer == null) {
             return;
         }
-        boolean wroteOn = false;
+        boolean appendedMore = false;
         for (Step step : writer.steps()) {
             if (step instanceof Step.Append append && append.key() == read.key()) {
-                wroteOn = append.value() != last;
+                appendedMore = append.value() != last;
             }
         }
-        if (wroteOn) {
-            findings.add(Anomaly.G1B, read + " by " + reader + ", but " + writer + " wrote on");
+        if (appendedMore) {
+            findings.add(Anomaly.G1B, read + " by " + reader + ", but " + writer + " appended more");
         }
     }
 
@@ -121,7 +121,7 @@ public final class ListAppendCheck {
                 case WRITE_WRITE -> report(Anomaly.G0, graph.cycle(edge, WRITES, true));
                 case WRITE_READ -> report(Anomaly.G1C, graph.cycle(edge, INFORMATION, true));
                 case READ_WRITE -> classifyAntiDependency(graph, edge);
-                case REAL_TIME -> {} // its cycles have another edge too
+                case REAL_TIME -> {} // Such a cycle is classified by one of its other edges.
             }
         }
     }
@@ -131,7 +131,7 @@ public final class ListAppendCheck {
                 || report(Anomaly.G_NONADJACENT, graph.cycle(edge, ALL, false))
                 || report(Anomaly.G2_ITEM, graph.cycle(edge, ALL, true));
         if (!reported) {
-            throw new IllegalStateException("in a component but on no cycle: " + edge);
+            throw new IllegalStateException("no cycle found for edge: " + edge);
         }
     }
 

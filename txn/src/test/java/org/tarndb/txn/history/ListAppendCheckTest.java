@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.txn.IsolationLevel;
 
-/** The search finds each anomaly in the smallest history that has it, and none where there is none. */
+/** Tests the anomaly checker with a minimal history for each anomaly. */
 class ListAppendCheckTest {
     private static final int X = 1;
     private static final int Y = 2;
@@ -31,7 +31,7 @@ class ListAppendCheckTest {
         return new Step.Read(key, Arrays.asList(values));
     }
 
-    /** At the same time as all others that are added by this. */
+    /** Adds a committed transaction that is concurrent with all others. */
     private void committed(Step... steps) {
         add(Outcome.COMMITTED, 0, 100, steps);
     }
@@ -46,7 +46,7 @@ class ListAppendCheckTest {
     }
 
     @Test
-    void nothingInASerialHistory() {
+    void acceptsSerialHistory() {
         committed(read(X), append(X, 1), read(X, 1), append(Y, 2));
         committed(read(X, 1), append(X, 3), append(X, 4), read(X, 1, 3, 4));
         committed(read(Y, 2), read(X, 1, 3, 4), read(X, 1, 3, 4));
@@ -54,41 +54,41 @@ class ListAppendCheckTest {
     }
 
     @Test
-    void dirtyWrite() {
+    void detectsDirtyWrite() {
         committed(append(X, 1), append(Y, 2));
         committed(append(X, 3), append(Y, 4));
         assertFinds(Map.of(X, List.of(1, 3), Y, List.of(4, 2)), Anomaly.G0);
     }
 
     @Test
-    void dirtyWriteBetweenTwoOfOneTransaction() {
+    void detectsInterleavedAppends() {
         committed(append(X, 1), append(X, 2));
         committed(append(X, 3));
         assertFinds(Map.of(X, List.of(1, 3, 2)), Anomaly.G0);
     }
 
     @Test
-    void abortedRead() {
+    void detectsAbortedRead() {
         add(Outcome.ROLLED_BACK, 0, 100, append(X, 1));
         committed(read(X, 1));
         assertFinds(Map.of(X, List.of()), Anomaly.G1A);
     }
 
     @Test
-    void abortedReadByOneThatRollsBackToo() {
+    void detectsAbortedReadByRolledBackReader() {
         add(Outcome.ROLLED_BACK, 0, 100, append(X, 1));
         add(Outcome.ROLLED_BACK, 0, 100, read(X, 1), append(X, 2));
         assertFinds(Map.of(X, List.of()), Anomaly.G1A);
     }
 
     @Test
-    void rolledBackAppendThatStays() {
+    void detectsSurvivingRolledBackAppend() {
         add(Outcome.ROLLED_BACK, 0, 100, append(X, 1));
         assertFinds(Map.of(X, List.of(1)), Anomaly.G1A);
     }
 
     @Test
-    void intermediateRead() {
+    void detectsIntermediateRead() {
         committed(append(X, 1), append(X, 2));
         committed(read(X, 1));
         assertTrue(ListAppendCheck.check(history, Map.of(X, List.of(1, 2)))
@@ -97,14 +97,14 @@ class ListAppendCheckTest {
     }
 
     @Test
-    void circularInformationFlow() {
+    void detectsCircularInformationFlow() {
         committed(append(X, 1), read(Y, 2));
         committed(append(Y, 2), read(X, 1));
         assertFinds(Map.of(X, List.of(1), Y, List.of(2)), Anomaly.G1C);
     }
 
     @Test
-    void circularInformationFlowOverAWrite() {
+    void detectsCircularFlowThroughWriteDependency() {
         committed(append(X, 1), append(Y, 2));
         committed(append(X, 3), read(Y));
         committed(read(X, 1, 3), append(Y, 4));
@@ -112,21 +112,21 @@ class ListAppendCheckTest {
     }
 
     @Test
-    void readSkew() {
+    void detectsReadSkew() {
         committed(append(X, 1), append(Y, 2));
         committed(read(X), read(Y, 2));
         assertFinds(Map.of(X, List.of(1), Y, List.of(2)), Anomaly.G_SINGLE);
     }
 
     @Test
-    void lostUpdate() {
+    void detectsLostUpdate() {
         committed(read(X), append(X, 1));
         committed(read(X), append(X, 2));
         assertFinds(Map.of(X, List.of(1, 2)), Anomaly.G_SINGLE);
     }
 
     @Test
-    void nonRepeatableRead() {
+    void detectsNonRepeatableRead() {
         committed(append(X, 1));
         committed(read(X), read(X, 1));
         assertFinds(Map.of(X, List.of(1)), Anomaly.G_SINGLE);
@@ -134,7 +134,7 @@ class ListAppendCheckTest {
 
     /** Long fork: two observers see two writes in different orders. */
     @Test
-    void antiDependenciesThatDoNotFollowEachOther() {
+    void detectsLongFork() {
         committed(append(X, 1));
         committed(append(Y, 2));
         committed(read(X, 1), read(Y));
@@ -143,15 +143,15 @@ class ListAppendCheckTest {
     }
 
     @Test
-    void writeSkew() {
+    void detectsWriteSkew() {
         committed(read(X), append(Y, 1));
         committed(read(Y), append(X, 2));
         assertFinds(Map.of(X, List.of(2), Y, List.of(1)), Anomaly.G2_ITEM);
     }
 
-    /** Fekete, O'Neil, O'Neil: a read-only transaction makes a snapshot isolation history not serializable. */
+    /** From Fekete, O'Neil and O'Neil, "A Read-Only Transaction Anomaly Under Snapshot Isolation" (2004). */
     @Test
-    void readOnlyAnomaly() {
+    void detectsReadOnlyAnomaly() {
         committed(read(X), read(Y), append(X, 1));
         committed(read(Y), append(Y, 2));
         committed(read(X), read(Y, 2));
@@ -159,28 +159,28 @@ class ListAppendCheckTest {
     }
 
     @Test
-    void staleRead() {
+    void detectsStaleRead() {
         add(Outcome.COMMITTED, 1, 2, append(X, 1));
         add(Outcome.COMMITTED, 3, 4, read(X));
         assertFinds(Map.of(X, List.of(1)), Anomaly.G_SINGLE);
     }
 
     @Test
-    void readOfWhatIsWrittenLater() {
+    void detectsReadOfFutureWrite() {
         add(Outcome.COMMITTED, 1, 2, read(X, 1));
         add(Outcome.COMMITTED, 3, 4, append(X, 1));
         assertFinds(Map.of(X, List.of(1)), Anomaly.G1C);
     }
 
     @Test
-    void writesAgainstRealTime() {
+    void detectsWritesOutOfRealTimeOrder() {
         add(Outcome.COMMITTED, 1, 2, append(X, 1));
         add(Outcome.COMMITTED, 3, 4, append(X, 2));
         assertFinds(Map.of(X, List.of(2, 1)), Anomaly.G0);
     }
 
     @Test
-    void brokenLists() {
+    void detectsMalformedLists() {
         committed(append(X, 1));
         assertFinds(Map.of(X, List.of()), Anomaly.LOST_APPEND);
         assertFinds(Map.of(X, List.of(1, 1)), Anomaly.DUPLICATE);
@@ -191,13 +191,13 @@ class ListAppendCheckTest {
     }
 
     @Test
-    void ownAppendsMustBeSeen() {
+    void detectsMissingOwnAppend() {
         committed(append(X, 1), read(X));
         assertFinds(Map.of(X, List.of(1)), Anomaly.INTERNAL);
     }
 
     @Test
-    void whatBecameOfAnUnknownOutcomeIsSeenAtTheEnd() {
+    void infersUnknownOutcomeFromFinalLists() {
         add(Outcome.UNKNOWN, 0, 100, append(X, 1));
         add(Outcome.UNKNOWN, 0, 100, append(X, 2));
         committed(read(X, 2));
@@ -206,7 +206,7 @@ class ListAppendCheckTest {
     }
 
     @Test
-    void whatALevelPermits() {
+    void repeatableReadPermitsWriteSkew() {
         committed(read(X), append(Y, 1));
         committed(read(Y), append(X, 2));
         Findings writeSkew = ListAppendCheck.check(history, Map.of(X, List.of(2), Y, List.of(1)));
@@ -214,10 +214,9 @@ class ListAppendCheckTest {
         assertThrows(AssertionError.class, () -> writeSkew.assertOnly(Set.of(), ""));
     }
 
-    /** Random transactions run one after another, some of them rolled back: nothing is found. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void noFalseAlarm(long seed) {
+    void acceptsRandomSerialHistories(long seed) {
         Random random = new Random(seed);
         Map<Integer, List<Integer>> lists = new TreeMap<>();
         int values = 0;

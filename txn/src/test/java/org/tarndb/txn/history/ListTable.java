@@ -20,9 +20,12 @@ import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 
-/** A table of lists: {@code (K INTEGER PRIMARY KEY, V VARCHAR)}; V begins with the key, so it is unique: {@code 3:,8,9}. */
+/**
+ * A table {@code (k INTEGER PRIMARY KEY, v VARCHAR)} with one list per row. The text starts with the key, as in
+ * {@code 3:,8,9}, so that it can have a unique index.
+ */
 final class ListTable {
-    private static final TableName NAME = new TableName("PUBLIC", "LISTS");
+    private static final TableName NAME = new TableName("public", "lists");
 
     private final TestDatabase db;
 
@@ -48,9 +51,9 @@ final class ListTable {
 
     private static TableSpec spec() {
         List<ColumnDef> columns = List.of(
-                new ColumnDef("K", SqlType.INTEGER, false, null),
-                new ColumnDef("V", SqlType.varchar(4000), false, null));
-        return new TableSpec(NAME, columns, List.of(0), "LISTS_PKEY", List.of());
+                new ColumnDef("k", SqlType.INTEGER, false, null),
+                new ColumnDef("v", SqlType.varchar(4000), false, null));
+        return new TableSpec(NAME, columns, List.of(0), "lists_pkey", List.of());
     }
 
     static IndexSpec index(String name, boolean unique) {
@@ -78,7 +81,7 @@ final class ListTable {
         transaction.execute("APPEND " + value + " TO " + key, Cancellation.never(), statement -> {
             byte[] old = statement.view().table(table()).get(rowKey);
             if (old == null) {
-                throw new AssertionError("the list " + key + " is gone");
+                throw new AssertionError("the list " + key + " is missing");
             }
             String text = table().layout().decode(old)[1] + "," + value;
             if (!statement.update(table(), rowKey, old, row(key, text))) {
@@ -92,12 +95,12 @@ final class ListTable {
         ReadView view = transaction.queryView(Cancellation.never());
         byte[] row = view.table(table(view)).get(table(view).keyCodec().encode((long) key));
         if (row == null) {
-            throw new AssertionError("the list " + key + " is gone");
+            throw new AssertionError("the list " + key + " is missing");
         }
         return parse(table(view), row).getValue();
     }
 
-    /** All lists, in the order of a public index when there is one: so through the index. */
+    /** Reads all lists, through an active index if there is one. */
     Map<Integer, List<Integer>> readAll(ReadView view) {
         TableDef table = table(view);
         TableView rows = view.table(table);
@@ -111,7 +114,7 @@ final class ListTable {
         while (cursor.next()) {
             Map.Entry<Integer, List<Integer>> list = parse(table, cursor.row());
             if (lists.put(list.getKey(), list.getValue()) != null) {
-                throw new AssertionError("the list " + list.getKey() + " is there twice");
+                throw new AssertionError("the list " + list.getKey() + " was returned twice");
             }
         }
         return lists;

@@ -1,10 +1,9 @@
 package org.tarndb.txn.history;
 
-/** How a transaction ended for its client. */
+/** A transaction's outcome as reported to its client. */
 public enum Outcome {
     COMMITTED,
-    /** It must have had no effect. */
     ROLLED_BACK,
-    /** The client can't tell; what others read decides. */
+    /** The checker infers the outcome from the final lists. */
     UNKNOWN
 }

@@ -2,11 +2,11 @@ package org.tarndb.txn.history;
 
 import java.util.List;
 
-/** What a transaction did with one list. */
+/** An operation on one list. */
 public sealed interface Step {
     int key();
 
-    /** Appended a value that nobody else ever appends. */
+    /** An append of a globally unique value. */
     record Append(int key, int value) implements Step {
         @Override
         public String toString() {
@@ -14,7 +14,7 @@ public sealed interface Step {
         }
     }
 
-    /** Read the list. */
+    /** A read of the whole list. */
     record Read(int key, List<Integer> values) implements Step {
         public Read {
             values = List.copyOf(values);

@@ -14,26 +14,26 @@ final class StronglyConnected {
 
     private final List<List<DependencyGraph.Edge>> graph;
     private final int[] order;
-    private final int[] lowest;
+    private final int[] lowLink;
     private final int[] component;
-    private final Deque<Integer> open = new ArrayDeque<>();
+    private final Deque<Integer> stack = new ArrayDeque<>();
     private final Deque<Visit> visits = new ArrayDeque<>();
     private int seen;
 
     StronglyConnected(List<List<DependencyGraph.Edge>> graph) {
         this.graph = graph;
-        order = filled(graph.size());
-        lowest = filled(graph.size());
-        component = filled(graph.size());
+        order = unseenArray(graph.size());
+        lowLink = unseenArray(graph.size());
+        component = unseenArray(graph.size());
     }
 
-    private static int[] filled(int length) {
+    private static int[] unseenArray(int length) {
         int[] array = new int[length];
         Arrays.fill(array, UNSEEN);
         return array;
     }
 
-    /** For each node its component's number: a node of it. */
+    /** Returns a representative node of each node's component. */
     int[] components() {
         for (int node = 0; node < graph.size(); node++) {
             if (order[node] == UNSEEN) {
@@ -55,29 +55,29 @@ final class StronglyConnected {
             if (order[next] == UNSEEN) {
                 enter(next);
             } else if (component[next] == UNSEEN) {
-                lowest[visit.node] = Math.min(lowest[visit.node], order[next]);
+                lowLink[visit.node] = Math.min(lowLink[visit.node], order[next]);
             }
         }
     }
 
     private void enter(int node) {
         order[node] = seen;
-        lowest[node] = seen++;
-        open.push(node);
+        lowLink[node] = seen++;
+        stack.push(node);
         visits.push(new Visit(node, graph.get(node).iterator()));
     }
 
     private void leave(int node) {
-        if (lowest[node] == order[node]) {
+        if (lowLink[node] == order[node]) {
             int member;
             do {
-                member = open.pop();
+                member = stack.pop();
                 component[member] = node;
             } while (member != node);
         }
         Visit parent = visits.peek();
         if (parent != null) {
-            lowest[parent.node] = Math.min(lowest[parent.node], lowest[node]);
+            lowLink[parent.node] = Math.min(lowLink[parent.node], lowLink[node]);
         }
     }
 }

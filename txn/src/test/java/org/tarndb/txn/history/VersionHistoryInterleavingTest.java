@@ -12,18 +12,18 @@ import org.tarndb.storage.testkit.Interleavings;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.memory.MemoryAccount;
 
-/** What is measured by one thread while another drops it. */
+/** Explores the race between measuring versions and clearing the history. */
 @Tag(Interleavings.TAG)
 @Timeout(120)
 class VersionHistoryInterleavingTest {
     private static final int VERSIONS = 20;
 
     @Test
-    void whatIsForgottenWhileItIsMeasuredHoldsNothing() {
+    void clearingDuringMeasurementLeaksNoMemory() {
         explore(() -> {
             MemoryAccount memory = new MemoryAccount(1L << 40);
             DatabaseVersion start = DatabaseVersion.empty().withCsn(1);
-            DatabaseVersion switchedOff = start.withCatalog(start.catalog().withSchema("OFF"));
+            DatabaseVersion switchedOff = start.withCatalog(start.catalog().withSchema("off"));
             VersionHistory history = new VersionHistory(
                     start, new ManualClock(), memory, catalog -> catalog == switchedOff.catalog() ? 0 : 1_000);
             for (int csn = 2; csn <= VERSIONS; csn++) {

@@ -22,10 +22,10 @@ import org.tarndb.txn.memory.TransactionMemory;
 
 class VersionHistoryTest {
     private static final long RETENTION = 1_000;
-    private static final long PLENTY = 1L << 40;
+    private static final long UNLIMITED_BYTES = 1L << 40;
 
     private final ManualClock clock = new ManualClock();
-    private final MemoryAccount memory = new MemoryAccount(PLENTY);
+    private final MemoryAccount memory = new MemoryAccount(UNLIMITED_BYTES);
 
     private static DatabaseVersion version(long csn) {
         return DatabaseVersion.empty().withCsn(csn);
@@ -43,9 +43,9 @@ class VersionHistoryTest {
 
     private record Confirmed(DatabaseVersion version, long micros) {}
 
-    /** Against a list that keeps everything. */
+    /** Compares random lookups with a list of all versions. */
     @Test
-    void findsWhatAPlainListFinds() {
+    void matchesReferenceModel() {
         for (int seed = 0; seed < 50; seed++) {
             new Model(seed).run();
         }
@@ -63,7 +63,7 @@ class VersionHistoryTest {
             this.seed = seed;
             this.random = new Random(seed);
             DatabaseVersion start = version(csn);
-            history = new VersionHistory(start, clock, new MemoryAccount(PLENTY), catalog -> RETENTION);
+            history = new VersionHistory(start, clock, new MemoryAccount(UNLIMITED_BYTES), catalog -> RETENTION);
             all.add(new Confirmed(start, 0));
         }
 
@@ -72,7 +72,7 @@ class VersionHistoryTest {
                 switch (random.nextInt(4)) {
                     case 0 -> clock.advanceNanos(1_000 + random.nextInt(200_000));
                     case 1 -> {
-                        clock.advanceNanos(1_000); // so that each version has the time of its own that the clock says
+                        clock.advanceNanos(1_000); // Gives each version a distinct timestamp.
                         csn += 1 + random.nextInt(3);
                         all.add(new Confirmed(version(csn), now()));
                         history.confirmed(all.get(all.size() - 1).version);
@@ -87,44 +87,38 @@ class VersionHistoryTest {
             return clock.nanoTime() / 1_000;
         }
 
-        private void checkCsn(long asked) {
+        private void checkCsn(long target) {
             Confirmed expected = null;
-            for (Confirmed each : all) {
-                expected = each.version.csn() <= asked ? each : expected;
+            for (Confirmed candidate : all) {
+                expected = candidate.version.csn() <= target ? candidate : expected;
             }
-            if (asked > csn || expected == null || isReplacedTooLongAgo(expected)) {
-                assertNotAvailable("CSN " + asked, () -> history.atCsn(asked));
+            if (target > csn || expected == null || isExpired(expected)) {
+                assertNotAvailable("CSN " + target, () -> history.atCsn(target));
             } else {
-                assertSame(expected.version, history.atCsn(asked), "seed " + seed);
+                assertSame(expected.version, history.atCsn(target), "seed " + seed);
             }
         }
 
-        private boolean isReplacedTooLongAgo(Confirmed version) {
+        private boolean isExpired(Confirmed version) {
             int next = all.indexOf(version) + 1;
             return next < all.size() && all.get(next).micros <= now() - RETENTION;
         }
 
-        private void checkTime(long asked) {
+        private void checkTime(long target) {
             Confirmed expected = null;
-            for (Confirmed each : all) {
-                expected = each.micros <= asked ? each : expected;
+            for (Confirmed candidate : all) {
+                expected = candidate.micros <= target ? candidate : expected;
             }
-            if (asked > now() || asked < now() - RETENTION || expected == null) {
-                assertNotAvailable("time", () -> {
-                    try {
-                        history.atTime(asked);
-                    } catch (TarnException e) {
-                        throw new TarnException(e.code(), "time: " + e.getMessage());
-                    }
-                });
+            if (target > now() || target < now() - RETENTION || expected == null) {
+                assertNotAvailable(Instant.EPOCH.plusNanos(target * 1_000).toString(), () -> history.atTime(target));
             } else {
-                assertSame(expected.version, history.atTime(asked), "seed " + seed);
+                assertSame(expected.version, history.atTime(target), "seed " + seed);
             }
         }
     }
 
     @Test
-    void withoutRetentionNothingIsKept() {
+    void keepsNothingWithZeroRetention() {
         VersionHistory history = history(0);
         history.confirmed(version(2));
         assertNotAvailable("SET DATABASE RETENTION", () -> history.atCsn(2));
@@ -132,20 +126,20 @@ class VersionHistoryTest {
     }
 
     @Test
-    void answerForATimeStaysTheSame() {
+    void lookupByTimeIsRepeatable() {
         VersionHistory history = history(RETENTION);
         clock.advanceNanos(5_000);
         DatabaseVersion found = history.atTime(5);
-        history.confirmed(version(2)); // in the same microsecond
+        history.confirmed(version(2)); // Confirmed in the same microsecond as the lookup.
         assertSame(found, history.atTime(5));
         clock.advanceNanos(1_000);
         assertEquals(2, history.atTime(6).csn());
     }
 
     @Test
-    void timesGrowThoughTheClockIsSetBack() {
+    void timestampsIncreaseWhenClockIsSetBack() {
         Instant[] now = {Instant.ofEpochSecond(100)};
-        Clock set = new Clock() {
+        Clock adjustable = new Clock() {
             @Override
             public long nanoTime() {
                 return 0;
@@ -156,7 +150,7 @@ class VersionHistoryTest {
                 return now[0];
             }
         };
-        VersionHistory history = new VersionHistory(version(1), set, memory, catalog -> RETENTION);
+        VersionHistory history = new VersionHistory(version(1), adjustable, memory, catalog -> RETENTION);
         now[0] = Instant.ofEpochSecond(50);
         history.confirmed(version(2));
         assertEquals(1, history.atTime(100_000_000).csn());
@@ -164,14 +158,14 @@ class VersionHistoryTest {
     }
 
     @Test
-    void futureIsRefused() {
+    void rejectsFutureTimeAndCsn() {
         VersionHistory history = history(RETENTION);
-        assertNotAvailable("still to come", () -> history.atTime(1));
+        assertNotAvailable("is in the future", () -> history.atTime(1));
         assertNotAvailable("not been confirmed yet", () -> history.atCsn(2));
     }
 
     @Test
-    void newestIsKeptHoweverOldItIs() {
+    void neverExpiresNewestVersion() {
         VersionHistory history = history(RETENTION);
         clock.advanceNanos(10_000_000);
         assertEquals(1, history.atCsn(1).csn());
@@ -184,9 +178,9 @@ class VersionHistoryTest {
         return version(csn).withTable(1, TableVersion.empty().withRows(rows));
     }
 
-    /** The catalog does not name the table: the bytes are those of the versions alone, so each is about 300. */
+    /** The table is not in the catalog, so each version counts only its fixed overhead of about 300 bytes. */
     @Test
-    void oldestVersionsGoWhenATransactionNeedsTheMemory() {
+    void evictsOldestVersionsForTransactionMemory() {
         MemoryAccount small = new MemoryAccount(100_000);
         VersionHistory history = new VersionHistory(version(1), clock, small, catalog -> RETENTION);
         for (int csn = 2; csn <= 200; csn++) {
@@ -208,7 +202,7 @@ class VersionHistoryTest {
     }
 
     @Test
-    void historyBeyondTheLimitIsCutByItself() {
+    void staysWithinMemoryLimit() {
         MemoryAccount small = new MemoryAccount(10_000);
         VersionHistory history = new VersionHistory(version(1), clock, small, catalog -> RETENTION);
         for (int csn = 2; csn <= 200; csn++) {
@@ -220,31 +214,31 @@ class VersionHistoryTest {
     }
 
     @Test
-    void forWantOfMemoryTheHistoryIsForgottenAndTheCommitGoesOn() {
+    void clearsHistoryOnOutOfMemoryError() {
         boolean[] failing = {false};
         VersionHistory history = new VersionHistory(version(1), clock, memory, catalog -> {
             if (failing[0]) {
-                throw new OutOfMemoryError("by the test");
+                throw new OutOfMemoryError("injected");
             }
             return RETENTION;
         });
         history.confirmed(version(2));
         failing[0] = true;
-        history.confirmed(version(3).withCatalog(version(3).catalog().withSchema("S")));
+        history.confirmed(version(3).withCatalog(version(3).catalog().withSchema("s")));
         failing[0] = false;
-        assertNotAvailable("begins again with the next commit", () -> history.atCsn(2));
+        assertNotAvailable("restarts with the next commit", () -> history.atCsn(2));
         history.confirmed(version(4));
         assertEquals(4, history.atCsn(4).csn());
         assertNotAvailable("goes back to CSN 4", () -> history.atCsn(3));
     }
 
     @Test
-    void switchingOffForgetsAll() {
+    void clearsHistoryWhenRetentionIsDisabled() {
         long[] retention = {RETENTION};
         VersionHistory history = new VersionHistory(version(1), clock, memory, catalog -> retention[0]);
         history.confirmed(version(2));
         retention[0] = 0;
-        DatabaseVersion changed = version(3).withCatalog(version(3).catalog().withSchema("S"));
+        DatabaseVersion changed = version(3).withCatalog(version(3).catalog().withSchema("s"));
         history.confirmed(changed);
         assertEquals(new HistoryStatus(0, 0, -1, -1, 0), history.currentStatus());
         assertEquals(0, memory.historyBytes());

@@ -14,7 +14,7 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.tree.TreeBuilder;
 
-/** Ranges of two-byte keys against a set of their numbers. */
+/** Compares range sets over two-byte keys with a bit set. */
 class RangeSetTest {
     private static final int KEYS = 1 << 16;
     private static final byte[] VALUE = {};
@@ -23,7 +23,7 @@ class RangeSetTest {
         return new byte[] {(byte) (number >> 8), (byte) number};
     }
 
-    /** Every fourth key is in the tree. */
+    /** Returns a tree that contains every fourth key. */
     private static Tree<byte[]> tree() {
         TreeBuilder<byte[]> builder = Tree.builder();
         for (int i = 0; i < KEYS; i += 4) {
@@ -60,7 +60,7 @@ class RangeSetTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void fewRangesAreExact(long seed) {
+    void isExactBelowRangeLimit(long seed) {
         Random random = new Random(seed);
         RangeSet ranges = new RangeSet(tree());
         BitSet model = new BitSet(KEYS);
@@ -87,7 +87,7 @@ class RangeSetTest {
 
     @ParameterizedTest
     @ValueSource(longs = {11, 12, 13})
-    void manyRangesAreBoundedAndContainAllThatWasRead(long seed) {
+    void staysBoundedWithoutLosingKeys(long seed) {
         Random random = new Random(seed);
         RangeSet ranges = new RangeSet(tree());
         BitSet model = new BitSet(KEYS);
@@ -103,21 +103,21 @@ class RangeSetTest {
     }
 
     @Test
-    void whatIsMergedFirstHasNoKeysOfTheTreeInBetween() {
+    void mergesEmptyGapsFirst() {
         RangeSet ranges = new RangeSet(tree());
-        // Pairs of keys between two keys of the tree, the pairs far from each other.
+        // Add widely spaced pairs of keys. The tree has no key inside a pair.
         for (int i = 0; i <= RangeSet.MAX_RANGES / 2; i++) {
             ranges.add(key(400 * i % KEYS + 1));
             ranges.add(key(400 * i % KEYS + 3));
         }
         assertTrue(ranges.toList().size() < RangeSet.MAX_RANGES);
-        assertTrue(ranges.contains(key(2)), "a gap without a key is closed");
-        assertFalse(ranges.contains(key(200)), "one with keys is not");
+        assertTrue(ranges.contains(key(2)), "an empty gap must be merged");
+        assertFalse(ranges.contains(key(200)), "a gap with keys must remain");
         assertFalse(ranges.contains(key(4)));
     }
 
     @Test
-    void longKeysAreCutSoThatTheRangeIsLarger() {
+    void widensRangesOfLongKeys() {
         RangeSet ranges = new RangeSet(Tree.empty());
         byte[] longKey = new byte[1000];
         Arrays.fill(longKey, (byte) 7);
@@ -134,7 +134,7 @@ class RangeSetTest {
     }
 
     @Test
-    void emptyRangesAreNotKept() {
+    void ignoresEmptyRanges() {
         RangeSet ranges = new RangeSet(Tree.empty());
         ranges.add(new KeyRange(key(5), true, key(5), false));
         ranges.add(new KeyRange(key(6), true, key(5), true));

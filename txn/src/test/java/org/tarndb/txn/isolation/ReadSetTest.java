@@ -33,16 +33,16 @@ import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableSpec;
 
-/** The check of what was read in versions that follow each other, as at prepare: outside the latch, then under it. */
+/** Tests read validation in the order that prepare uses: full validation, then bounded validation of newer commits. */
 class ReadSetTest {
-    private static final TableName T = new TableName("PUBLIC", "T");
+    private static final TableName T = new TableName("public", "t");
 
     private final Database database = Database.openInMemory("reads", Env.system(), DatabaseOptions.defaults());
 
     @BeforeEach
     void create() {
         run(scope -> scope.createTable(new TableSpec(
-                T, List.of(new ColumnDef("A", SqlType.INTEGER, false, null)), List.of(0), "T_PKEY", List.of())));
+                T, List.of(new ColumnDef("a", SqlType.INTEGER, false, null)), List.of(0), "t_pkey", List.of())));
         insert(1, 2);
     }
 
@@ -57,7 +57,7 @@ class ReadSetTest {
         transaction.commit();
     }
 
-    /** Rows from the first number up to the second, exclusive. */
+    /** Inserts keys in {@code [from, to)} and returns the resulting version. */
     private DatabaseVersion insert(long from, long to) {
         TableDef table = table();
         run(scope -> {
@@ -81,9 +81,9 @@ class ReadSetTest {
 
     private ReadSet readOf(long a) {
         ReadSet reads = new ReadSet(database.confirmedVersion());
-        TableReads ofTable = reads.table(table().id());
-        assertNotNull(ofTable);
-        ofTable.row(key(a));
+        TableReads tableReads = reads.table(table().id());
+        assertNotNull(tableReads);
+        tableReads.row(key(a));
         return reads;
     }
 
@@ -94,7 +94,7 @@ class ReadSetTest {
     }
 
     @Test
-    void whatCameDuringTheValidationIsFoundUnderTheLatch() {
+    void detectsConflictAfterEarlierValidation() {
         ReadSet reads = readOf(50);
         reads.validate(insert(10, 20));
         assertTrue(reads.validateQuickly(database.confirmedVersion()));
@@ -104,16 +104,16 @@ class ReadSetTest {
     }
 
     @Test
-    void muchIsNotLookedAtUnderTheLatch() {
+    void boundedValidationGivesUpOnManyChanges() {
         ReadSet reads = readOf(5000);
         DatabaseVersion tip = insert(10, 1000);
         assertFalse(reads.validateQuickly(tip));
         reads.validate(tip);
-        assertTrue(reads.validateQuickly(tip), "it was looked at before");
+        assertTrue(reads.validateQuickly(tip), "already validated");
     }
 
     @Test
-    void aVersionThatWasRolledBackAgainDoesNotMatter() {
+    void validatesOlderVersionAfterRollback() {
         ReadSet reads = readOf(50);
         DatabaseVersion kept = insert(10, 20);
         reads.validate(insert(30, 40));
@@ -126,7 +126,7 @@ class ReadSetTest {
         run(scope -> scope.createIndex(
                 table,
                 new IndexSpec(
-                        "I",
+                        "i",
                         new IndexShape(List.of(new IndexColumn(0, false, false)), false).withIncluded(List.of(0)),
                         false,
                         Collections.emptySortedMap())));
@@ -135,26 +135,26 @@ class ReadSetTest {
 
     private ReadSet rangeReadOf(IndexDef index, long from, long to) {
         ReadSet reads = new ReadSet(database.confirmedVersion());
-        TableReads ofTable = reads.table(table().id());
-        assertNotNull(ofTable);
+        TableReads tableReads = reads.table(table().id());
+        assertNotNull(tableReads);
         IndexEntries entries = table().entries(index);
         byte[] low = entries.key(table().layout().encode(new Object[] {from}));
         byte[] high = entries.key(table().layout().encode(new Object[] {to}));
         assertTrue(low != null && high != null);
-        ScanReads scan = ofTable.scan(index.id(), new KeyRange(low, true, high, false), false);
+        ScanReads scan = tableReads.scan(index.id(), new KeyRange(low, true, high, false), false);
         scan.exhausted();
         return reads;
     }
 
-    /** REINDEX makes entries that are equal and other objects; more rows differ than are looked at one by one. */
+    /** REINDEX creates equal entries in new arrays. The large insert forces validation by ranges. */
     @Test
-    void entriesThatWereMadeAnewHaveNotChanged() {
+    void reindexIsNotConflict() {
         IndexDef index = createIndex();
         insert(10, 20);
         ReadSet reads = rangeReadOf(index, 10, 20);
         ReadSet others = rangeReadOf(index, 1500, 1600);
         run(scope -> {
-            scope.reindex(table(), "I");
+            scope.reindex(table(), "i");
             return 0;
         });
         DatabaseVersion tip = insert(1000, 2000);
@@ -163,7 +163,7 @@ class ReadSetTest {
     }
 
     @Test
-    void aRowWrittenAnewHasChangedThoughItsEntryHasNot() {
+    void detectsRowUpdateWithUnchangedIndexEntry() {
         IndexDef index = createIndex();
         insert(10, 20);
         ReadSet reads = rangeReadOf(index, 10, 20);
@@ -179,13 +179,13 @@ class ReadSetTest {
     }
 
     @Test
-    void nothingIsNotedOnceTheTransactionHasEnded() {
+    void ignoresReadsAfterClose() {
         ReadSet reads = readOf(50);
-        TableReads ofTable = reads.table(table().id());
-        assertNotNull(ofTable);
-        ScanReads scan = ofTable.scan(KeyRange.all(), false);
+        TableReads tableReads = reads.table(table().id());
+        assertNotNull(tableReads);
+        ScanReads scan = tableReads.scan(KeyRange.all(), false);
         reads.close();
-        ofTable.allRows();
+        tableReads.allRows();
         scan.reached(key(1));
         scan.exhausted();
         reads.validate(insert(2, 100));

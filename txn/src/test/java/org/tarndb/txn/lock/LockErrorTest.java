@@ -14,13 +14,13 @@ import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 
-/** Errors such as a lack of memory while a wait begins or lasts: nothing of it is left, and the owner can release. */
+/** Verifies that an {@link Error} during a lock wait leaves the lock table consistent. */
 class LockErrorTest {
     private static final LockKey A = LockKey.row(1, new byte[] {'a'});
 
-    /** One that fails when the wait graph looks for it, which it does by hash code. */
+    /** An owner whose {@code hashCode} throws once, to inject an error into the wait graph. */
     private static final class FailingOwner extends LockOwner {
-        private @Nullable Error next;
+        private @Nullable Error nextError;
 
         FailingOwner(long id) {
             super(id);
@@ -33,8 +33,8 @@ class LockErrorTest {
 
         @Override
         public int hashCode() {
-            Error error = next;
-            next = null;
+            Error error = nextError;
+            nextError = null;
             if (error != null) {
                 throw error;
             }
@@ -47,14 +47,13 @@ class LockErrorTest {
         }
     }
 
-    /** Waits that fail. */
     private static final class FailingWaits implements Waits {
-        private @Nullable Error next;
+        private @Nullable Error nextError;
 
         @Override
         public boolean await(Signal signal, long deadlineNanos) {
-            if (next != null) {
-                throw next;
+            if (nextError != null) {
+                throw nextError;
             }
             return signal.isSet();
         }
@@ -65,22 +64,22 @@ class LockErrorTest {
     private final FailingOwner holder = new FailingOwner(1);
     private final FailingOwner waiter = new FailingOwner(2);
 
-    /** The waiter is looked up when its wait is noted, the holder when a cycle is searched. */
+    /** The waiter is hashed when its wait is registered, and the holder during deadlock detection. */
     @Test
-    void anErrorWhileAWaitBeginsLeavesNothing() {
+    void cleansUpAfterErrorWhileRegisteringWait() {
         for (FailingOwner failing : List.of(waiter, holder)) {
-            failing.next = new OutOfMemoryError("test");
-            assertGivesUp(failing.next);
+            failing.nextError = new OutOfMemoryError("test");
+            assertCleansUp(failing.nextError);
         }
     }
 
     @Test
-    void anErrorWhileWaitingLeavesNothing() {
-        waits.next = new StackOverflowError("test");
-        assertGivesUp(waits.next);
+    void cleansUpAfterErrorWhileWaiting() {
+        waits.nextError = new StackOverflowError("test");
+        assertCleansUp(waits.nextError);
     }
 
-    private void assertGivesUp(Error expected) {
+    private void assertCleansUp(Error expected) {
         LockKey other = LockKey.table(9);
         acquire(holder, A, LockMode.EXCLUSIVE);
         acquire(waiter, other, LockMode.EXCLUSIVE);
@@ -90,10 +89,10 @@ class LockErrorTest {
         locks.releaseAll(waiter);
         assertTrue(locks.tryAcquire(holder, other, LockMode.EXCLUSIVE));
         locks.releaseAll(holder);
-        assertFalse(locks.holds(waiter, A, LockMode.SHARED), "granted to one that gave up");
+        assertFalse(locks.holds(waiter, A, LockMode.SHARED), "abandoned request was granted");
         assertEquals(0, locks.heldCount());
         assertEquals(0, locks.keyCount());
-        waits.next = null;
+        waits.nextError = null;
     }
 
     private void acquire(LockOwner owner, LockKey key, LockMode mode) {

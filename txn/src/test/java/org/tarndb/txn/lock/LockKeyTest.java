@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class LockKeyTest {
     @Test
-    void equalityIsOfKindObjectAndBytes() {
+    void comparesKindObjectAndBytes() {
         assertEquals(LockKey.row(1, new byte[] {1, 2}), LockKey.row(1, new byte[] {1, 2}));
         assertEquals(
                 LockKey.row(1, new byte[] {1, 2}).hashCode(),

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every cell of the tables, against Gray, Lorie, Putzolu and Traiger, "Granularity of Locks" (1976), table 1. */
+/** Checks all pairs of modes against Gray, Lorie, Putzolu and Traiger, "Granularity of Locks" (1976), table 1. */
 class LockModeTest {
     @ParameterizedTest
     @CsvSource({
@@ -19,8 +19,8 @@ class LockModeTest {
         "EXCLUSIVE, INTENTION_EXCLUSIVE, false",
         "EXCLUSIVE, EXCLUSIVE, false",
     })
-    void compatibility(LockMode held, LockMode wanted, boolean compatible) {
-        assertEquals(compatible, held.isCompatibleWith(wanted));
+    void followsCompatibilityMatrix(LockMode held, LockMode requested, boolean compatible) {
+        assertEquals(compatible, held.isCompatibleWith(requested));
     }
 
     @ParameterizedTest
@@ -35,8 +35,8 @@ class LockModeTest {
         "EXCLUSIVE, INTENTION_EXCLUSIVE, EXCLUSIVE",
         "EXCLUSIVE, EXCLUSIVE, EXCLUSIVE",
     })
-    void bothTogether(LockMode first, LockMode second, LockMode both) {
-        assertEquals(both, first.and(second));
-        assertEquals(both == first, first.covers(second));
+    void combinesModes(LockMode first, LockMode second, LockMode combined) {
+        assertEquals(combined, first.and(second));
+        assertEquals(combined == first, first.covers(second));
     }
 }

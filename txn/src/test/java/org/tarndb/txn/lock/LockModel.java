@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The lock table's rules as plainly as they can be said: lists that are searched from the start each time. */
+/** A naive, single-threaded reference implementation of the lock table. */
 final class LockModel {
-    /** What a request meets. */
+    /** The immediate result of a request. */
     enum Outcome {
         GRANTED,
         BLOCKED,
@@ -32,22 +32,22 @@ final class LockModel {
 
     Outcome acquire(LockOwner owner, LockKey key, LockMode mode) {
         Line held = find(holders(key), owner);
-        Line request = new Line(owner, held == null ? mode : both(held.mode, mode));
+        Line request = new Line(owner, held == null ? mode : combine(held.mode, mode));
         if (held != null && held.mode == request.mode) {
             return Outcome.GRANTED;
         }
         List<Line> queue = queue(key);
-        int place = queue.size();
+        int position = queue.size();
         if (held != null) {
-            place = 0;
-            while (place < queue.size() && find(holders(key), queue.get(place).owner) != null) {
-                place++;
+            position = 0;
+            while (position < queue.size() && find(holders(key), queue.get(position).owner) != null) {
+                position++;
             }
             if (blockersAmongHolders(key, request).isEmpty()) {
-                place = 0; // whoever waits to upgrade as well waits for this owner in any case
+                position = 0; // Any other queued upgrade is already waiting for this owner.
             }
         }
-        queue.add(place, request);
+        queue.add(position, request);
         grant(key);
         if (find(queue, owner) == null) {
             return Outcome.GRANTED;
@@ -69,14 +69,14 @@ final class LockModel {
 
     void giveUp(LockOwner owner) {
         for (LockKey key : List.copyOf(queues.keySet())) {
-            queue(key).removeIf(line -> line.owner == owner);
+            queue(key).removeIf(entry -> entry.owner == owner);
             grant(key);
         }
     }
 
     void releaseAll(LockOwner owner) {
         for (LockKey key : List.copyOf(holders.keySet())) {
-            holders(key).removeIf(line -> line.owner == owner);
+            holders(key).removeIf(entry -> entry.owner == owner);
             grant(key);
         }
     }
@@ -85,14 +85,14 @@ final class LockModel {
         return queues.values().stream().anyMatch(queue -> find(queue, owner) != null);
     }
 
-    /** Every hold and every request in its place, as text. */
+    /** Describes each held lock and each queued request with its position. */
     Set<String> lines() {
         Set<String> lines = new HashSet<>();
-        holders.forEach(
-                (key, list) -> list.forEach(line -> lines.add(key + " held by " + line.owner.id() + " " + line.mode)));
+        holders.forEach((key, list) ->
+                list.forEach(entry -> lines.add(key + " held by " + entry.owner.id() + " " + entry.mode)));
         queues.forEach((key, list) -> {
             for (int i = 0; i < list.size(); i++) {
-                lines.add(key + " place " + i + " " + list.get(i).owner.id() + " " + list.get(i).mode);
+                lines.add(key + " queued at " + i + " " + list.get(i).owner.id() + " " + list.get(i).mode);
             }
         });
         return lines;
@@ -142,9 +142,9 @@ final class LockModel {
 
     private static List<LockOwner> blockers(List<Line> lines, int end, Line request) {
         List<LockOwner> blockers = new ArrayList<>();
-        for (Line line : lines.subList(0, end)) {
-            if (line.owner != request.owner && !compatible(line.mode, request.mode)) {
-                blockers.add(line.owner);
+        for (Line entry : lines.subList(0, end)) {
+            if (entry.owner != request.owner && !compatible(entry.mode, request.mode)) {
+                blockers.add(entry.owner);
             }
         }
         return blockers;
@@ -154,12 +154,12 @@ final class LockModel {
         return a == b && a != LockMode.EXCLUSIVE;
     }
 
-    private static LockMode both(LockMode a, LockMode b) {
+    private static LockMode combine(LockMode a, LockMode b) {
         return a == b ? a : LockMode.EXCLUSIVE;
     }
 
     private static @Nullable Line find(List<Line> lines, LockOwner owner) {
-        return lines.stream().filter(line -> line.owner == owner).findFirst().orElse(null);
+        return lines.stream().filter(entry -> entry.owner == owner).findFirst().orElse(null);
     }
 
     private List<Line> holders(LockKey key) {

@@ -13,22 +13,22 @@ import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 
-/** A lock that is not free is tried for a moment before it is waited for. */
+/** Tests the spinning that precedes a lock wait. */
 class LockSpinTest {
     private static final LockKey KEY = LockKey.table(1);
 
     private final TestOwner holder = new TestOwner(1);
     private final TestOwner other = new TestOwner(2);
     private int spins;
-    private boolean released;
+    private boolean releaseDuringSpin;
 
-    /** Lets the holder release between two attempts, if it is to; a wait ends at once, in vain. */
+    /** Spins for two attempts, optionally releasing the lock in between. Waits time out immediately. */
     private final class OneSpin implements Waits {
         @Override
         public boolean spin(BooleanSupplier attempt) {
             spins++;
             assertFalse(attempt.getAsBoolean());
-            if (released) {
+            if (releaseDuringSpin) {
                 locks.releaseAll(holder);
             }
             return attempt.getAsBoolean();
@@ -47,16 +47,16 @@ class LockSpinTest {
     }
 
     @Test
-    void aLockThatIsFreedMeanwhileNeedsNoWait() {
+    void acquiresLockReleasedDuringSpin() {
         locks.tryAcquire(holder, KEY, LockMode.EXCLUSIVE);
-        released = true;
+        releaseDuringSpin = true;
         acquire(1);
         assertTrue(locks.holds(other, KEY, LockMode.EXCLUSIVE));
         assertEquals(1, locks.heldCount());
     }
 
     @Test
-    void oneThatIsNotIsWaitedFor() {
+    void waitsAfterUnsuccessfulSpin() {
         locks.tryAcquire(holder, KEY, LockMode.EXCLUSIVE);
         assertThrows(TarnException.class, () -> acquire(1));
         assertEquals(1, spins);
@@ -65,7 +65,7 @@ class LockSpinTest {
     }
 
     @Test
-    void withoutTimeToWaitItIsNotTriedAgain() {
+    void doesNotSpinWithZeroTimeout() {
         locks.tryAcquire(holder, KEY, LockMode.EXCLUSIVE);
         assertThrows(TarnException.class, () -> acquire(0));
         assertEquals(0, spins);

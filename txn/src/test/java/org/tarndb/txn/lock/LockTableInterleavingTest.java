@@ -18,8 +18,8 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Interleavings;
 
 /**
- * Few owners on one or two keys. Without time-outs a lost wake-up, or a deadlock that is not found, hangs. The counters are
- * read and written in steps, so they come out wrong when two are inside. At the end the table is empty (L4).
+ * Explores interleavings of a few owners on a few keys. Most waits have no timeout, so a lost wakeup or a missed
+ * deadlock hangs the test. Counters detect violations of mutual exclusion.
  */
 @Tag(Interleavings.TAG)
 @Timeout(120)
@@ -27,7 +27,7 @@ class LockTableInterleavingTest {
     private static final LockKey A = LockKey.row(1, new byte[] {1});
     private static final LockKey B = LockKey.row(1, new byte[] {2});
 
-    /** What the owners of one scenario share. */
+    /** The state shared by the threads of one interleaving. */
     private static final class Scene {
         final LockTable locks = new LockTable(Clock.system(), Waits.parking(Clock.system()), LockKey::toString);
         final AtomicInteger inside = new AtomicInteger();
@@ -38,14 +38,14 @@ class LockTableInterleavingTest {
             locks.acquire(owner, key, mode, Waits.NO_DEADLINE, Cancellation.never());
         }
 
-        /** Takes the locks and works under the last of them, or is the victim of a deadlock. */
-        void work(long id, LockMode last, LockKey... keys) {
+        /** Locks the last key in mode {@code lastMode} and the others exclusively. Counts a deadlock instead of failing. */
+        void work(long id, LockMode lastMode, LockKey... keys) {
             TestOwner owner = new TestOwner(id);
             try {
                 for (int i = 0; i < keys.length; i++) {
-                    acquire(owner, keys[i], i < keys.length - 1 ? LockMode.EXCLUSIVE : last);
+                    acquire(owner, keys[i], i < keys.length - 1 ? LockMode.EXCLUSIVE : lastMode);
                 }
-                touch(last);
+                touch(lastMode);
             } catch (TarnException e) {
                 assertEquals(ErrorCode.DEADLOCK_DETECTED, e.code());
                 victims.incrementAndGet();
@@ -56,12 +56,12 @@ class LockTableInterleavingTest {
 
         void touch(LockMode mode) {
             if (mode == LockMode.EXCLUSIVE) {
-                assertEquals(1, inside.incrementAndGet(), "L1: two writers");
-                assertEquals(0, readers.get(), "L1: a writer and a reader");
+                assertEquals(1, inside.incrementAndGet(), "conflicting holders: two writers");
+                assertEquals(0, readers.get(), "conflicting holders: a writer and a reader");
                 inside.decrementAndGet();
             } else {
                 readers.incrementAndGet();
-                assertEquals(0, inside.get(), "L1: a reader and a writer");
+                assertEquals(0, inside.get(), "conflicting holders: a reader and a writer");
                 readers.decrementAndGet();
             }
         }
@@ -74,127 +74,129 @@ class LockTableInterleavingTest {
     }
 
     @Test
-    void writersAndReadersOfOneKey() {
+    void excludesWritersFromReaders() {
         explore(() -> {
-            Scene scene = new Scene();
+            Scene fixture = new Scene();
             inParallel(
-                    () -> scene.work(1, LockMode.EXCLUSIVE, A),
-                    () -> scene.work(2, LockMode.SHARED, A),
-                    () -> scene.work(3, LockMode.EXCLUSIVE, A),
-                    () -> scene.work(4, LockMode.SHARED, A));
-            assertEquals(0, scene.victims.get(), "nobody waits in a cycle");
-            scene.assertEmpty();
+                    () -> fixture.work(1, LockMode.EXCLUSIVE, A),
+                    () -> fixture.work(2, LockMode.SHARED, A),
+                    () -> fixture.work(3, LockMode.EXCLUSIVE, A),
+                    () -> fixture.work(4, LockMode.SHARED, A));
+            assertEquals(0, fixture.victims.get(), "unexpected deadlock");
+            fixture.assertEmpty();
         });
     }
 
     @Test
-    void twoKeysInOppositeOrder() {
+    void resolvesTwoWayDeadlock() {
         explore(() -> {
-            Scene scene = new Scene();
-            inParallel(() -> scene.work(1, LockMode.EXCLUSIVE, A, B), () -> scene.work(2, LockMode.EXCLUSIVE, B, A));
-            assertTrue(scene.victims.get() <= 1, "one victim is enough");
-            scene.assertEmpty();
+            Scene fixture = new Scene();
+            inParallel(
+                    () -> fixture.work(1, LockMode.EXCLUSIVE, A, B), () -> fixture.work(2, LockMode.EXCLUSIVE, B, A));
+            assertTrue(fixture.victims.get() <= 1, "more than one deadlock victim");
+            fixture.assertEmpty();
         });
     }
 
     @Test
-    void aCycleOfThree() {
+    void resolvesThreeWayDeadlock() {
         explore(() -> {
-            Scene scene = new Scene();
+            Scene fixture = new Scene();
             LockKey c = LockKey.table(1);
             inParallel(
-                    () -> scene.work(1, LockMode.EXCLUSIVE, A, B),
-                    () -> scene.work(2, LockMode.EXCLUSIVE, B, c),
-                    () -> scene.work(3, LockMode.EXCLUSIVE, c, A));
-            assertTrue(scene.victims.get() <= 1, "one victim is enough");
-            scene.assertEmpty();
+                    () -> fixture.work(1, LockMode.EXCLUSIVE, A, B),
+                    () -> fixture.work(2, LockMode.EXCLUSIVE, B, c),
+                    () -> fixture.work(3, LockMode.EXCLUSIVE, c, A));
+            assertTrue(fixture.victims.get() <= 1, "more than one deadlock victim");
+            fixture.assertEmpty();
         });
     }
 
-    /** Both hold it shared and want it exclusively: the second to ask is the victim, and the first gets it. */
+    /** If both hold the shared lock, the second upgrade is the victim and the first succeeds. */
     @Test
-    void twoUpgrades() {
+    void resolvesUpgradeDeadlock() {
         explore(() -> {
-            Scene scene = new Scene();
+            Scene fixture = new Scene();
             Interleavings.Action upgrade = () -> {
                 TestOwner owner = new TestOwner(Thread.currentThread().getId());
-                scene.acquire(owner, A, LockMode.SHARED);
+                fixture.acquire(owner, A, LockMode.SHARED);
                 try {
-                    scene.acquire(owner, A, LockMode.EXCLUSIVE);
-                    scene.touch(LockMode.EXCLUSIVE);
+                    fixture.acquire(owner, A, LockMode.EXCLUSIVE);
+                    fixture.touch(LockMode.EXCLUSIVE);
                 } catch (TarnException e) {
                     assertEquals(ErrorCode.DEADLOCK_DETECTED, e.code());
-                    scene.victims.incrementAndGet();
+                    fixture.victims.incrementAndGet();
                 } finally {
-                    scene.locks.releaseAll(owner);
+                    fixture.locks.releaseAll(owner);
                 }
             };
-            inParallel(upgrade, upgrade, () -> scene.work(0, LockMode.EXCLUSIVE, A));
-            assertTrue(scene.victims.get() <= 1, "one victim is enough");
-            scene.assertEmpty();
+            inParallel(upgrade, upgrade, () -> fixture.work(0, LockMode.EXCLUSIVE, A));
+            assertTrue(fixture.victims.get() <= 1, "more than one deadlock victim");
+            fixture.assertEmpty();
         });
     }
 
-    /** The one behind it in the queue must be woken, whether the request was granted or withdrawn. */
+    /** The next waiter must wake up whether the canceled request was granted or withdrawn. */
     @Test
-    void aWaitThatIsCancelledAsTheLockIsReleased() {
+    void handlesCancellationRacingWithRelease() {
         explore(() -> {
-            Scene scene = new Scene();
+            Scene fixture = new Scene();
             Cancellation cancellation = new Cancellation();
             inParallel(
-                    () -> scene.work(1, LockMode.EXCLUSIVE, A),
-                    () -> waitThatMayEnd(scene, Waits.NO_DEADLINE, cancellation, ErrorCode.QUERY_CANCELED),
-                    () -> scene.work(3, LockMode.SHARED, A),
+                    () -> fixture.work(1, LockMode.EXCLUSIVE, A),
+                    () -> acquireOrFail(fixture, Waits.NO_DEADLINE, cancellation, ErrorCode.QUERY_CANCELED),
+                    () -> fixture.work(3, LockMode.SHARED, A),
                     () -> cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "stop")));
-            scene.assertEmpty();
+            fixture.assertEmpty();
         });
     }
 
-    /** A reader behind a writer that gives up: the lock that both wait for is not released before the reader has it too. */
+    /** The holder keeps its shared lock until the reader finishes, so only the cancellation can wake the reader. */
     @Test
-    void whoWaitedBehindACancelledWaitGoesOn() {
+    void cancelingWriterUnblocksQueuedReader() {
         explore(() -> {
-            Scene scene = new Scene();
+            Scene fixture = new Scene();
             TestOwner holder = new TestOwner(1);
-            scene.acquire(holder, A, LockMode.SHARED);
+            fixture.acquire(holder, A, LockMode.SHARED);
             Cancellation cancellation = new Cancellation();
             Signal read = new Signal();
             inParallel(
-                    () -> waitThatMayEnd(scene, Waits.NO_DEADLINE, cancellation, ErrorCode.QUERY_CANCELED),
+                    () -> acquireOrFail(fixture, Waits.NO_DEADLINE, cancellation, ErrorCode.QUERY_CANCELED),
                     () -> cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "stop")),
                     () -> {
-                        scene.work(3, LockMode.SHARED, A);
+                        fixture.work(3, LockMode.SHARED, A);
                         read.set();
                     },
                     () -> {
                         Waits.parking(Clock.system()).await(read, Waits.NO_DEADLINE);
-                        scene.locks.releaseAll(holder);
+                        fixture.locks.releaseAll(holder);
                     });
-            scene.assertEmpty();
+            fixture.assertEmpty();
         });
     }
 
     @Test
-    void aWaitWhoseTimeRunsOutAsTheLockIsReleased() {
+    void handlesTimeoutRacingWithRelease() {
         explore(() -> {
-            Scene scene = new Scene();
+            Scene fixture = new Scene();
             inParallel(
-                    () -> scene.work(1, LockMode.EXCLUSIVE, A),
-                    () -> waitThatMayEnd(scene, 300_000, Cancellation.never(), ErrorCode.LOCK_TIMEOUT),
-                    () -> scene.work(3, LockMode.EXCLUSIVE, A));
-            scene.assertEmpty();
+                    () -> fixture.work(1, LockMode.EXCLUSIVE, A),
+                    () -> acquireOrFail(fixture, 300_000, Cancellation.never(), ErrorCode.LOCK_TIMEOUT),
+                    () -> fixture.work(3, LockMode.EXCLUSIVE, A));
+            fixture.assertEmpty();
         });
     }
 
-    private static void waitThatMayEnd(Scene scene, long timeoutNanos, Cancellation cancellation, ErrorCode end) {
+    private static void acquireOrFail(
+            Scene fixture, long timeoutNanos, Cancellation cancellation, ErrorCode expectedError) {
         TestOwner owner = new TestOwner(2);
         try {
-            scene.locks.acquire(owner, A, LockMode.EXCLUSIVE, timeoutNanos, cancellation);
-            scene.touch(LockMode.EXCLUSIVE);
+            fixture.locks.acquire(owner, A, LockMode.EXCLUSIVE, timeoutNanos, cancellation);
+            fixture.touch(LockMode.EXCLUSIVE);
         } catch (TarnException e) {
-            assertEquals(end, e.code());
+            assertEquals(expectedError, e.code());
         } finally {
-            scene.locks.releaseAll(owner);
+            fixture.locks.releaseAll(owner);
         }
     }
 }

@@ -21,7 +21,7 @@ import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 
-/** Random schedules against {@link LockModel}: who is granted, in what order, who times out, who is a deadlock's victim. */
+/** Compares grants, queue order, timeouts and deadlock victims with {@link LockModel} under random schedules. */
 class LockTableModelTest {
     private static final int SCHEDULES = 150 * Integer.getInteger("tarn.test.budget", 1);
     private static final List<LockMode> MODES = List.of(LockMode.values());
@@ -29,7 +29,7 @@ class LockTableModelTest {
     private static final long MAX_TIMEOUT = 50;
 
     @Test
-    void followsTheModel() {
+    void matchesReferenceModel() {
         for (long seed = 1; seed <= SCHEDULES; seed++) {
             List<String> log = new ArrayList<>();
             try {
@@ -40,7 +40,7 @@ class LockTableModelTest {
         }
     }
 
-    /** One owner, its thread, and what is expected of its last request. */
+    /** A lock owner with its thread and its latest request. */
     private static final class Session {
         final TestOwner owner;
         final Actor actor;
@@ -82,20 +82,20 @@ class LockTableModelTest {
         void run() {
             try (scheduler) {
                 for (int i = 0; i < EVENTS; i++) {
-                    event(sessions.get(random.nextInt(sessions.size())));
+                    randomEvent(sessions.get(random.nextInt(sessions.size())));
                     compare();
                 }
                 end();
             }
         }
 
-        private void event(Session session) {
+        private void randomEvent(Session session) {
             int kind = random.nextInt(100);
             if (kind < 10) {
-                pass(random.nextInt((int) MAX_TIMEOUT));
+                advanceTime(random.nextInt((int) MAX_TIMEOUT));
             } else if (model.isWaiting(session.owner)) {
                 if (kind < 25) {
-                    giveUp(session, kind < 18);
+                    abandonWait(session, kind < 18);
                 }
             } else if (kind < 70) {
                 acquire(session, randomKey(), randomMode());
@@ -107,7 +107,7 @@ class LockTableModelTest {
         }
 
         private void acquire(Session session, LockKey key, LockMode mode) {
-            // the odd part makes deadlines differ, so that only one wait ends at a time
+            // Adding the log size makes deadlines distinct, so only one wait times out at a time.
             long timeout = (1 + random.nextInt((int) MAX_TIMEOUT)) * 10_000L + log.size();
             log.add(session.owner.id() + " acquires " + key + " " + mode);
             Cancellation cancellation = new Cancellation();
@@ -136,8 +136,8 @@ class LockTableModelTest {
             model.releaseAll(session.owner);
         }
 
-        private void giveUp(Session session, boolean interrupt) {
-            log.add(session.owner.id() + (interrupt ? " is interrupted" : " is cancelled"));
+        private void abandonWait(Session session, boolean interrupt) {
+            log.add(session.owner.id() + (interrupt ? " is interrupted" : " is canceled"));
             if (interrupt) {
                 session.actor.interrupt();
             } else {
@@ -149,8 +149,8 @@ class LockTableModelTest {
             session.actor.call(Thread::interrupted).result();
         }
 
-        /** Lets time pass deadline by deadline. */
-        private void pass(long units) {
+        /** Advances the clock, stopping at each deadline. */
+        private void advanceTime(long units) {
             log.add("time passes");
             long end = scheduler.nanoTime() + units * 10_000L;
             Optional<Session> next = earliestWaiting();
@@ -186,17 +186,17 @@ class LockTableModelTest {
                 assertEquals(waits, session.actor.isBlocked());
             }
             assertEquals(waiting, locks.waitingCount());
-            assertTrue(waiting < sessions.size(), "L3: everybody waits");
+            assertTrue(waiting < sessions.size(), "undetected deadlock");
         }
 
         private static Set<String> lines(List<LockInfo> infos) {
             Set<String> lines = new HashSet<>();
-            Map<LockKey, Integer> places = new HashMap<>();
+            Map<LockKey, Integer> positions = new HashMap<>();
             for (LockInfo info : infos) {
-                String where = info.granted()
+                String state = info.granted()
                         ? " held by "
-                        : " place " + (places.merge(info.key(), 1, Integer::sum) - 1) + " ";
-                lines.add(info.key() + where + info.owner().id() + " " + info.mode());
+                        : " queued at " + (positions.merge(info.key(), 1, Integer::sum) - 1) + " ";
+                lines.add(info.key() + state + info.owner().id() + " " + info.mode());
             }
             return lines;
         }

@@ -25,8 +25,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Real threads on few keys, without time-outs, so that a lost wake-up or a missed deadlock hangs the test. The counters
- * are plain fields: they come out right only if locks exclude each other and order memory.
+ * Runs real threads on a few keys without timeouts, so a lost wakeup or a missed deadlock hangs the test. The counters
+ * are unsynchronized and are correct only if the locks provide mutual exclusion and memory ordering.
  */
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LockTableStressTest {
@@ -45,18 +45,18 @@ class LockTableStressTest {
     private final AtomicInteger busy = new AtomicInteger(THREADS);
 
     @Test
-    void exclusiveLocksExclude() throws Exception {
+    void providesMutualExclusion() throws Exception {
         check(List.of(), Set.of(ErrorCode.DEADLOCK_DETECTED));
     }
 
     @Test
-    void cancelledWaitsLeaveNothingBehind() throws Exception {
+    void survivesRandomCancellation() throws Exception {
         check(List.of(this::cancelAtRandom), Set.of(ErrorCode.DEADLOCK_DETECTED, ErrorCode.QUERY_CANCELED));
     }
 
-    /** Runs the workers and the others; the counters tell how many increments were made, the table is empty at the end. */
-    private void check(List<Callable<Long>> others, Set<ErrorCode> expectedErrors) throws Exception {
-        List<Callable<Long>> all = new ArrayList<>(others);
+    /** Runs the workers with extra tasks, then asserts that no increment was lost and no lock remains. */
+    private void check(List<Callable<Long>> extraTasks, Set<ErrorCode> expectedErrors) throws Exception {
+        List<Callable<Long>> all = new ArrayList<>(extraTasks);
         for (int i = 0; i < THREADS; i++) {
             int id = i;
             all.add(() -> {
@@ -95,7 +95,7 @@ class LockTableStressTest {
         return 0;
     }
 
-    /** The increments made. */
+    /** Runs random transactions and returns the number of increments. */
     private long work(Random random, int id, Set<ErrorCode> expectedErrors) {
         long increments = 0;
         for (int i = 0; i < TRANSACTIONS; i++) {
@@ -115,7 +115,7 @@ class LockTableStressTest {
         return increments;
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // yield makes bad interleavings likely; nothing relies on it
+    @SuppressWarnings("ThreadPriorityCheck") // Yielding only makes races more likely.
     private int step(TestOwner owner, int key, boolean write, Cancellation cancellation) {
         locks.acquire(
                 owner, keys.get(key), write ? LockMode.EXCLUSIVE : LockMode.SHARED, Waits.NO_DEADLINE, cancellation);

@@ -21,7 +21,7 @@ import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 
-/** Each rule of the lock table as a schedule written down. */
+/** Tests the lock table's rules with deterministic schedules. */
 class LockTableTest {
     private static final long TIMEOUT_NANOS = 5_000_000;
     private static final LockKey A = LockKey.row(1, new byte[] {'a'});
@@ -37,9 +37,8 @@ class LockTableTest {
     private final Session t3 = new Session(3);
     private final Session t4 = new Session(4);
 
-    /** O4: when all owners have released, nothing is left. */
     @AfterEach
-    void nothingIsLeft() {
+    void releaseAllAndAssertEmpty() {
         for (int round = 0; round < sessions.size(); round++) {
             scheduler.runUntilIdle();
             sessions.stream().filter(session -> session.actor.isIdle()).forEach(Session::release);
@@ -52,7 +51,7 @@ class LockTableTest {
     }
 
     @Test
-    void anExclusiveLockKeepsOthersOutUntilItIsReleased() {
+    void exclusiveLockBlocksUntilReleased() {
         t1.lock(A, EXCLUSIVE).result();
         Call<?> second = t2.lock(A, EXCLUSIVE);
         assertTrue(second.isBlocked());
@@ -66,7 +65,7 @@ class LockTableTest {
     }
 
     @Test
-    void sharedAndIntentionLocksAreHeldTogether() {
+    void grantsCompatibleModesTogether() {
         t1.lock(A, SHARED).result();
         t2.lock(A, SHARED).result();
         t1.lock(TABLE, INTENTION_EXCLUSIVE).result();
@@ -84,7 +83,7 @@ class LockTableTest {
     }
 
     @Test
-    void whatIsHeldIsTakenAgainAtOnceAlsoPastAQueue() {
+    void reacquiresHeldLockWithoutQueuing() {
         t1.lock(A, EXCLUSIVE).result();
         Call<?> waiting = t2.lock(A, EXCLUSIVE);
         t1.lock(A, EXCLUSIVE).result();
@@ -97,7 +96,7 @@ class LockTableTest {
     }
 
     @Test
-    void aSingleHolderIsUpgradedAtOncePastTheQueue() {
+    void upgradesSoleHolderImmediately() {
         t1.lock(A, SHARED).result();
         Call<?> waiting = t2.lock(A, EXCLUSIVE);
         t1.lock(A, EXCLUSIVE).result();
@@ -110,7 +109,7 @@ class LockTableTest {
     }
 
     @Test
-    void anUpgradeWaitsForTheOtherHoldersAndGoesBeforeTheQueue() {
+    void upgradeWaitsForHoldersButPrecedesQueue() {
         t1.lock(A, SHARED).result();
         t2.lock(A, SHARED).result();
         Call<?> queued = t3.lock(A, EXCLUSIVE);
@@ -127,7 +126,7 @@ class LockTableTest {
     }
 
     @Test
-    void requestsAreServedInOrderAndSharedOnesTogether() {
+    void grantsInArrivalOrder() {
         t1.lock(A, EXCLUSIVE).result();
         Call<?> s2 = t2.lock(A, SHARED);
         Call<?> s3 = t3.lock(A, SHARED);
@@ -146,7 +145,7 @@ class LockTableTest {
     }
 
     @Test
-    void aReleaseLetsNobodyPassARequestThatStillWaits() {
+    void releaseDoesNotReorderQueue() {
         t1.lock(TABLE, INTENTION_EXCLUSIVE).result();
         t2.lock(TABLE, INTENTION_EXCLUSIVE).result();
         Call<?> shared = t3.lock(TABLE, SHARED);
@@ -154,7 +153,7 @@ class LockTableTest {
         t1.release();
         scheduler.runUntilIdle();
         assertTrue(shared.isBlocked());
-        assertTrue(writer.isBlocked(), "it stands behind the shared request");
+        assertTrue(writer.isBlocked(), "must queue behind the shared request");
         t2.release();
         scheduler.runUntilIdle();
         shared.result();
@@ -162,7 +161,7 @@ class LockTableTest {
     }
 
     @Test
-    void aWriterIsNotStarvedByLaterReaders() {
+    void laterReadersDoNotStarveWriter() {
         t1.lock(A, SHARED).result();
         Call<?> writer = t2.lock(A, EXCLUSIVE);
         Call<?> reader = t3.lock(A, SHARED);
@@ -178,7 +177,7 @@ class LockTableTest {
     }
 
     @Test
-    void tryAcquireTakesOrDeclinesAndUpgrades() {
+    void tryAcquireNeverWaits() {
         assertTrue(t1.tryLock(A, SHARED).result());
         assertTrue(t2.tryLock(A, SHARED).result());
         assertFalse(t1.tryLock(A, EXCLUSIVE).result());
@@ -189,17 +188,16 @@ class LockTableTest {
     }
 
     @Test
-    void theOwnerWhoseWaitClosesACycleIsTheVictimAndTheMessageNamesBoth() {
+    void reportsDeadlockToOwnerThatClosesCycle() {
         t1.lock(A, EXCLUSIVE).result();
         t2.lock(B, EXCLUSIVE).result();
         Call<?> first = t1.lock(B, EXCLUSIVE);
         assertTrue(first.isBlocked());
         String message = assertFails(ErrorCode.DEADLOCK_DETECTED, t2.lock(A, EXCLUSIVE));
         assertEquals(
-                "Deadlock: transaction 2 running S2 waits for <" + A
-                        + "> behind transaction 1 running S1, and transaction 1"
-                        + " running S1 waits for <" + B + "> behind transaction 2 running S2."
-                        + " This transaction is the victim: roll it back and run it again",
+                "deadlock detected\n  Detail: Wait cycle: transaction 2 running S2 waits for <" + A
+                        + ">, blocked by transaction 1 running S1; transaction 1 running S1 waits for <" + B
+                        + ">, blocked by transaction 2 running S2.\n  Hint: Retry the transaction.",
                 message);
         assertTrue(locks.holds(t2.owner, B, EXCLUSIVE));
         assertTrue(first.isBlocked());
@@ -209,7 +207,7 @@ class LockTableTest {
     }
 
     @Test
-    void aCycleOfThreeIsFound() {
+    void detectsThreeWayDeadlock() {
         t1.lock(A, EXCLUSIVE).result();
         t2.lock(B, EXCLUSIVE).result();
         t3.lock(C, SHARED).result();
@@ -222,7 +220,7 @@ class LockTableTest {
     }
 
     @Test
-    void twoUpgradesOfOneKeyAreADeadlock() {
+    void detectsUpgradeDeadlock() {
         t1.lock(A, SHARED).result();
         t2.lock(A, SHARED).result();
         Call<?> first = t1.lock(A, EXCLUSIVE);
@@ -233,7 +231,7 @@ class LockTableTest {
     }
 
     @Test
-    void aCycleThroughAPlaceInAQueueIsFound() {
+    void detectsDeadlockThroughQueuedRequest() {
         t1.lock(A, SHARED).result();
         t2.lock(B, EXCLUSIVE).result();
         Call<?> writer = t3.lock(A, EXCLUSIVE);
@@ -246,7 +244,7 @@ class LockTableTest {
     }
 
     @Test
-    void aChainOfWaitsIsNoDeadlock() {
+    void allowsAcyclicWaitChain() {
         t1.lock(A, EXCLUSIVE).result();
         t2.lock(B, EXCLUSIVE).result();
         t3.lock(C, EXCLUSIVE).result();
@@ -263,7 +261,7 @@ class LockTableTest {
     }
 
     @Test
-    void aWaitTimesOutAtItsTimeAndNamesTheHolders() {
+    void timesOutAtDeadlineAndListsHolders() {
         t1.lock(A, SHARED).result();
         t2.lock(A, SHARED).result();
         Call<?> waiting = t3.lock(A, EXCLUSIVE);
@@ -273,13 +271,14 @@ class LockTableTest {
         scheduler.advance(1);
         scheduler.runUntilIdle();
         assertEquals(
-                "Could not lock <" + A + "> exclusively within 5 ms: it waited for transaction 2 running S2,"
-                        + " transaction 1 running S1. Run the transaction again, or raise the lock timeout",
+                "canceling statement due to lock timeout\n  Detail: Waited 5 ms for an exclusive " + "lock on <" + A
+                        + ">, blocked by transaction 2 running S2, transaction 1 running S1.\n  Hint: Retry"
+                        + " the transaction or increase lock_timeout.",
                 assertFails(ErrorCode.LOCK_TIMEOUT, waiting));
     }
 
     @Test
-    void aWaitThatTimesOutLetsThoseBehindItGo() {
+    void timeoutUnblocksLaterRequests() {
         t1.lock(A, SHARED).result();
         Call<?> writer = t2.lock(A, EXCLUSIVE);
         scheduler.advance(1);
@@ -292,13 +291,13 @@ class LockTableTest {
     }
 
     @Test
-    void aTimeoutOfZeroFailsAtOnceUnlessTheLockIsFree() {
+    void zeroTimeoutFailsImmediately() {
         t1.lock(A, EXCLUSIVE, 0).result();
         assertTrue(assertFails(ErrorCode.LOCK_TIMEOUT, t2.lock(A, SHARED, 0)).contains("transaction 1 running S1"));
     }
 
     @Test
-    void withoutTimeoutAWaitGoesOn() {
+    void waitsIndefinitelyWithoutDeadline() {
         t1.lock(A, EXCLUSIVE).result();
         Call<?> waiting = t2.lock(A, SHARED, Waits.NO_DEADLINE);
         scheduler.advance(Long.MAX_VALUE / 2);
@@ -307,23 +306,23 @@ class LockTableTest {
     }
 
     @Test
-    void aCancelledWaitEndsAtOnceWithTheReason() {
+    void cancellationEndsWaitWithItsError() {
         t1.lock(A, EXCLUSIVE).result();
-        Call<?> cancelled = t2.lock(A, EXCLUSIVE);
+        Call<?> canceled = t2.lock(A, EXCLUSIVE);
         Call<?> behind = t3.lock(A, EXCLUSIVE);
-        t2.cancellation.cancel(new TarnException(ErrorCode.DEPENDENCY_ROLLED_BACK, "doomed"));
+        t2.cancellation.cancel(new TarnException(ErrorCode.DEPENDENCY_ROLLED_BACK, "aborted"));
         scheduler.runUntilIdle();
-        assertFails(ErrorCode.DEPENDENCY_ROLLED_BACK, cancelled);
+        assertFails(ErrorCode.DEPENDENCY_ROLLED_BACK, canceled);
         assertTrue(behind.isBlocked());
         assertEquals(1, locks.waitingCount());
-        assertFails(ErrorCode.DEPENDENCY_ROLLED_BACK, t2.lock(B, EXCLUSIVE)); // not even a free lock
+        assertFails(ErrorCode.DEPENDENCY_ROLLED_BACK, t2.lock(B, EXCLUSIVE)); // Fails although B is free.
         t1.release();
         scheduler.runUntilIdle();
         behind.result();
     }
 
     @Test
-    void anInterruptedWaitFailsAloneAndKeepsTheFlag() {
+    void interruptEndsWaitAndPreservesStatus() {
         t1.lock(A, EXCLUSIVE).result();
         Call<Boolean> interrupted = t2.actor.call(() -> {
             TarnException e = assertThrows(
@@ -343,7 +342,7 @@ class LockTableTest {
     }
 
     @Test
-    void aLockGrantedBeforeTheWaitEndsCountsAsGranted() {
+    void grantWinsOverTimeoutAndCancellation() {
         t1.lock(A, EXCLUSIVE).result();
         Call<?> late = t2.lock(A, EXCLUSIVE);
         t1.release();
@@ -357,7 +356,7 @@ class LockTableTest {
     }
 
     @Test
-    void anotherThreadMayReleaseForAnOwner() {
+    void allowsReleaseFromAnotherThread() {
         t1.lock(A, EXCLUSIVE).result();
         t1.lock(B, EXCLUSIVE).result();
         Call<?> waiting = t2.lock(B, EXCLUSIVE);
@@ -368,16 +367,16 @@ class LockTableTest {
     }
 
     @Test
-    void releasingWhileTheOwnerWaitsIsADefect() {
+    void rejectsReleaseWhileOwnerWaits() {
         t1.lock(A, EXCLUSIVE).result();
         Call<?> waiting = t2.lock(A, EXCLUSIVE);
-        TarnException defect = t3.actor.call(() -> locks.releaseAll(t2.owner)).failure(TarnException.class);
-        assertEquals(ErrorCode.INTERNAL_ERROR, defect.code());
+        TarnException error = t3.actor.call(() -> locks.releaseAll(t2.owner)).failure(TarnException.class);
+        assertEquals(ErrorCode.INTERNAL_ERROR, error.code());
         assertTrue(waiting.isBlocked());
     }
 
     @Test
-    void aSnapshotShowsHoldersAndTheQueueInOrder() {
+    void snapshotListsHoldersThenQueue() {
         t1.lock(A, SHARED).result();
         t2.lock(A, EXCLUSIVE);
         t3.lock(A, SHARED);

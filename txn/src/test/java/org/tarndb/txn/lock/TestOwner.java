@@ -1,6 +1,6 @@
 package org.tarndb.txn.lock;
 
-/** An owner that runs statement S and its number. */
+/** A lock owner that describes itself as, for example, "transaction 1 running S1". */
 final class TestOwner extends LockOwner {
     TestOwner(long id) {
         super(id);

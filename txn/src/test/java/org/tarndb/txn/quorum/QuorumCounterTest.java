@@ -8,9 +8,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class QuorumCounterTest {
-    /** Reached is the greatest CSN that enough replicas have acknowledged. */
     @Test
-    void reachedIsWhatEnoughReplicasHave() {
+    void returnsHighestCsnAcknowledgedByQuorum() {
         for (long seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
             int replicas = 1 + random.nextInt(6);
@@ -24,8 +23,11 @@ class QuorumCounterTest {
                 highest[replica] = Math.max(highest[replica], csn);
                 long expected = Long.MIN_VALUE;
                 for (long candidate = 1; candidate <= 100; candidate++) {
-                    long least = candidate;
-                    if (Arrays.stream(highest).filter(each -> each >= least).count() >= needed) {
+                    long threshold = candidate;
+                    if (Arrays.stream(highest)
+                                    .filter(acknowledged -> acknowledged >= threshold)
+                                    .count()
+                            >= needed) {
                         expected = candidate;
                     }
                 }
@@ -35,7 +37,7 @@ class QuorumCounterTest {
     }
 
     @Test
-    void aQuorumIsOfThoseThatThereAre() {
+    void rejectsInvalidQuorumSize() {
         assertThrows(IllegalArgumentException.class, () -> new QuorumCounter(2, 3));
         assertThrows(IllegalArgumentException.class, () -> new QuorumCounter(2, 0));
         assertThrows(IllegalArgumentException.class, () -> new QuorumCounter(0, 0));

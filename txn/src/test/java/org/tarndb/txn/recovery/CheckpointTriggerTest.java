@@ -14,7 +14,7 @@ class CheckpointTriggerTest {
     }
 
     @Test
-    void theIntervalFollowsTheLiveSizeBetweenFloorAndLimit() {
+    void usesHalfOfCheckpointSizeWithinBounds() {
         assertDueAt(MIB, new CheckpointTrigger(64 * MIB, 0));
         assertDueAt(MIB, new CheckpointTrigger(64 * MIB, 2 * MIB));
         assertDueAt(10 * MIB, new CheckpointTrigger(64 * MIB, 20 * MIB));
@@ -23,7 +23,7 @@ class CheckpointTriggerTest {
     }
 
     @Test
-    void aFailureWaitsForAsMuchAgainAndASuccessBeginsAnew() {
+    void postponesAfterFailureAndResetsAfterSuccess() {
         CheckpointTrigger trigger = new CheckpointTrigger(64 * MIB, 20 * MIB);
         trigger.failed(11 * MIB);
         assertDueAt(21 * MIB, trigger);

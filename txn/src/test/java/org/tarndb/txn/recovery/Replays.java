@@ -8,11 +8,11 @@ import org.tarndb.txn.commit.Origin;
 import org.tarndb.txn.commit.SortSpace;
 import org.tarndb.txn.status.TransactionOutcomes;
 
-/** What an opening would recover from records, for tests without files. */
+/** Journal replay for tests that have no files. */
 public final class Replays {
     private Replays() {}
 
-    /** @param records by CSN */
+    /** Returns the state recovered from records, which must be ordered by CSN. */
     public static Origin replay(Map<Long, JournalRecord> records) {
         TransactionOutcomes outcomes = new TransactionOutcomes();
         Replay replay = new Replay(DatabaseVersion.empty(), outcomes, SortSpace.HEAP);

@@ -16,11 +16,11 @@ import org.tarndb.storage.codec.ByteWriter;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** What is remembered of transactions, against sets that forget nothing. */
+/** Tests the bounded outcome store, using unbounded sets as the reference model. */
 class TransactionOutcomesTest {
     private static final int WINDOW = OpenOutcomes.WINDOW;
 
-    private static TransactionOutcomes readBack(TransactionOutcomes outcomes) {
+    private static TransactionOutcomes roundTrip(TransactionOutcomes outcomes) {
         ByteWriter writer = new ByteWriter(64);
         outcomes.write(writer);
         ByteReader reader = new ByteReader(writer.toBytes(), "the test");
@@ -30,31 +30,33 @@ class TransactionOutcomesTest {
     }
 
     @Test
-    void randomCommitsAreRemembered() {
+    void matchesReferenceModel() {
         for (long seed = 0; seed < 20; seed++) {
             Random random = new Random(seed);
             TransactionOutcomes outcomes = new TransactionOutcomes();
             TreeMap<Long, Set<Long>> committed = new TreeMap<>();
             TreeMap<Long, Long> highest = new TreeMap<>();
-            long open = 1;
+            long epoch = 1;
             for (int i = 0; i < 400; i++) {
-                open += random.nextInt(20) == 0 ? 1 : 0;
-                long top = highest.getOrDefault(open, 0L);
+                epoch += random.nextInt(20) == 0 ? 1 : 0;
+                long top = highest.getOrDefault(epoch, 0L);
                 long number = Math.max(1, top + random.nextInt(40) - 10L);
                 if (random.nextInt(100) == 0) {
                     number += random.nextInt(2 * WINDOW);
                 }
-                outcomes.committed(new TransactionId(open, number));
-                committed.computeIfAbsent(open, each -> new HashSet<>()).add(number);
-                highest.merge(open, number, Math::max);
+                outcomes.committed(new TransactionId(epoch, number));
+                committed
+                        .computeIfAbsent(epoch, checkedEpoch -> new HashSet<>())
+                        .add(number);
+                highest.merge(epoch, number, Math::max);
                 outcomes = random.nextInt(50) == 0
-                        ? readBack(outcomes)
+                        ? roundTrip(outcomes)
                         : random.nextInt(50) == 0 ? outcomes.copy() : outcomes;
             }
-            long current = open;
+            long current = epoch;
             for (Map.Entry<Long, Set<Long>> entry : committed.entrySet()) {
-                long each = entry.getKey();
-                long top = highest.getOrDefault(each, 0L);
+                long checkedEpoch = entry.getKey();
+                long top = highest.getOrDefault(checkedEpoch, 0L);
                 for (int i = 0; i < 200; i++) {
                     long number = Math.max(
                             1, top + 20 - (random.nextBoolean() ? random.nextInt(60) : random.nextInt(3 * WINDOW)));
@@ -62,39 +64,39 @@ class TransactionOutcomesTest {
                             ? TransactionStatus.UNKNOWN
                             : entry.getValue().contains(number)
                                     ? TransactionStatus.COMMITTED
-                                    : each == current && number > top + 10
+                                    : checkedEpoch == current && number > top + 10
                                             ? TransactionStatus.UNKNOWN
                                             : TransactionStatus.ROLLED_BACK;
                     assertEquals(
                             expected,
-                            outcomes.of(new TransactionId(each, number), current, top + 10),
-                            "seed " + seed + ", " + each + "-" + number + ", highest " + top);
+                            outcomes.of(new TransactionId(checkedEpoch, number), current, top + 10),
+                            "seed " + seed + ", " + checkedEpoch + "-" + number + ", highest " + top);
                 }
             }
         }
     }
 
     @Test
-    void openingsAreForgottenOldestFirst() {
+    void evictsOldestEpochsFirst() {
         TransactionOutcomes outcomes = new TransactionOutcomes();
-        for (long open = 1; open <= TransactionOutcomes.OPENS + 3; open++) {
-            if (open != 10) { // one in which nothing was committed
-                outcomes.committed(new TransactionId(open, 1));
+        for (long epoch = 1; epoch <= TransactionOutcomes.OPENS + 3; epoch++) {
+            if (epoch != 10) { // Epoch 10 has no commits.
+                outcomes.committed(new TransactionId(epoch, 1));
             }
         }
         long current = TransactionOutcomes.OPENS + 4;
-        for (TransactionOutcomes each : new TransactionOutcomes[] {outcomes, readBack(outcomes)}) {
-            assertEquals(TransactionStatus.UNKNOWN, each.of(new TransactionId(2, 1), current, 0));
-            assertEquals(TransactionStatus.COMMITTED, each.of(new TransactionId(3, 1), current, 0));
-            assertEquals(TransactionStatus.ROLLED_BACK, each.of(new TransactionId(3, 2), current, 0));
-            assertEquals(TransactionStatus.ROLLED_BACK, each.of(new TransactionId(10, 1), current, 0));
-            assertEquals(TransactionStatus.UNKNOWN, each.of(new TransactionId(current, 1), current, 0));
-            assertEquals(TransactionStatus.UNKNOWN, each.of(new TransactionId(current + 1, 1), current, 0));
+        for (TransactionOutcomes store : new TransactionOutcomes[] {outcomes, roundTrip(outcomes)}) {
+            assertEquals(TransactionStatus.UNKNOWN, store.of(new TransactionId(2, 1), current, 0));
+            assertEquals(TransactionStatus.COMMITTED, store.of(new TransactionId(3, 1), current, 0));
+            assertEquals(TransactionStatus.ROLLED_BACK, store.of(new TransactionId(3, 2), current, 0));
+            assertEquals(TransactionStatus.ROLLED_BACK, store.of(new TransactionId(10, 1), current, 0));
+            assertEquals(TransactionStatus.UNKNOWN, store.of(new TransactionId(current, 1), current, 0));
+            assertEquals(TransactionStatus.UNKNOWN, store.of(new TransactionId(current + 1, 1), current, 0));
         }
     }
 
     @Test
-    void damageIsAnError() {
+    void reportsCorruptionAsFileCorrupted() {
         for (long seed = 0; seed < 500; seed++) {
             Random random = new Random(seed);
             TransactionOutcomes outcomes = new TransactionOutcomes();
@@ -117,15 +119,15 @@ class TransactionOutcomesTest {
     }
 
     @Test
-    void idsAreReadBack() {
+    void parsesAndFormatsIds() {
         TransactionId id = new TransactionId(3, 1042);
         assertEquals("3-1042", id.toString());
         assertEquals(id, TransactionId.parse("3-1042"));
-        for (String wrong :
+        for (String invalid :
                 new String[] {"", "3", "-", "3-", "-4", "0-1", "1-0", "1--1", "a-b", "1-1 ", "99999999999999999999-1"
                 }) {
-            TarnException refused = assertThrows(TarnException.class, () -> TransactionId.parse(wrong), wrong);
-            assertTrue(String.valueOf(refused.getMessage()).contains("'" + wrong + "'"));
+            TarnException error = assertThrows(TarnException.class, () -> TransactionId.parse(invalid), invalid);
+            assertTrue(String.valueOf(error.getMessage()).contains("\"" + invalid + "\""));
         }
     }
 }
