@@ -11,10 +11,10 @@ import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 /** Builder for ALTER TABLE, with one visitor method per action. */
 final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
 
-    private final Builders builders;
+    private final AstBuilder builders;
     private final Source source;
 
-    AlterTableBuilder(Builders builders) {
+    AlterTableBuilder(AstBuilder builders) {
         this.builders = builders;
         this.source = builders.source;
     }
@@ -39,7 +39,7 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
     public AlterTableAction visitAddConstraint(TarnParser.AddConstraintContext context) {
         return new AlterTableAction.AddConstraint(
                 builders.constraints.ofTable(context.tableConstraint()),
-                builders.ddl.online(context.onlineClause()),
+                builders.statements.online(context.onlineClause()),
                 source.position(context));
     }
 
@@ -48,7 +48,7 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
         return new AlterTableAction.DropColumn(
                 name(context.identifier()),
                 context.ifExists() != null,
-                DdlBuilder.behavior(context.dropBehavior()),
+                StatementBuilder.behavior(context.dropBehavior()),
                 source.position(context));
     }
 
@@ -57,7 +57,7 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
         return new AlterTableAction.DropConstraint(
                 name(context.identifier()),
                 context.ifExists() != null,
-                DdlBuilder.behavior(context.dropBehavior()),
+                StatementBuilder.behavior(context.dropBehavior()),
                 source.position(context));
     }
 
@@ -90,7 +90,8 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
 
     @Override
     public AlterTableAction visitSetOptions(TarnParser.SetOptionsContext context) {
-        return new AlterTableAction.SetOptions(builders.ddl.options(context.optionList()), source.position(context));
+        return new AlterTableAction.SetOptions(
+                builders.statements.options(context.optionList()), source.position(context));
     }
 
     @Override

@@ -10,7 +10,35 @@ import org.tarndb.parser.grammar.TarnParser;
  */
 public final class AstBuilder {
 
-    private AstBuilder() {}
+    final Source source;
+    final NameBuilder names;
+    final TypeBuilder types;
+    final LiteralBuilder literals;
+    final ExpressionBuilder expressions;
+    final PrimaryBuilder primaries;
+    final CallBuilder calls;
+    final QueryBuilder queries;
+    final TableBuilder tables;
+    final DmlBuilder dml;
+    final ConstraintBuilder constraints;
+    final StatementBuilder statements;
+    final AlterTableBuilder alterTable;
+
+    private AstBuilder(Source source) {
+        this.source = source;
+        this.names = new NameBuilder(source);
+        this.types = new TypeBuilder(source);
+        this.literals = new LiteralBuilder(source, types);
+        this.expressions = new ExpressionBuilder(this);
+        this.primaries = new PrimaryBuilder(this);
+        this.calls = new CallBuilder(this);
+        this.queries = new QueryBuilder(this);
+        this.tables = new TableBuilder(this);
+        this.dml = new DmlBuilder(this);
+        this.constraints = new ConstraintBuilder(this);
+        this.statements = new StatementBuilder(this);
+        this.alterTable = new AlterTableBuilder(this);
+    }
 
     /**
      * Builds a statement.
@@ -19,11 +47,11 @@ public final class AstBuilder {
      *     type
      */
     public static Statement statement(Source source, TarnParser.StatementContext context) {
-        return new StatementBuilder(new Builders(source)).build(context);
+        return new AstBuilder(source).statements.build(context);
     }
 
     /** Builds an expression. Reports errors like {@link #statement}. */
     public static Expression expression(Source source, TarnParser.ExpressionContext context) {
-        return new Builders(source).expressions.expression(context);
+        return new AstBuilder(source).expressions.expression(context);
     }
 }

@@ -8,18 +8,26 @@ import org.antlr.v4.runtime.ParserRuleContext;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Expression;
 import org.tarndb.parser.ast.Extract;
+import org.tarndb.parser.ast.FrameBound;
 import org.tarndb.parser.ast.FunctionCall;
 import org.tarndb.parser.ast.Literal;
+import org.tarndb.parser.ast.NamedWindow;
 import org.tarndb.parser.ast.NullTreatment;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.SortItem;
 import org.tarndb.parser.ast.Trim;
 import org.tarndb.parser.ast.TrimSide;
 import org.tarndb.parser.ast.Window;
+import org.tarndb.parser.ast.WindowFrame;
+import org.tarndb.parser.ast.WindowName;
+import org.tarndb.parser.ast.WindowSpecification;
 import org.tarndb.parser.grammar.TarnParser.CallArgumentsContext;
 import org.tarndb.parser.grammar.TarnParser.ExpressionContext;
 import org.tarndb.parser.grammar.TarnParser.ExtractContext;
+import org.tarndb.parser.grammar.TarnParser.FrameBoundContext;
+import org.tarndb.parser.grammar.TarnParser.FrameExclusionContext;
 import org.tarndb.parser.grammar.TarnParser.FunctionCallContext;
+import org.tarndb.parser.grammar.TarnParser.NamedWindowContext;
 import org.tarndb.parser.grammar.TarnParser.OverlayContext;
 import org.tarndb.parser.grammar.TarnParser.OverlayRangeContext;
 import org.tarndb.parser.grammar.TarnParser.PositionContext;
@@ -28,26 +36,23 @@ import org.tarndb.parser.grammar.TarnParser.SubstringRangeContext;
 import org.tarndb.parser.grammar.TarnParser.TrimContext;
 import org.tarndb.parser.grammar.TarnParser.TrimOperandsContext;
 import org.tarndb.parser.grammar.TarnParser.TrimSideContext;
+import org.tarndb.parser.grammar.TarnParser.WindowContext;
+import org.tarndb.parser.grammar.TarnParser.WindowFrameContext;
+import org.tarndb.parser.grammar.TarnParser.WindowSpecificationContext;
 
 /** Builder for function calls and their windows, including calls with keyword syntax such as SUBSTRING. */
 final class CallBuilder {
 
-    private final Builders builders;
-    private final WindowBuilder windows;
+    private final AstBuilder builders;
 
-    CallBuilder(Builders builders) {
+    CallBuilder(AstBuilder builders) {
         this.builders = builders;
-        this.windows = new WindowBuilder(builders);
-    }
-
-    WindowBuilder windows() {
-        return windows;
     }
 
     Expression function(FunctionCallContext context) {
         QualifiedName name = builders.names.function(context.functionName());
         CallArgumentsContext arguments = context.callArguments();
-        Window over = context.window() == null ? null : windows.window(context.window());
+        Window over = context.window() == null ? null : window(context.window());
         return new FunctionCall(
                 name,
                 arguments(context),
@@ -79,7 +84,7 @@ final class CallBuilder {
     Expression extract(ExtractContext context) {
         String field = context.STRING() == null
                 ? builders.names.identifier(context.identifier()).text()
-                : Strings.unquote(context.STRING());
+                : LiteralBuilder.unquote(context.STRING());
         return new Extract(
                 field.toUpperCase(Locale.ROOT), expression(context.expression()), builders.source.position(context));
     }
@@ -151,5 +156,70 @@ final class CallBuilder {
         if (context != null) {
             arguments.add(expression(context));
         }
+    }
+
+    private Window window(WindowContext context) {
+        return context.identifier() != null
+                ? new WindowName(builders.names.identifier(context.identifier()), builders.source.position(context))
+                : specification(context.windowSpecification());
+    }
+
+    NamedWindow namedWindow(NamedWindowContext context) {
+        return new NamedWindow(
+                builders.names.identifier(context.identifier()),
+                specification(context.windowSpecification()),
+                builders.source.position(context));
+    }
+
+    private WindowSpecification specification(WindowSpecificationContext context) {
+        return new WindowSpecification(
+                builders.names.optional(context.base),
+                builders.expressions.list(context.expressionList()),
+                builders.queries.orderBy(context.orderBy()),
+                context.windowFrame() == null ? null : frame(context.windowFrame()),
+                builders.source.position(context));
+    }
+
+    private WindowFrame frame(WindowFrameContext context) {
+        List<FrameBound> bounds = context.frameBound().stream().map(this::bound).toList();
+        return new WindowFrame(
+                unit(context),
+                bounds.get(0),
+                bounds.size() > 1 ? bounds.get(1) : null,
+                exclusion(context.frameExclusion()),
+                builders.source.position(context));
+    }
+
+    private static WindowFrame.Unit unit(WindowFrameContext context) {
+        if (context.ROWS() != null) {
+            return WindowFrame.Unit.ROWS;
+        }
+        return context.RANGE() != null ? WindowFrame.Unit.RANGE : WindowFrame.Unit.GROUPS;
+    }
+
+    private FrameBound bound(FrameBoundContext context) {
+        return new FrameBound(
+                kind(context), builders.expressions.optional(context.value()), builders.source.position(context));
+    }
+
+    private static FrameBound.Kind kind(FrameBoundContext context) {
+        boolean preceding = context.PRECEDING() != null;
+        if (context.ROW() != null) {
+            return FrameBound.Kind.CURRENT_ROW;
+        }
+        if (context.value() != null) {
+            return preceding ? FrameBound.Kind.PRECEDING : FrameBound.Kind.FOLLOWING;
+        }
+        return preceding ? FrameBound.Kind.UNBOUNDED_PRECEDING : FrameBound.Kind.UNBOUNDED_FOLLOWING;
+    }
+
+    private static WindowFrame.Exclusion exclusion(@Nullable FrameExclusionContext context) {
+        if (context == null || context.OTHERS() != null) {
+            return WindowFrame.Exclusion.NO_OTHERS;
+        }
+        if (context.ROW() != null) {
+            return WindowFrame.Exclusion.CURRENT_ROW;
+        }
+        return context.TIES() != null ? WindowFrame.Exclusion.TIES : WindowFrame.Exclusion.GROUP;
     }
 }

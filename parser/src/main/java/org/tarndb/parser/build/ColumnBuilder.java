@@ -21,7 +21,7 @@ import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 /** Builder for one column definition. It collects the column's options, which may appear in any order. */
 final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
 
-    private final Builders builders;
+    private final AstBuilder builders;
     private final Identifier name;
     private final List<TableConstraint> constraints = new ArrayList<>();
     private @Nullable Expression defaultValue;
@@ -29,12 +29,12 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
     private @Nullable Expression generatedAs;
     private Nullability nullability = Nullability.UNSPECIFIED;
 
-    private ColumnBuilder(Builders builders, Identifier name) {
+    private ColumnBuilder(AstBuilder builders, Identifier name) {
         this.builders = builders;
         this.name = name;
     }
 
-    static ColumnDefinition column(Builders builders, ColumnDefinitionContext context) {
+    static ColumnDefinition column(AstBuilder builders, ColumnDefinitionContext context) {
         ColumnBuilder column = new ColumnBuilder(builders, builders.names.identifier(context.identifier()));
         context.columnOption().forEach(column::visit);
         return new ColumnDefinition(

@@ -21,9 +21,9 @@ import org.tarndb.parser.grammar.TarnParser.TableConstraintContext;
 /** Builder for constraints. Column constraints are converted to the equivalent table constraints. */
 final class ConstraintBuilder {
 
-    private final Builders builders;
+    private final AstBuilder builders;
 
-    ConstraintBuilder(Builders builders) {
+    ConstraintBuilder(AstBuilder builders) {
         this.builders = builders;
     }
 

@@ -8,7 +8,12 @@ import org.tarndb.parser.ast.Delete;
 import org.tarndb.parser.ast.Expression;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Insert;
+import org.tarndb.parser.ast.Merge;
+import org.tarndb.parser.ast.MergeAction;
+import org.tarndb.parser.ast.MergeBranch;
+import org.tarndb.parser.ast.MergeBranch.Match;
 import org.tarndb.parser.ast.Overriding;
+import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.RowConstructor;
 import org.tarndb.parser.ast.SelectItem;
 import org.tarndb.parser.ast.Update;
@@ -18,6 +23,10 @@ import org.tarndb.parser.grammar.TarnParser.AssignmentListContext;
 import org.tarndb.parser.grammar.TarnParser.ConflictClauseContext;
 import org.tarndb.parser.grammar.TarnParser.DeleteContext;
 import org.tarndb.parser.grammar.TarnParser.InsertContext;
+import org.tarndb.parser.grammar.TarnParser.MergeBranchContext;
+import org.tarndb.parser.grammar.TarnParser.MergeChangeContext;
+import org.tarndb.parser.grammar.TarnParser.MergeContext;
+import org.tarndb.parser.grammar.TarnParser.MergeInsertContext;
 import org.tarndb.parser.grammar.TarnParser.MultipleSourceContext;
 import org.tarndb.parser.grammar.TarnParser.OverridingContext;
 import org.tarndb.parser.grammar.TarnParser.ReturningContext;
@@ -26,9 +35,9 @@ import org.tarndb.parser.grammar.TarnParser.UpdateContext;
 /** Builder for INSERT, UPDATE, DELETE and MERGE. */
 final class DmlBuilder {
 
-    private final Builders builders;
+    private final AstBuilder builders;
 
-    DmlBuilder(Builders builders) {
+    DmlBuilder(AstBuilder builders) {
         this.builders = builders;
     }
 
@@ -61,7 +70,7 @@ final class DmlBuilder {
     }
 
     List<SelectItem> returning(@Nullable ReturningContext context) {
-        return context == null ? List.of() : builders.queries.selects().items(context.selectItem());
+        return context == null ? List.of() : builders.queries.selectItems(context.selectItem());
     }
 
     List<Assignment> assignments(AssignmentListContext context) {
@@ -115,5 +124,52 @@ final class DmlBuilder {
                 builders.expressions.optional(context.where),
                 returning(context.returning()),
                 builders.source.position(context));
+    }
+
+    Merge merge(MergeContext context) {
+        return new Merge(
+                builders.names.qualified(context.qualifiedName()),
+                builders.names.optional(context.identifier()),
+                builders.tables.table(context.tableReference()),
+                builders.expressions.expression(context.expression()),
+                context.mergeBranch().stream().map(this::mergeBranch).toList(),
+                returning(context.returning()),
+                builders.source.position(context));
+    }
+
+    private MergeBranch mergeBranch(MergeBranchContext context) {
+        return new MergeBranch(
+                match(context),
+                builders.expressions.optional(context.expression()),
+                context.mergeInsert() != null ? mergeInsert(context.mergeInsert()) : mergeChange(context.mergeChange()),
+                builders.source.position(context));
+    }
+
+    private static Match match(MergeBranchContext context) {
+        if (context.NOT() == null) {
+            return Match.MATCHED;
+        }
+        return context.SOURCE() != null ? Match.NOT_MATCHED_BY_SOURCE : Match.NOT_MATCHED_BY_TARGET;
+    }
+
+    private MergeAction mergeChange(MergeChangeContext context) {
+        Position position = builders.source.position(context);
+        if (context.UPDATE() != null) {
+            return new MergeAction.MergeUpdate(assignments(context.assignmentList()), position);
+        }
+        return context.DELETE() != null
+                ? new MergeAction.MergeDelete(position)
+                : new MergeAction.MergeNothing(position);
+    }
+
+    private MergeAction mergeInsert(MergeInsertContext context) {
+        Position position = builders.source.position(context);
+        return context.NOTHING() != null
+                ? new MergeAction.MergeNothing(position)
+                : new MergeAction.MergeInsert(
+                        builders.names.list(context.identifierList()),
+                        overriding(context.overriding()),
+                        assignables(context.assignable()),
+                        position);
     }
 }

@@ -7,28 +7,47 @@ import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.AtTimeZone;
+import org.tarndb.parser.ast.Between;
 import org.tarndb.parser.ast.BinaryExpression;
 import org.tarndb.parser.ast.BinaryOperator;
 import org.tarndb.parser.ast.Cast;
+import org.tarndb.parser.ast.Comparison;
+import org.tarndb.parser.ast.ComparisonOperator;
 import org.tarndb.parser.ast.DefaultValue;
 import org.tarndb.parser.ast.Expression;
+import org.tarndb.parser.ast.InList;
+import org.tarndb.parser.ast.InQuery;
+import org.tarndb.parser.ast.IsDistinctFrom;
+import org.tarndb.parser.ast.IsNull;
+import org.tarndb.parser.ast.IsTruth;
+import org.tarndb.parser.ast.Like;
 import org.tarndb.parser.ast.LogicalExpression;
 import org.tarndb.parser.ast.LogicalOperator;
 import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QuantifiedComparison;
+import org.tarndb.parser.ast.Quantifier;
+import org.tarndb.parser.ast.TruthValue;
 import org.tarndb.parser.ast.UnaryExpression;
 import org.tarndb.parser.ast.UnaryOperator;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.TarnParser.AssignableContext;
+import org.tarndb.parser.grammar.TarnParser.ComparisonOperatorContext;
 import org.tarndb.parser.grammar.TarnParser.ConjunctionContext;
 import org.tarndb.parser.grammar.TarnParser.ExpressionContext;
 import org.tarndb.parser.grammar.TarnParser.ExpressionListContext;
 import org.tarndb.parser.grammar.TarnParser.NegationContext;
+import org.tarndb.parser.grammar.TarnParser.PredicateContext;
 import org.tarndb.parser.grammar.TarnParser.PrimaryContext;
 import org.tarndb.parser.grammar.TarnParser.ProductContext;
+import org.tarndb.parser.grammar.TarnParser.QuantifiedQueryContext;
+import org.tarndb.parser.grammar.TarnParser.RangePredicateContext;
+import org.tarndb.parser.grammar.TarnParser.RangeTestContext;
 import org.tarndb.parser.grammar.TarnParser.SignedContext;
 import org.tarndb.parser.grammar.TarnParser.SuffixContext;
 import org.tarndb.parser.grammar.TarnParser.SuffixedContext;
 import org.tarndb.parser.grammar.TarnParser.SumContext;
+import org.tarndb.parser.grammar.TarnParser.TruthTestContext;
+import org.tarndb.parser.grammar.TarnParser.TruthValueContext;
 import org.tarndb.parser.grammar.TarnParser.ValueContext;
 
 /** Builder for operator expressions and predicates, with one method per precedence level. */
@@ -40,12 +59,10 @@ final class ExpressionBuilder {
     /** The maximum number of prefix or postfix operators on one operand. */
     private static final int MAX_UNARY_OPERATORS = 100;
 
-    private final Builders builders;
-    private final PredicateBuilder predicates;
+    private final AstBuilder builders;
 
-    ExpressionBuilder(Builders builders) {
+    ExpressionBuilder(AstBuilder builders) {
         this.builders = builders;
-        this.predicates = new PredicateBuilder(builders, this);
     }
 
     Expression expression(ExpressionContext context) {
@@ -102,8 +119,8 @@ final class ExpressionBuilder {
     }
 
     private Expression negation(NegationContext context) {
-        Expression operand = predicates.predicate(context.predicate());
-        checkAffixes(context, context.NOT().size());
+        Expression operand = predicate(context.predicate());
+        checkUnaryOperatorCount(context, context.NOT().size());
         return prefixed(context.NOT().stream().map(TerminalNode::getSymbol).toList(), operand);
     }
 
@@ -168,7 +185,7 @@ final class ExpressionBuilder {
         for (int i = 0; i < signs; i++) {
             prefixes.add(((TerminalNode) context.getChild(i)).getSymbol());
         }
-        checkAffixes(context, signs);
+        checkUnaryOperatorCount(context, signs);
         return prefixed(prefixes, operand);
     }
 
@@ -188,7 +205,7 @@ final class ExpressionBuilder {
 
     private Expression suffixed(SuffixedContext context) {
         Expression result = primary(context.primary());
-        checkAffixes(context, context.suffix().size());
+        checkUnaryOperatorCount(context, context.suffix().size());
         for (SuffixContext suffix : context.suffix()) {
             Position position = result.position();
             result = suffix.typeName() != null
@@ -202,7 +219,7 @@ final class ExpressionBuilder {
         return builders.primaries.visit(context);
     }
 
-    void checkAffixes(ParserRuleContext context, int count) {
+    private void checkUnaryOperatorCount(ParserRuleContext context, int count) {
         if (count > MAX_UNARY_OPERATORS) {
             throw builders.source.error(
                     context,
@@ -218,5 +235,91 @@ final class ExpressionBuilder {
                     "statement is nested too deeply",
                     "Use at most " + MAX_CHAIN_LENGTH + " operators in one chain.");
         }
+    }
+
+    private Expression predicate(PredicateContext context) {
+        Expression result = comparison(context);
+        List<TruthTestContext> tests = context.truthTest();
+        checkUnaryOperatorCount(context, tests.size());
+        for (TruthTestContext test : tests) {
+            result = truthTest(result, test);
+        }
+        return result;
+    }
+
+    private Expression comparison(PredicateContext context) {
+        Expression left = range(context.rangePredicate(0));
+        if (context.comparisonOperator() == null) {
+            return left;
+        }
+        ComparisonOperator operator = operator(context.comparisonOperator());
+        Position position = left.position();
+        QuantifiedQueryContext quantified = context.quantifiedQuery();
+        if (quantified == null) {
+            return new Comparison(operator, left, range(context.rangePredicate(1)), position);
+        }
+        Quantifier quantifier = quantified.ALL() == null ? Quantifier.ANY : Quantifier.ALL;
+        return new QuantifiedComparison(
+                operator, left, quantifier, builders.queries.subquery(quantified.subquery()), position);
+    }
+
+    private static ComparisonOperator operator(ComparisonOperatorContext context) {
+        Token token = context.getStart();
+        return switch (token.getType()) {
+            case TarnLexer.EQUAL -> ComparisonOperator.EQUAL;
+            case TarnLexer.NOT_EQUAL -> ComparisonOperator.NOT_EQUAL;
+            case TarnLexer.LESS -> ComparisonOperator.LESS;
+            case TarnLexer.LESS_OR_EQUAL -> ComparisonOperator.LESS_OR_EQUAL;
+            case TarnLexer.GREATER -> ComparisonOperator.GREATER;
+            case TarnLexer.GREATER_OR_EQUAL -> ComparisonOperator.GREATER_OR_EQUAL;
+            default -> throw new IllegalStateException("unexpected comparison operator: " + token);
+        };
+    }
+
+    private Expression truthTest(Expression operand, TruthTestContext context) {
+        boolean negated = context.NOT() != null;
+        Position position = operand.position();
+        if (context.NULL_() != null) {
+            return new IsNull(operand, negated, position);
+        }
+        return context.value() != null
+                ? new IsDistinctFrom(operand, value(context.value()), negated, position)
+                : new IsTruth(operand, truthValue(context.truthValue()), negated, position);
+    }
+
+    private static TruthValue truthValue(TruthValueContext context) {
+        if (context.TRUE_() != null) {
+            return TruthValue.TRUE;
+        }
+        return context.FALSE_() != null ? TruthValue.FALSE : TruthValue.UNKNOWN;
+    }
+
+    private Expression range(RangePredicateContext context) {
+        Expression operand = value(context.value());
+        RangeTestContext test = context.rangeTest();
+        if (test == null) {
+            return operand;
+        }
+        boolean negated = context.NOT() != null;
+        if (test.BETWEEN() != null) {
+            return between(operand, test, negated);
+        }
+        return test.IN() != null ? in(operand, test, negated) : like(operand, test, negated);
+    }
+
+    private Expression between(Expression operand, RangeTestContext test, boolean negated) {
+        return new Between(
+                operand, value(test.low), value(test.high), test.SYMMETRIC() != null, negated, operand.position());
+    }
+
+    private Expression in(Expression operand, RangeTestContext test, boolean negated) {
+        return test.subquery() != null
+                ? new InQuery(operand, builders.queries.subquery(test.subquery()), negated, operand.position())
+                : new InList(operand, list(test.expressionList()), negated, operand.position());
+    }
+
+    private Expression like(Expression operand, RangeTestContext test, boolean negated) {
+        return new Like(
+                operand, value(test.pattern), optional(test.escape), test.ILIKE() != null, negated, operand.position());
     }
 }

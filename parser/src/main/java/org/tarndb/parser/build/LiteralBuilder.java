@@ -3,6 +3,7 @@ package org.tarndb.parser.build;
 import java.math.BigDecimal;
 import java.util.HexFormat;
 import org.antlr.v4.runtime.Token;
+import org.antlr.v4.runtime.tree.TerminalNode;
 import org.tarndb.parser.ast.DateTimeKind;
 import org.tarndb.parser.ast.Literal;
 import org.tarndb.parser.ast.Position;
@@ -32,7 +33,7 @@ final class LiteralBuilder {
             case TarnLexer.FALSE_ -> new Literal.BooleanLiteral(false, position);
             case TarnLexer.EXACT_NUMBER -> new Literal.ExactNumber(exactNumber(first), position);
             case TarnLexer.APPROXIMATE_NUMBER -> approximateNumber(first);
-            case TarnLexer.STRING -> new Literal.StringLiteral(Strings.unquote(first), position);
+            case TarnLexer.STRING -> new Literal.StringLiteral(unquote(first), position);
             case TarnLexer.HEX_STRING -> new Literal.BinaryLiteral(bytes(first), position);
             case TarnLexer.DATE -> dateTime(DateTimeKind.DATE, context);
             case TarnLexer.TIME -> dateTime(DateTimeKind.TIME, context);
@@ -71,14 +72,23 @@ final class LiteralBuilder {
 
     private Literal dateTime(DateTimeKind kind, LiteralContext context) {
         boolean zone = context.timeZone() != null && context.timeZone().WITH() != null;
-        return new Literal.DateTimeLiteral(kind, zone, Strings.unquote(context.STRING()), source.position(context));
+        return new Literal.DateTimeLiteral(kind, zone, unquote(context.STRING()), source.position(context));
     }
 
     private Literal interval(LiteralContext context) {
         return new Literal.IntervalLiteral(
-                Strings.unquote(context.STRING()),
+                unquote(context.STRING()),
                 context.MINUS() != null,
                 context.intervalQualifier() == null ? null : types.qualifier(context.intervalQualifier()),
                 source.position(context));
+    }
+
+    static String unquote(TerminalNode node) {
+        return unquote(node.getSymbol());
+    }
+
+    static String unquote(Token token) {
+        String text = token.getText();
+        return text.substring(1, text.length() - 1).replace("''", "'");
     }
 }

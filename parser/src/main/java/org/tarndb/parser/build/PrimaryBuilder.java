@@ -22,10 +22,10 @@ import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 /** Builder for primary expressions: literals, column references, calls, subqueries and other operands. */
 final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
 
-    private final Builders builders;
+    private final AstBuilder builders;
     private final Source source;
 
-    PrimaryBuilder(Builders builders) {
+    PrimaryBuilder(AstBuilder builders) {
         this.builders = builders;
         this.source = builders.source;
     }

@@ -10,20 +10,29 @@ import org.tarndb.parser.ast.CommonTable;
 import org.tarndb.parser.ast.DefaultValue;
 import org.tarndb.parser.ast.ExplicitTable;
 import org.tarndb.parser.ast.Expression;
+import org.tarndb.parser.ast.GroupBy;
+import org.tarndb.parser.ast.GroupingElement;
 import org.tarndb.parser.ast.Literal;
 import org.tarndb.parser.ast.LockClause;
 import org.tarndb.parser.ast.NullOrder;
+import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.Query;
 import org.tarndb.parser.ast.QueryExpression;
 import org.tarndb.parser.ast.RowConstructor;
 import org.tarndb.parser.ast.RowLimit;
+import org.tarndb.parser.ast.Select;
+import org.tarndb.parser.ast.SelectItem;
 import org.tarndb.parser.ast.SetOperation;
 import org.tarndb.parser.ast.SortItem;
 import org.tarndb.parser.ast.Values;
 import org.tarndb.parser.ast.With;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnParser.CommonTableContext;
+import org.tarndb.parser.grammar.TarnParser.ExpressionContext;
 import org.tarndb.parser.grammar.TarnParser.FetchContext;
+import org.tarndb.parser.grammar.TarnParser.GroupByContext;
+import org.tarndb.parser.grammar.TarnParser.GroupingElementContext;
+import org.tarndb.parser.grammar.TarnParser.GroupingSetContext;
 import org.tarndb.parser.grammar.TarnParser.LockClauseContext;
 import org.tarndb.parser.grammar.TarnParser.LockWaitContext;
 import org.tarndb.parser.grammar.TarnParser.OrderByContext;
@@ -32,6 +41,8 @@ import org.tarndb.parser.grammar.TarnParser.QueryContext;
 import org.tarndb.parser.grammar.TarnParser.QueryPrimaryContext;
 import org.tarndb.parser.grammar.TarnParser.QueryTermContext;
 import org.tarndb.parser.grammar.TarnParser.RowLimitContext;
+import org.tarndb.parser.grammar.TarnParser.SelectContext;
+import org.tarndb.parser.grammar.TarnParser.SelectItemContext;
 import org.tarndb.parser.grammar.TarnParser.SetQuantifierContext;
 import org.tarndb.parser.grammar.TarnParser.SortItemContext;
 import org.tarndb.parser.grammar.TarnParser.SubqueryContext;
@@ -42,16 +53,10 @@ import org.tarndb.parser.grammar.TarnParser.WithContext;
 /** Builder for queries and their clauses, except FROM. */
 final class QueryBuilder {
 
-    private final Builders builders;
-    private final SelectBuilder selects;
+    private final AstBuilder builders;
 
-    QueryBuilder(Builders builders) {
+    QueryBuilder(AstBuilder builders) {
         this.builders = builders;
-        this.selects = new SelectBuilder(builders);
-    }
-
-    SelectBuilder selects() {
-        return selects;
     }
 
     Query query(QueryContext context) {
@@ -137,7 +142,7 @@ final class QueryBuilder {
 
     private Query primary(QueryPrimaryContext context, boolean defaultAllowed) {
         if (context.select() != null) {
-            return selects.select(context.select());
+            return select(context.select());
         }
         if (context.values() != null) {
             return values(context.values(), defaultAllowed);
@@ -228,5 +233,82 @@ final class QueryBuilder {
             return LockClause.WaitPolicy.NOWAIT;
         }
         return context.LOCKED() != null ? LockClause.WaitPolicy.SKIP_LOCKED : LockClause.WaitPolicy.WAIT;
+    }
+
+    private Select select(SelectContext context) {
+        return new Select(
+                isDistinct(context.setQuantifier()),
+                selectItems(context.selectItem()),
+                builders.tables.tables(context.tableReference()),
+                builders.expressions.optional(context.where),
+                groupBy(context.groupBy()),
+                builders.expressions.optional(context.having),
+                context.namedWindow().stream().map(builders.calls::namedWindow).toList(),
+                builders.expressions.optional(context.qualify),
+                builders.source.position(context));
+    }
+
+    private static boolean isDistinct(@Nullable SetQuantifierContext context) {
+        return context != null && context.DISTINCT() != null;
+    }
+
+    List<SelectItem> selectItems(List<SelectItemContext> contexts) {
+        return contexts.stream().map(this::selectItem).toList();
+    }
+
+    private SelectItem selectItem(SelectItemContext context) {
+        Position position = builders.source.position(context);
+        if (context.STAR() != null) {
+            return new SelectItem.AllColumns(
+                    context.qualifiedName() == null ? null : builders.names.qualified(context.qualifiedName()),
+                    position);
+        }
+        return new SelectItem.SelectExpression(
+                builders.expressions.expression(context.expression()),
+                builders.names.optional(context.identifier()),
+                position);
+    }
+
+    private @Nullable GroupBy groupBy(@Nullable GroupByContext context) {
+        return context == null
+                ? null
+                : new GroupBy(
+                        isDistinct(context.setQuantifier()),
+                        groupingElements(context.groupingElement()),
+                        builders.source.position(context));
+    }
+
+    private List<GroupingElement> groupingElements(List<GroupingElementContext> contexts) {
+        return contexts.stream().map(this::groupingElement).toList();
+    }
+
+    private GroupingElement groupingElement(GroupingElementContext context) {
+        Position position = builders.source.position(context);
+        if (context.ROLLUP() != null) {
+            return new GroupingElement.Rollup(groupingSets(context.groupingSet()), position);
+        }
+        if (context.CUBE() != null) {
+            return new GroupingElement.Cube(groupingSets(context.groupingSet()), position);
+        }
+        return context.SETS() != null
+                ? new GroupingElement.GroupingSets(groupingElements(context.groupingElement()), position)
+                : groupingSet(context.expression(), position);
+    }
+
+    private List<GroupingElement.GroupingSet> groupingSets(List<GroupingSetContext> contexts) {
+        return contexts.stream()
+                .map(groupingSet -> groupingSet(groupingSet.expression(), builders.source.position(groupingSet)))
+                .toList();
+    }
+
+    /** Builds a grouping set. The grammar parses {@code (a, b)} as a row constructor, which is unpacked here. */
+    private GroupingElement.GroupingSet groupingSet(@Nullable ExpressionContext context, Position position) {
+        if (context == null) {
+            return new GroupingElement.GroupingSet(List.of(), position);
+        }
+        Expression expression = builders.expressions.expression(context);
+        return expression instanceof RowConstructor row
+                ? new GroupingElement.GroupingSet(row.values(), position)
+                : new GroupingElement.GroupingSet(List.of(expression), position);
     }
 }

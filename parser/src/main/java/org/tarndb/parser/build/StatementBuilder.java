@@ -1,26 +1,80 @@
 package org.tarndb.parser.build;
 
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.AlterIndexBuild;
+import org.tarndb.parser.ast.AlterIndexOptions;
+import org.tarndb.parser.ast.AlterPublication;
+import org.tarndb.parser.ast.Backup;
 import org.tarndb.parser.ast.CheckTable;
 import org.tarndb.parser.ast.Checkpoint;
+import org.tarndb.parser.ast.ColumnDefinition;
+import org.tarndb.parser.ast.ColumnReference;
 import org.tarndb.parser.ast.Commit;
+import org.tarndb.parser.ast.CreateIndex;
+import org.tarndb.parser.ast.CreatePublication;
+import org.tarndb.parser.ast.CreateSchema;
+import org.tarndb.parser.ast.CreateTable;
+import org.tarndb.parser.ast.CreateTableAs;
+import org.tarndb.parser.ast.CreateTag;
+import org.tarndb.parser.ast.DefaultValue;
+import org.tarndb.parser.ast.DropBehavior;
+import org.tarndb.parser.ast.DropIndex;
+import org.tarndb.parser.ast.DropPublication;
+import org.tarndb.parser.ast.DropSchema;
+import org.tarndb.parser.ast.DropTable;
+import org.tarndb.parser.ast.DropTag;
+import org.tarndb.parser.ast.ExpireSnapshots;
 import org.tarndb.parser.ast.Explain;
+import org.tarndb.parser.ast.Expression;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.IsolationLevel;
+import org.tarndb.parser.ast.OnlineClause;
+import org.tarndb.parser.ast.Option;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.PublishTables;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.Reindex;
 import org.tarndb.parser.ast.ReleaseSavepoint;
+import org.tarndb.parser.ast.RenameIndex;
+import org.tarndb.parser.ast.Retention;
+import org.tarndb.parser.ast.Rollback;
 import org.tarndb.parser.ast.Savepoint;
+import org.tarndb.parser.ast.SetConstraints;
+import org.tarndb.parser.ast.SetDatabase;
+import org.tarndb.parser.ast.SetSchema;
+import org.tarndb.parser.ast.SetTransaction;
+import org.tarndb.parser.ast.SetVariable;
+import org.tarndb.parser.ast.ShowSnapshots;
 import org.tarndb.parser.ast.ShowVariable;
 import org.tarndb.parser.ast.Shutdown;
+import org.tarndb.parser.ast.StartTransaction;
 import org.tarndb.parser.ast.Statement;
+import org.tarndb.parser.ast.TableConstraint;
+import org.tarndb.parser.ast.TransactionDurability;
+import org.tarndb.parser.ast.TransactionModes;
+import org.tarndb.parser.ast.Truncate;
 import org.tarndb.parser.grammar.TarnParser;
+import org.tarndb.parser.grammar.TarnParser.AlterIndexBuildContext;
+import org.tarndb.parser.grammar.TarnParser.DropBehaviorContext;
+import org.tarndb.parser.grammar.TarnParser.IsolationLevelContext;
+import org.tarndb.parser.grammar.TarnParser.OnlineClauseContext;
+import org.tarndb.parser.grammar.TarnParser.OptionContext;
+import org.tarndb.parser.grammar.TarnParser.OptionListContext;
+import org.tarndb.parser.grammar.TarnParser.RetentionContext;
 import org.tarndb.parser.grammar.TarnParser.StatementContext;
+import org.tarndb.parser.grammar.TarnParser.TableElementContext;
+import org.tarndb.parser.grammar.TarnParser.TransactionModeContext;
+import org.tarndb.parser.grammar.TarnParser.TransactionModesContext;
 import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 
 /** Builder for statements. Queries, DML and ALTER TABLE are delegated to their own builders. */
 final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
-    private final Builders builders;
+    private final AstBuilder builders;
     private final Source source;
 
-    StatementBuilder(Builders builders) {
+    StatementBuilder(AstBuilder builders) {
         this.builders = builders;
         this.source = builders.source;
     }
@@ -51,22 +105,48 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitMerge(TarnParser.MergeContext context) {
-        return new MergeBuilder(builders).merge(context);
+        return builders.dml.merge(context);
     }
 
     @Override
     public Statement visitCreateTable(TarnParser.CreateTableContext context) {
-        return builders.ddl.createTable(context);
+        List<ColumnDefinition> columns = context.tableElement().stream()
+                .map(TableElementContext::columnDefinition)
+                .filter(column -> column != null)
+                .map(column -> ColumnBuilder.column(builders, column))
+                .toList();
+        List<TableConstraint> constraints = context.tableElement().stream()
+                .map(TableElementContext::tableConstraint)
+                .filter(constraint -> constraint != null)
+                .map(builders.constraints::ofTable)
+                .toList();
+        return new CreateTable(
+                builders.names.qualified(context.qualifiedName()),
+                context.ifNotExists() != null,
+                columns,
+                constraints,
+                options(context.optionList()),
+                source.position(context));
     }
 
     @Override
     public Statement visitCreateTableAs(TarnParser.CreateTableAsContext context) {
-        return builders.ddl.createTableAs(context);
+        return new CreateTableAs(
+                builders.names.qualified(context.qualifiedName()),
+                context.ifNotExists() != null,
+                builders.names.list(context.identifierList()),
+                builders.queries.query(context.query()),
+                context.NO() == null,
+                source.position(context));
     }
 
     @Override
     public Statement visitDropTable(TarnParser.DropTableContext context) {
-        return builders.ddl.dropTable(context);
+        return new DropTable(
+                builders.names.qualified(context.qualifiedName()),
+                context.ifExists() != null,
+                behavior(context.dropBehavior()),
+                source.position(context));
     }
 
     @Override
@@ -76,52 +156,88 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitCreateIndex(TarnParser.CreateIndexContext context) {
-        return builders.ddl.createIndex(context);
+        return new CreateIndex(
+                builders.names.qualified(context.name),
+                context.UNIQUE() != null,
+                context.ifNotExists() != null,
+                builders.names.qualified(context.table),
+                builders.queries.sortItems(context.sortItem()),
+                builders.names.list(context.identifierList()),
+                ConstraintBuilder.nullsDistinct(context.nullsDistinct()),
+                builders.expressions.optional(context.where),
+                context.ONLINE() != null,
+                context.NOWAIT() != null,
+                options(context.optionList()),
+                source.position(context));
     }
 
     @Override
     public Statement visitDropIndex(TarnParser.DropIndexContext context) {
-        return builders.ddl.dropIndex(context);
+        return new DropIndex(
+                builders.names.qualified(context.qualifiedName()),
+                context.ifExists() != null,
+                behavior(context.dropBehavior()),
+                source.position(context));
     }
 
     @Override
     public Statement visitAlterIndexBuild(TarnParser.AlterIndexBuildContext context) {
-        return builders.ddl.alterIndexBuild(context);
+        return new AlterIndexBuild(
+                builders.names.qualified(context.qualifiedName()), action(context), source.position(context));
     }
 
     @Override
     public Statement visitAlterIndexOptions(TarnParser.AlterIndexOptionsContext context) {
-        return builders.ddl.alterIndexOptions(context);
+        return new AlterIndexOptions(
+                builders.names.qualified(context.qualifiedName()),
+                options(context.optionList()),
+                source.position(context));
     }
 
     @Override
     public Statement visitRenameIndex(TarnParser.RenameIndexContext context) {
-        return builders.ddl.renameIndex(context);
+        return new RenameIndex(
+                builders.names.qualified(context.qualifiedName()),
+                context.ifExists() != null,
+                builders.names.identifier(context.identifier()),
+                source.position(context));
     }
 
     @Override
     public Statement visitReindex(TarnParser.ReindexContext context) {
-        return builders.ddl.reindex(context);
+        return new Reindex(
+                context.INDEX() != null ? Reindex.Target.INDEX : Reindex.Target.TABLE,
+                builders.names.qualified(context.qualifiedName()),
+                online(context.onlineClause()),
+                source.position(context));
     }
 
     @Override
     public Statement visitCreateSchema(TarnParser.CreateSchemaContext context) {
-        return builders.ddl.createSchema(context);
+        return new CreateSchema(
+                builders.names.identifier(context.identifier()),
+                context.ifNotExists() != null,
+                source.position(context));
     }
 
     @Override
     public Statement visitDropSchema(TarnParser.DropSchemaContext context) {
-        return builders.ddl.dropSchema(context);
+        return new DropSchema(
+                builders.names.identifier(context.identifier()),
+                context.ifExists() != null,
+                behavior(context.dropBehavior()),
+                source.position(context));
     }
 
     @Override
     public Statement visitTruncate(TarnParser.TruncateContext context) {
-        return builders.ddl.truncate(context);
+        return new Truncate(builders.names.qualified(context.qualifiedName()), source.position(context));
     }
 
     @Override
     public Statement visitStartTransaction(TarnParser.StartTransactionContext context) {
-        return builders.session.start(context);
+        Position position = source.position(context);
+        return new StartTransaction(modes(context.transactionModes(), position), position);
     }
 
     @Override
@@ -131,7 +247,7 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitRollback(TarnParser.RollbackContext context) {
-        return builders.session.rollback(context);
+        return new Rollback(builders.names.optional(context.identifier()), source.position(context));
     }
 
     @Override
@@ -146,32 +262,61 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitSetConstraints(TarnParser.SetConstraintsContext context) {
-        return builders.session.setConstraints(context);
+        return new SetConstraints(
+                context.qualifiedName().stream().map(builders.names::qualified).toList(),
+                context.constraintMode().DEFERRED() != null,
+                source.position(context));
     }
 
     @Override
     public Statement visitSetDatabase(TarnParser.SetDatabaseContext context) {
-        return builders.session.setDatabase(context);
+        return new SetDatabase(
+                builders.names.identifier(context.identifier()),
+                builders.expressions.assignable(context.assignable()),
+                source.position(context));
     }
 
     @Override
     public Statement visitSetTransaction(TarnParser.SetTransactionContext context) {
-        return builders.session.setTransaction(context);
+        Position position = source.position(context);
+        return new SetTransaction(context.SESSION() != null, modes(context.transactionModes(), position), position);
     }
 
     @Override
     public Statement visitSetSchema(TarnParser.SetSchemaContext context) {
-        return builders.session.setSchema(context);
+        Position position = source.position(context);
+        Identifier name = context.STRING() == null
+                ? builders.names.identifier(context.identifier())
+                : new Identifier(
+                        LiteralBuilder.unquote(context.STRING()),
+                        true,
+                        source.position(context.STRING().getSymbol()));
+        return new SetSchema(name, position);
     }
 
+    /** Rewrites {@code SET TIME ZONE x} as {@code SET time_zone = x}. */
     @Override
     public Statement visitSetTimeZone(TarnParser.SetTimeZoneContext context) {
-        return builders.session.setTimeZone(context);
+        Position position = source.position(context);
+        Identifier name = new Identifier(
+                "time_zone", false, source.position(context.TIME().getSymbol()));
+        Expression value = context.LOCAL() == null
+                ? builders.expressions.value(context.value())
+                : new ColumnReference(
+                        new QualifiedName(
+                                List.of(builders.names.identifier(
+                                        context.LOCAL().getSymbol())),
+                                position),
+                        source.position(context.LOCAL().getSymbol()));
+        return new SetVariable(QualifiedName.of(name), value, position);
     }
 
     @Override
     public Statement visitSetVariable(TarnParser.SetVariableContext context) {
-        return builders.session.setVariable(context);
+        return new SetVariable(
+                builders.names.qualified(context.qualifiedName()),
+                builders.expressions.assignable(context.assignable()),
+                source.position(context));
     }
 
     @Override
@@ -194,7 +339,7 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitBackup(TarnParser.BackupContext context) {
-        return builders.session.backup(context);
+        return new Backup(LiteralBuilder.unquote(context.STRING()), source.position(context));
     }
 
     @Override
@@ -209,41 +354,170 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitPublishTables(TarnParser.PublishTablesContext context) {
-        return builders.snapshots.publish(context);
+        return new PublishTables(
+                builders.names.qualified(context.qualifiedName()),
+                LiteralBuilder.unquote(context.STRING()),
+                options(context.optionList()),
+                source.position(context));
     }
 
     @Override
     public Statement visitCreatePublication(TarnParser.CreatePublicationContext context) {
-        return builders.snapshots.createPublication(context);
+        return new CreatePublication(
+                builders.names.identifier(context.identifier()),
+                context.ifNotExists() != null,
+                builders.names.qualified(context.qualifiedName()),
+                LiteralBuilder.unquote(context.STRING()),
+                builders.expressions.optional(context.every),
+                context.retention() == null ? null : retention(context.retention()),
+                options(context.optionList()),
+                source.position(context));
     }
 
     @Override
     public Statement visitAlterPublication(TarnParser.AlterPublicationContext context) {
-        return builders.snapshots.alterPublication(context);
+        AlterPublication.Action action = context.SET() != null
+                ? AlterPublication.Action.SET
+                : context.PAUSE() != null ? AlterPublication.Action.PAUSE : AlterPublication.Action.RESUME;
+        return new AlterPublication(
+                builders.names.identifier(context.identifier()),
+                action,
+                options(context.optionList()),
+                source.position(context));
     }
 
     @Override
     public Statement visitDropPublication(TarnParser.DropPublicationContext context) {
-        return builders.snapshots.dropPublication(context);
+        return new DropPublication(
+                builders.names.identifier(context.identifier()),
+                context.ifExists() != null,
+                context.FORCE() != null,
+                source.position(context));
     }
 
     @Override
     public Statement visitShowSnapshots(TarnParser.ShowSnapshotsContext context) {
-        return builders.snapshots.showSnapshots(context);
+        return new ShowSnapshots(
+                LiteralBuilder.unquote(context.STRING()), options(context.optionList()), source.position(context));
     }
 
     @Override
     public Statement visitCreateTag(TarnParser.CreateTagContext context) {
-        return builders.snapshots.createTag(context);
+        return new CreateTag(
+                builders.names.identifier(context.identifier()),
+                LiteralBuilder.unquote(context.STRING()),
+                builders.expressions.optional(context.value()),
+                options(context.optionList()),
+                source.position(context));
     }
 
     @Override
     public Statement visitDropTag(TarnParser.DropTagContext context) {
-        return builders.snapshots.dropTag(context);
+        return new DropTag(
+                builders.names.identifier(context.identifier()),
+                context.ifExists() != null,
+                LiteralBuilder.unquote(context.STRING()),
+                options(context.optionList()),
+                source.position(context));
     }
 
     @Override
     public Statement visitExpireSnapshots(TarnParser.ExpireSnapshotsContext context) {
-        return builders.snapshots.expireSnapshots(context);
+        return new ExpireSnapshots(
+                LiteralBuilder.unquote(context.STRING()),
+                retention(context.retention()),
+                options(context.optionList()),
+                source.position(context));
+    }
+
+    static DropBehavior behavior(@Nullable DropBehaviorContext context) {
+        if (context == null) {
+            return DropBehavior.UNSPECIFIED;
+        }
+        return context.CASCADE() != null ? DropBehavior.CASCADE : DropBehavior.RESTRICT;
+    }
+
+    /** Builds an option list, which is empty if the clause is omitted. */
+    List<Option> options(@Nullable OptionListContext context) {
+        return context == null
+                ? List.of()
+                : context.option().stream().map(this::option).toList();
+    }
+
+    private Option option(OptionContext context) {
+        Expression value = context.DEFAULT() == null
+                ? builders.expressions.value(context.value())
+                : new DefaultValue(source.position(context.DEFAULT().getSymbol()));
+        return new Option(builders.names.identifier(context.identifier()), value, source.position(context));
+    }
+
+    private static AlterIndexBuild.Action action(AlterIndexBuildContext context) {
+        if (context.PAUSE() != null) {
+            return AlterIndexBuild.Action.PAUSE;
+        }
+        return context.RESUME() != null ? AlterIndexBuild.Action.RESUME : AlterIndexBuild.Action.CANCEL;
+    }
+
+    @Nullable
+    OnlineClause online(@Nullable OnlineClauseContext context) {
+        return context == null
+                ? null
+                : new OnlineClause(context.NOWAIT() != null, options(context.optionList()), source.position(context));
+    }
+
+    private TransactionModes modes(@Nullable TransactionModesContext context, Position statementPosition) {
+        if (context == null) {
+            return new TransactionModes(null, null, null, null, statementPosition);
+        }
+        IsolationLevel isolation = null;
+        Boolean readOnly = null;
+        Boolean synchronous = null;
+        TransactionDurability durability = null;
+        for (TransactionModeContext mode : context.transactionMode()) {
+            if (mode.isolationLevel() != null) {
+                rejectDuplicate(mode, isolation);
+                isolation = level(mode.isolationLevel());
+            } else if (mode.READ() != null) {
+                rejectDuplicate(mode, readOnly);
+                readOnly = mode.ONLY() != null;
+            } else if (mode.DURABILITY() != null) {
+                rejectDuplicate(mode, durability);
+                durability = durability(mode);
+            } else {
+                rejectDuplicate(mode, synchronous);
+                synchronous = mode.SYNCHRONOUS() != null;
+            }
+        }
+        return new TransactionModes(isolation, readOnly, synchronous, durability, source.position(context));
+    }
+
+    private static TransactionDurability durability(TransactionModeContext mode) {
+        if (mode.SYNC() != null) {
+            return TransactionDurability.SYNC;
+        }
+        return mode.INTERVAL() != null ? TransactionDurability.INTERVAL : TransactionDurability.OFF;
+    }
+
+    private void rejectDuplicate(TransactionModeContext mode, @Nullable Object previous) {
+        if (previous != null) {
+            throw source.error(mode, "transaction mode specified more than once", null);
+        }
+    }
+
+    private static IsolationLevel level(IsolationLevelContext context) {
+        if (context.SERIALIZABLE() != null) {
+            return IsolationLevel.SERIALIZABLE;
+        }
+        if (context.REPEATABLE() != null) {
+            return IsolationLevel.REPEATABLE_READ;
+        }
+        return context.COMMITTED() != null ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED;
+    }
+
+    private Retention retention(RetentionContext context) {
+        return new Retention(
+                builders.expressions.optional(context.versions),
+                builders.expressions.optional(context.age),
+                source.position(context));
     }
 }

@@ -23,9 +23,9 @@ import org.tarndb.parser.grammar.TarnParser.TimePointContext;
 /** Builder for FROM items and joins. */
 final class TableBuilder {
 
-    private final Builders builders;
+    private final AstBuilder builders;
 
-    TableBuilder(Builders builders) {
+    TableBuilder(AstBuilder builders) {
         this.builders = builders;
     }
 

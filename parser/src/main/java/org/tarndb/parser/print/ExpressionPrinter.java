@@ -2,6 +2,8 @@ package org.tarndb.parser.print;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Set;
 import org.tarndb.parser.ast.ArrayConstructor;
 import org.tarndb.parser.ast.AtTimeZone;
@@ -16,7 +18,9 @@ import org.tarndb.parser.ast.Exists;
 import org.tarndb.parser.ast.Expression;
 import org.tarndb.parser.ast.ExpressionVisitor;
 import org.tarndb.parser.ast.Extract;
+import org.tarndb.parser.ast.FrameBound;
 import org.tarndb.parser.ast.FunctionCall;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.InList;
 import org.tarndb.parser.ast.InQuery;
 import org.tarndb.parser.ast.IsDistinctFrom;
@@ -26,6 +30,7 @@ import org.tarndb.parser.ast.Like;
 import org.tarndb.parser.ast.Literal;
 import org.tarndb.parser.ast.LogicalExpression;
 import org.tarndb.parser.ast.NextValue;
+import org.tarndb.parser.ast.NullTreatment;
 import org.tarndb.parser.ast.Parameter;
 import org.tarndb.parser.ast.QuantifiedComparison;
 import org.tarndb.parser.ast.RowConstructor;
@@ -35,6 +40,10 @@ import org.tarndb.parser.ast.Trim;
 import org.tarndb.parser.ast.UnaryExpression;
 import org.tarndb.parser.ast.UnaryOperator;
 import org.tarndb.parser.ast.WhenClause;
+import org.tarndb.parser.ast.Window;
+import org.tarndb.parser.ast.WindowFrame;
+import org.tarndb.parser.ast.WindowName;
+import org.tarndb.parser.ast.WindowSpecification;
 
 /** Printer for expressions. It adds parentheses only where precedence requires them. */
 final class ExpressionPrinter implements ExpressionVisitor<Output> {
@@ -44,16 +53,14 @@ final class ExpressionPrinter implements ExpressionVisitor<Output> {
             Set.of("YEAR", "QUARTER", "MONTH", "WEEK", "DAY", "HOUR", "MINUTE", "SECOND", "DOW", "DOY", "EPOCH");
 
     private final Output out;
-    private final CallPrinter calls;
 
     ExpressionPrinter(Output out) {
         this.out = out;
-        this.calls = new CallPrinter(out);
     }
 
     @Override
     public Output visitLiteral(Literal node) {
-        return LiteralPrinter.print(out, node);
+        return literal(out, node);
     }
 
     @Override
@@ -219,7 +226,7 @@ final class ExpressionPrinter implements ExpressionVisitor<Output> {
 
     @Override
     public Output visitFunctionCall(FunctionCall node) {
-        return calls.print(node);
+        return call(node);
     }
 
     /** Prints ROW for a single value, which would otherwise parse as a parenthesized expression. */
@@ -255,5 +262,119 @@ final class ExpressionPrinter implements ExpressionVisitor<Output> {
     @Override
     public Output visitNextValue(NextValue node) {
         return out.add("NEXT VALUE FOR ").name(node.sequence());
+    }
+
+    private Output call(FunctionCall call) {
+        out.name(call.name()).add("(").addIf(call.distinct(), "DISTINCT ").addIf(call.star(), "*");
+        arguments(call).orderBy(" ORDER BY ", call.orderBy()).add(")");
+        if (!call.withinGroup().isEmpty()) {
+            out.add(" WITHIN GROUP (").orderBy("ORDER BY ", call.withinGroup()).add(")");
+        }
+        if (call.filter() != null) {
+            out.add(" FILTER (WHERE ").expression(call.filter()).add(")");
+        }
+        out.addIf(call.nullTreatment() != NullTreatment.UNSPECIFIED, " " + call.nullTreatment() + " NULLS");
+        return call.over() == null ? out : window(out.add(" OVER "), call.over());
+    }
+
+    /**
+     * Prints call arguments. A predicate as the first argument of POSITION needs parentheses, because the grammar
+     * allows IN after that argument.
+     */
+    private Output arguments(FunctionCall call) {
+        Identifier name = call.name().last();
+        boolean position =
+                call.name().isSimple() && !name.quoted() && name.text().equals("position");
+        List<Expression> arguments = call.arguments();
+        if (!position || arguments.isEmpty()) {
+            return out.list(arguments, out::expression);
+        }
+        return out.value(arguments.get(0)).clause(", ", arguments.subList(1, arguments.size()), out::expression);
+    }
+
+    private static Output window(Output out, Window window) {
+        if (window instanceof WindowName name) {
+            return out.name(name.name());
+        }
+        return windowSpecification(out, (WindowSpecification) window);
+    }
+
+    static Output windowSpecification(Output out, WindowSpecification window) {
+        out.add("(");
+        String separator = "";
+        if (window.base() != null) {
+            out.name(window.base());
+            separator = " ";
+        }
+        if (!window.partitionBy().isEmpty()) {
+            out.add(separator).clause("PARTITION BY ", window.partitionBy(), out::expression);
+            separator = " ";
+        }
+        if (!window.orderBy().isEmpty()) {
+            out.add(separator).orderBy("ORDER BY ", window.orderBy());
+            separator = " ";
+        }
+        return window.frame() == null
+                ? out.add(")")
+                : frame(out.add(separator), window.frame()).add(")");
+    }
+
+    private static Output frame(Output out, WindowFrame frame) {
+        out.add(frame.unit() + " ");
+        if (frame.end() == null) {
+            bound(out, frame.start());
+        } else {
+            bound(out.add("BETWEEN "), frame.start());
+            bound(out.add(" AND "), frame.end());
+        }
+        return switch (frame.exclusion()) {
+            case NO_OTHERS -> out;
+            case CURRENT_ROW -> out.add(" EXCLUDE CURRENT ROW");
+            case GROUP -> out.add(" EXCLUDE GROUP");
+            case TIES -> out.add(" EXCLUDE TIES");
+        };
+    }
+
+    private static Output bound(Output out, FrameBound bound) {
+        if (bound.offset() != null) {
+            out.value(bound.offset()).add(" ");
+        }
+        return out.add(bound.kind().name().replace('_', ' '));
+    }
+
+    private static Output literal(Output out, Literal literal) {
+        if (literal instanceof Literal.BooleanLiteral value) {
+            return out.add(value.value() ? "TRUE" : "FALSE");
+        }
+        if (literal instanceof Literal.ExactNumber number) {
+            return out.add(number.value().toPlainString());
+        }
+        if (literal instanceof Literal.ApproximateNumber number) {
+            return out.add(approximate(number.value()));
+        }
+        if (literal instanceof Literal.StringLiteral string) {
+            return out.string(string.value());
+        }
+        if (literal instanceof Literal.BinaryLiteral binary) {
+            return out.add("X").string(HexFormat.of().withUpperCase().formatHex(binary.value()));
+        }
+        if (literal instanceof Literal.DateTimeLiteral dateTime) {
+            return out.add(dateTime.kind().name())
+                    .addIf(dateTime.withTimeZone(), " WITH TIME ZONE")
+                    .add(" ")
+                    .string(dateTime.text());
+        }
+        return literal instanceof Literal.IntervalLiteral interval ? interval(out, interval) : out.add("NULL");
+    }
+
+    /** Formats a number with an exponent, so that it parses as an approximate literal. */
+    private static String approximate(double value) {
+        String text = Double.toString(value);
+        return text.indexOf('E') < 0 ? text + "E0" : text;
+    }
+
+    private static Output interval(Output out, Literal.IntervalLiteral interval) {
+        out.add("INTERVAL ").addIf(interval.negative(), "-").string(interval.text());
+        return interval.qualifier() == null ? out : TypePrinter.print(out.add(" "), interval.qualifier());
     }
 }

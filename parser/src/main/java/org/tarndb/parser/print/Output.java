@@ -20,7 +20,6 @@ final class Output {
     private final StringBuilder text = new StringBuilder();
     private final ExpressionPrinter expressions = new ExpressionPrinter(this);
     private final QueryPrinter queries = new QueryPrinter(this);
-    private final TablePrinter tables = new TablePrinter(this);
     private final StatementPrinter statements = new StatementPrinter(this);
     private final UnaryOperator<QualifiedName> columnNames;
 
@@ -126,7 +125,7 @@ final class Output {
     }
 
     Output table(TableReference table) {
-        return table.accept(tables);
+        return table.accept(queries);
     }
 
     Output statement(Statement statement) {

@@ -2,14 +2,19 @@ package org.tarndb.parser.print;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.AlterIndexBuild;
 import org.tarndb.parser.ast.AlterIndexOptions;
 import org.tarndb.parser.ast.AlterPublication;
 import org.tarndb.parser.ast.AlterTable;
+import org.tarndb.parser.ast.AlterTableAction;
+import org.tarndb.parser.ast.Assignment;
 import org.tarndb.parser.ast.Backup;
 import org.tarndb.parser.ast.CheckTable;
 import org.tarndb.parser.ast.Checkpoint;
+import org.tarndb.parser.ast.ColumnReference;
 import org.tarndb.parser.ast.Commit;
+import org.tarndb.parser.ast.ConflictClause;
 import org.tarndb.parser.ast.CreateIndex;
 import org.tarndb.parser.ast.CreatePublication;
 import org.tarndb.parser.ast.CreateSchema;
@@ -17,6 +22,7 @@ import org.tarndb.parser.ast.CreateTable;
 import org.tarndb.parser.ast.CreateTableAs;
 import org.tarndb.parser.ast.CreateTag;
 import org.tarndb.parser.ast.Delete;
+import org.tarndb.parser.ast.DropBehavior;
 import org.tarndb.parser.ast.DropIndex;
 import org.tarndb.parser.ast.DropPublication;
 import org.tarndb.parser.ast.DropSchema;
@@ -24,15 +30,25 @@ import org.tarndb.parser.ast.DropTable;
 import org.tarndb.parser.ast.DropTag;
 import org.tarndb.parser.ast.ExpireSnapshots;
 import org.tarndb.parser.ast.Explain;
+import org.tarndb.parser.ast.Expression;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Insert;
 import org.tarndb.parser.ast.Merge;
+import org.tarndb.parser.ast.MergeAction;
+import org.tarndb.parser.ast.MergeBranch;
+import org.tarndb.parser.ast.NullOrder;
+import org.tarndb.parser.ast.OnlineClause;
+import org.tarndb.parser.ast.Option;
+import org.tarndb.parser.ast.Overriding;
 import org.tarndb.parser.ast.PublishTables;
 import org.tarndb.parser.ast.Query;
 import org.tarndb.parser.ast.Reindex;
 import org.tarndb.parser.ast.ReleaseSavepoint;
 import org.tarndb.parser.ast.RenameIndex;
+import org.tarndb.parser.ast.Retention;
 import org.tarndb.parser.ast.Rollback;
 import org.tarndb.parser.ast.Savepoint;
+import org.tarndb.parser.ast.SelectItem;
 import org.tarndb.parser.ast.SetConstraints;
 import org.tarndb.parser.ast.SetDatabase;
 import org.tarndb.parser.ast.SetSchema;
@@ -41,6 +57,7 @@ import org.tarndb.parser.ast.SetVariable;
 import org.tarndb.parser.ast.ShowSnapshots;
 import org.tarndb.parser.ast.ShowVariable;
 import org.tarndb.parser.ast.Shutdown;
+import org.tarndb.parser.ast.SortItem;
 import org.tarndb.parser.ast.StartTransaction;
 import org.tarndb.parser.ast.StatementVisitor;
 import org.tarndb.parser.ast.TransactionModes;
@@ -51,15 +68,11 @@ import org.tarndb.parser.ast.Update;
 final class StatementPrinter implements StatementVisitor<Output> {
 
     private final Output out;
-    private final DmlPrinter dml;
-    private final DdlPrinter ddl;
-    private final SnapshotPrinter snapshots;
+    private final ColumnPrinter columns;
 
     StatementPrinter(Output out) {
         this.out = out;
-        this.dml = new DmlPrinter(out);
-        this.ddl = new DdlPrinter(out);
-        this.snapshots = new SnapshotPrinter(out, ddl);
+        this.columns = new ColumnPrinter(out);
     }
 
     @Override
@@ -69,52 +82,122 @@ final class StatementPrinter implements StatementVisitor<Output> {
 
     @Override
     public Output visitInsert(Insert node) {
-        return dml.insert(node);
+        out.add("INSERT INTO ").name(node.table());
+        alias(node.alias()).names(node.columns());
+        overriding(node.overriding());
+        if (node.source() == null) {
+            out.add(" DEFAULT VALUES");
+        } else {
+            out.add(" ").query(node.source());
+        }
+        if (node.onConflict() != null) {
+            conflict(node.onConflict());
+        }
+        return returning(node.returning());
     }
 
     @Override
     public Output visitUpdate(Update node) {
-        return dml.update(node);
+        out.add("UPDATE ").name(node.table());
+        alias(node.alias())
+                .add(" SET ")
+                .list(node.assignments(), this::assignment)
+                .clause(" FROM ", node.from(), out::table)
+                .clause(" WHERE ", node.where());
+        return returning(node.returning());
     }
 
     @Override
     public Output visitDelete(Delete node) {
-        return dml.delete(node);
+        out.add("DELETE FROM ").name(node.table());
+        alias(node.alias()).clause(" USING ", node.using(), out::table).clause(" WHERE ", node.where());
+        return returning(node.returning());
     }
 
     @Override
     public Output visitMerge(Merge node) {
-        return dml.merge(node);
+        out.add("MERGE INTO ").name(node.table());
+        alias(node.alias()).add(" USING ").table(node.source()).add(" ON ").expression(node.on());
+        node.branches().forEach(this::mergeBranch);
+        return returning(node.returning());
     }
 
     @Override
     public Output visitCreateTable(CreateTable node) {
-        return ddl.createTable(node);
+        out.add("CREATE TABLE ").addIf(node.ifNotExists(), "IF NOT EXISTS ").name(node.name());
+        out.add(" (")
+                .list(node.columns(), columns::column)
+                .addIf(!node.columns().isEmpty() && !node.constraints().isEmpty(), ", ")
+                .list(node.constraints(), columns::tableConstraint)
+                .add(")");
+        return options(" WITH ", node.options());
     }
 
     @Override
     public Output visitCreateTableAs(CreateTableAs node) {
-        return ddl.createTableAs(node);
+        out.add("CREATE TABLE ").addIf(node.ifNotExists(), "IF NOT EXISTS ").name(node.name());
+        return out.names(node.columns()).add(" AS ").query(node.query()).addIf(!node.withData(), " WITH NO DATA");
     }
 
     @Override
     public Output visitDropTable(DropTable node) {
-        return ddl.dropTable(node);
+        out.add("DROP TABLE ").addIf(node.ifExists(), "IF EXISTS ").list(node.names(), out::name);
+        return behavior(out, node.behavior());
     }
 
     @Override
     public Output visitAlterTable(AlterTable node) {
-        return new AlterTablePrinter(out).print(node);
+        out.add("ALTER TABLE ")
+                .addIf(node.ifExists(), "IF EXISTS ")
+                .name(node.table())
+                .add(" ");
+        AlterTableAction action = node.action();
+        if (action instanceof AlterTableAction.AddColumn add) {
+            out.add("ADD COLUMN ").addIf(add.ifNotExists(), "IF NOT EXISTS ");
+            return columns.column(add.column());
+        }
+        if (action instanceof AlterTableAction.DropColumn drop) {
+            out.add("DROP COLUMN ").addIf(drop.ifExists(), "IF EXISTS ").name(drop.column());
+            return behavior(out, drop.behavior());
+        }
+        if (action instanceof AlterTableAction.AddConstraint add) {
+            out.add("ADD ");
+            columns.tableConstraint(add.constraint());
+            return online(add.online());
+        }
+        if (action instanceof AlterTableAction.DropConstraint drop) {
+            out.add("DROP CONSTRAINT ").addIf(drop.ifExists(), "IF EXISTS ").name(drop.name());
+            return behavior(out, drop.behavior());
+        }
+        if (action instanceof AlterTableAction.SetOptions set) {
+            return options("SET ", set.options());
+        }
+        return rename(action);
     }
 
     @Override
     public Output visitCreateIndex(CreateIndex node) {
-        return ddl.createIndex(node);
+        out.add(node.unique() ? "CREATE UNIQUE INDEX " : "CREATE INDEX ")
+                .addIf(node.ifNotExists(), "IF NOT EXISTS ")
+                .name(node.name())
+                .add(" ON ")
+                .name(node.table())
+                .add(" (")
+                .list(node.keys(), this::indexKey)
+                .add(")");
+        out.addIf(!node.include().isEmpty(), " INCLUDE")
+                .names(node.include())
+                .addIf(!node.nullsDistinct(), " NULLS NOT DISTINCT")
+                .clause(" WHERE ", node.where())
+                .addIf(node.online(), " ONLINE")
+                .addIf(node.nowait(), " NOWAIT");
+        return options(" WITH ", node.options());
     }
 
     @Override
     public Output visitDropIndex(DropIndex node) {
-        return ddl.dropIndex(node);
+        out.add("DROP INDEX ").addIf(node.ifExists(), "IF EXISTS ").name(node.name());
+        return behavior(out, node.behavior());
     }
 
     @Override
@@ -125,7 +208,7 @@ final class StatementPrinter implements StatementVisitor<Output> {
     @Override
     public Output visitAlterIndexOptions(AlterIndexOptions node) {
         out.add("ALTER INDEX ").name(node.name());
-        return ddl.options(" SET ", node.options());
+        return options(" SET ", node.options());
     }
 
     @Override
@@ -139,7 +222,8 @@ final class StatementPrinter implements StatementVisitor<Output> {
 
     @Override
     public Output visitReindex(Reindex node) {
-        return ddl.reindex(node);
+        out.add("REINDEX " + node.target() + " ").name(node.name());
+        return online(node.online());
     }
 
     @Override
@@ -151,7 +235,8 @@ final class StatementPrinter implements StatementVisitor<Output> {
 
     @Override
     public Output visitDropSchema(DropSchema node) {
-        return ddl.dropSchema(node);
+        out.add("DROP SCHEMA ").addIf(node.ifExists(), "IF EXISTS ").name(node.name());
+        return behavior(out, node.behavior());
     }
 
     @Override
@@ -263,41 +348,208 @@ final class StatementPrinter implements StatementVisitor<Output> {
 
     @Override
     public Output visitPublishTables(PublishTables node) {
-        return snapshots.publish(node);
+        out.add("PUBLISH TABLE ").list(node.tables(), out::name).add(" TO ").string(node.location());
+        return with(node.options());
     }
 
     @Override
     public Output visitCreatePublication(CreatePublication node) {
-        return snapshots.createPublication(node);
+        out.add("CREATE PUBLICATION ")
+                .addIf(node.ifNotExists(), "IF NOT EXISTS ")
+                .name(node.name());
+        out.add(" FOR TABLE ").list(node.tables(), out::name).add(" TO ").string(node.location());
+        value(" EVERY ", node.every());
+        if (node.retain() != null) {
+            retain(node.retain());
+        }
+        return with(node.options());
     }
 
     @Override
     public Output visitAlterPublication(AlterPublication node) {
-        return snapshots.alterPublication(node);
+        out.add("ALTER PUBLICATION ").name(node.name());
+        return node.action() == AlterPublication.Action.SET
+                ? options(" SET ", node.options())
+                : out.add(" ").add(node.action().name());
     }
 
     @Override
     public Output visitDropPublication(DropPublication node) {
-        return snapshots.dropPublication(node);
+        return out.add("DROP PUBLICATION ")
+                .addIf(node.ifExists(), "IF EXISTS ")
+                .name(node.name())
+                .addIf(node.force(), " FORCE");
     }
 
     @Override
     public Output visitShowSnapshots(ShowSnapshots node) {
-        return snapshots.showSnapshots(node);
+        out.add("SHOW SNAPSHOTS FROM ").string(node.location());
+        return with(node.options());
     }
 
     @Override
     public Output visitCreateTag(CreateTag node) {
-        return snapshots.createTag(node);
+        out.add("CREATE TAG ").name(node.name()).add(" ON ").string(node.location());
+        value(" VERSION ", node.version());
+        return with(node.options());
     }
 
     @Override
     public Output visitDropTag(DropTag node) {
-        return snapshots.dropTag(node);
+        out.add("DROP TAG ").addIf(node.ifExists(), "IF EXISTS ").name(node.name());
+        out.add(" ON ").string(node.location());
+        return with(node.options());
     }
 
     @Override
     public Output visitExpireSnapshots(ExpireSnapshots node) {
-        return snapshots.expireSnapshots(node);
+        out.add("EXPIRE SNAPSHOTS FROM ").string(node.location());
+        retain(node.retain());
+        return with(node.options());
+    }
+
+    private Output alias(@Nullable Identifier alias) {
+        return alias == null ? out : out.add(" AS ").name(alias);
+    }
+
+    private void overriding(Overriding overriding) {
+        out.addIf(overriding != Overriding.UNSPECIFIED, " OVERRIDING " + overriding + " VALUE");
+    }
+
+    private void conflict(ConflictClause clause) {
+        out.add(" ON CONFLICT").names(clause.columns());
+        if (clause.constraint() != null) {
+            out.add(" ON CONSTRAINT ").name(clause.constraint());
+        }
+        if (clause.updates().isEmpty()) {
+            out.add(" DO NOTHING");
+        } else {
+            out.add(" DO UPDATE SET ").list(clause.updates(), this::assignment).clause(" WHERE ", clause.where());
+        }
+    }
+
+    private void assignment(Assignment assignment) {
+        if (assignment.columns().size() == 1) {
+            out.name(assignment.columns().get(0));
+        } else {
+            out.add("(").list(assignment.columns(), out::name).add(")");
+        }
+        out.add(" = ").expression(assignment.value());
+    }
+
+    private Output returning(List<SelectItem> items) {
+        return out.clause(" RETURNING ", items, out::selectItem);
+    }
+
+    private void mergeBranch(MergeBranch branch) {
+        out.add(
+                switch (branch.match()) {
+                    case MATCHED -> " WHEN MATCHED";
+                    case NOT_MATCHED_BY_TARGET -> " WHEN NOT MATCHED";
+                    case NOT_MATCHED_BY_SOURCE -> " WHEN NOT MATCHED BY SOURCE";
+                });
+        out.clause(" AND ", branch.condition()).add(" THEN ");
+        if (branch.action() instanceof MergeAction.MergeUpdate update) {
+            out.add("UPDATE SET ").list(update.assignments(), this::assignment);
+        } else if (branch.action() instanceof MergeAction.MergeInsert insert) {
+            out.add("INSERT").names(insert.columns());
+            overriding(insert.overriding());
+            out.add(" VALUES (").list(insert.values(), out::expression).add(")");
+        } else {
+            out.add(branch.action() instanceof MergeAction.MergeDelete ? "DELETE" : "DO NOTHING");
+        }
+    }
+
+    private Output rename(AlterTableAction action) {
+        if (action instanceof AlterTableAction.RenameTable rename) {
+            return out.add("RENAME TO ").name(rename.newName());
+        }
+        if (action instanceof AlterTableAction.RenameConstraint rename) {
+            return out.add("RENAME CONSTRAINT ")
+                    .name(rename.constraint())
+                    .add(" TO ")
+                    .name(rename.newName());
+        }
+        if (action instanceof AlterTableAction.RenameColumn rename) {
+            return out.add("RENAME COLUMN ").name(rename.column()).add(" TO ").name(rename.newName());
+        }
+        return alterColumn(action);
+    }
+
+    private Output alterColumn(AlterTableAction action) {
+        if (action instanceof AlterTableAction.SetDefault set) {
+            return alter(set.column()).add("SET DEFAULT ").value(set.value());
+        }
+        if (action instanceof AlterTableAction.DropDefault drop) {
+            return alter(drop.column()).add("DROP DEFAULT");
+        }
+        if (action instanceof AlterTableAction.SetNotNull set) {
+            return alter(set.column()).add("SET NOT NULL");
+        }
+        if (action instanceof AlterTableAction.DropNotNull drop) {
+            return alter(drop.column()).add("DROP NOT NULL");
+        }
+        if (action instanceof AlterTableAction.SetDataType set) {
+            return alter(set.column()).add("SET DATA TYPE ").type(set.type());
+        }
+        throw new IllegalStateException("no printer for " + action);
+    }
+
+    private Output alter(Identifier column) {
+        return out.add("ALTER COLUMN ").name(column).add(" ");
+    }
+
+    private static Output behavior(Output out, DropBehavior behavior) {
+        return out.addIf(behavior != DropBehavior.UNSPECIFIED, " " + behavior);
+    }
+
+    /** Prints the ONLINE clause, if present. */
+    private Output online(@Nullable OnlineClause clause) {
+        if (clause == null) {
+            return out;
+        }
+        out.add(" ONLINE").addIf(clause.nowait(), " NOWAIT");
+        return options(" WITH ", clause.options());
+    }
+
+    private void indexKey(SortItem indexKey) {
+        if (indexKey.expression() instanceof ColumnReference) {
+            out.expression(indexKey.expression());
+        } else {
+            out.add("(").expression(indexKey.expression()).add(")");
+        }
+        out.addIf(indexKey.descending(), " DESC")
+                .addIf(indexKey.nullOrder() != NullOrder.UNSPECIFIED, " NULLS " + indexKey.nullOrder());
+    }
+
+    /** Prints a keyword and a parenthesized option list, or nothing if the list is empty. */
+    private Output options(String keyword, List<Option> options) {
+        return options.isEmpty()
+                ? out
+                : out.clause(keyword + "(", options, this::option).add(")");
+    }
+
+    private void option(Option option) {
+        out.name(option.name()).add(" = ").value(option.value());
+    }
+
+    private void retain(Retention retention) {
+        out.add(" RETAIN ");
+        if (retention.versions() != null) {
+            out.value(retention.versions()).add(" VERSIONS").addIf(retention.age() != null, " AND ");
+        }
+        if (retention.age() != null) {
+            out.value(retention.age());
+        }
+    }
+
+    private void value(String word, @Nullable Expression value) {
+        if (value != null) {
+            out.add(word).value(value);
+        }
+    }
+
+    private Output with(List<Option> options) {
+        return options(" WITH ", options);
     }
 }
