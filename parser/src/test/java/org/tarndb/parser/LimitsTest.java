@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.tarndb.parser.ast.InList;
-import org.tarndb.parser.ast.Insert;
-import org.tarndb.parser.ast.LogicalExpression;
-import org.tarndb.parser.ast.Values;
+import org.tarndb.parser.ast.expression.InList;
+import org.tarndb.parser.ast.expression.LogicalExpression;
+import org.tarndb.parser.ast.query.Values;
+import org.tarndb.parser.ast.statement.Insert;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.print.SqlPrinter;
 

@@ -11,11 +11,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.tarndb.parser.ast.Expression;
-import org.tarndb.parser.ast.IntervalField;
-import org.tarndb.parser.ast.Literal;
-import org.tarndb.parser.ast.Parameter;
-import org.tarndb.parser.ast.UnaryExpression;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.expression.Parameter;
+import org.tarndb.parser.ast.expression.UnaryExpression;
+import org.tarndb.parser.ast.type.IntervalQualifier.IntervalField;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.testkit.Trees;
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.tarndb.parser.ast.Expression;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.testkit.RandomExpressions;

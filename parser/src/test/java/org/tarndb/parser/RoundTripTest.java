@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Position;
-import org.tarndb.parser.ast.Statement;
+import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.testkit.Samples;
 import org.tarndb.parser.testkit.Trees;

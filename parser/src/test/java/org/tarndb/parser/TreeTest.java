@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.tarndb.parser.ast.Expression;
-import org.tarndb.parser.ast.Literal;
 import org.tarndb.parser.ast.Position;
-import org.tarndb.parser.ast.RowConstructor;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.testkit.Trees;
 
 /**

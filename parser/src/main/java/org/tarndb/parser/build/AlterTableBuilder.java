@@ -1,8 +1,8 @@
 package org.tarndb.parser.build;
 
-import org.tarndb.parser.ast.AlterTable;
-import org.tarndb.parser.ast.AlterTableAction;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.statement.AlterTable;
+import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.AlterTableContext;
 import org.tarndb.parser.grammar.TarnParser.IdentifierContext;

@@ -1,7 +1,7 @@
 package org.tarndb.parser.build;
 
-import org.tarndb.parser.ast.Expression;
-import org.tarndb.parser.ast.Statement;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.grammar.TarnParser;
 
 /**

@@ -2,12 +2,12 @@ package org.tarndb.parser.build;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Deferrability;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.MatchType;
 import org.tarndb.parser.ast.Position;
-import org.tarndb.parser.ast.ReferentialAction;
-import org.tarndb.parser.ast.TableConstraint;
+import org.tarndb.parser.ast.statement.TableConstraint;
+import org.tarndb.parser.ast.statement.TableConstraint.Deferrability;
+import org.tarndb.parser.ast.statement.TableConstraint.MatchType;
+import org.tarndb.parser.ast.statement.TableConstraint.ReferentialAction;
 import org.tarndb.parser.grammar.TarnParser.ColumnConstraintContext;
 import org.tarndb.parser.grammar.TarnParser.ConstraintBodyContext;
 import org.tarndb.parser.grammar.TarnParser.DeferrabilityContext;

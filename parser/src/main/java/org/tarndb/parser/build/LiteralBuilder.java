@@ -4,9 +4,9 @@ import java.math.BigDecimal;
 import java.util.HexFormat;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.tree.TerminalNode;
-import org.tarndb.parser.ast.DateTimeKind;
-import org.tarndb.parser.ast.Literal;
 import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.expression.Literal.DateTimeKind;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.TarnParser.LiteralContext;
 

@@ -2,14 +2,14 @@ package org.tarndb.parser.print;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.ColumnDefinition;
-import org.tarndb.parser.ast.Deferrability;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.Identity;
-import org.tarndb.parser.ast.MatchType;
-import org.tarndb.parser.ast.Nullability;
-import org.tarndb.parser.ast.ReferentialAction;
-import org.tarndb.parser.ast.TableConstraint;
+import org.tarndb.parser.ast.statement.ColumnDefinition;
+import org.tarndb.parser.ast.statement.ColumnDefinition.Identity;
+import org.tarndb.parser.ast.statement.ColumnDefinition.Nullability;
+import org.tarndb.parser.ast.statement.TableConstraint;
+import org.tarndb.parser.ast.statement.TableConstraint.Deferrability;
+import org.tarndb.parser.ast.statement.TableConstraint.MatchType;
+import org.tarndb.parser.ast.statement.TableConstraint.ReferentialAction;
 
 /** Printer for column definitions and constraints. */
 final class ColumnPrinter {

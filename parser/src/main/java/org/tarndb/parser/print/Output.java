@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Expression;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.Query;
-import org.tarndb.parser.ast.SelectItem;
-import org.tarndb.parser.ast.SortItem;
-import org.tarndb.parser.ast.Statement;
-import org.tarndb.parser.ast.TableReference;
-import org.tarndb.parser.ast.TypeName;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.query.SortItem;
+import org.tarndb.parser.ast.query.TableReference;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.type.TypeName;
 
 /** A SQL text buffer with methods that append each kind of node. The printers call each other through it. */
 final class Output {

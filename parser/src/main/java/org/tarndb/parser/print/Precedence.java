@@ -1,21 +1,21 @@
 package org.tarndb.parser.print;
 
-import org.tarndb.parser.ast.AtTimeZone;
-import org.tarndb.parser.ast.Between;
-import org.tarndb.parser.ast.BinaryExpression;
-import org.tarndb.parser.ast.Comparison;
-import org.tarndb.parser.ast.Expression;
-import org.tarndb.parser.ast.InList;
-import org.tarndb.parser.ast.InQuery;
-import org.tarndb.parser.ast.IsDistinctFrom;
-import org.tarndb.parser.ast.IsNull;
-import org.tarndb.parser.ast.IsTruth;
-import org.tarndb.parser.ast.Like;
-import org.tarndb.parser.ast.LogicalExpression;
-import org.tarndb.parser.ast.LogicalOperator;
-import org.tarndb.parser.ast.QuantifiedComparison;
-import org.tarndb.parser.ast.UnaryExpression;
-import org.tarndb.parser.ast.UnaryOperator;
+import org.tarndb.parser.ast.expression.AtTimeZone;
+import org.tarndb.parser.ast.expression.Between;
+import org.tarndb.parser.ast.expression.BinaryExpression;
+import org.tarndb.parser.ast.expression.Comparison;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.InList;
+import org.tarndb.parser.ast.expression.InQuery;
+import org.tarndb.parser.ast.expression.IsDistinctFrom;
+import org.tarndb.parser.ast.expression.IsNull;
+import org.tarndb.parser.ast.expression.IsTruth;
+import org.tarndb.parser.ast.expression.Like;
+import org.tarndb.parser.ast.expression.LogicalExpression;
+import org.tarndb.parser.ast.expression.LogicalExpression.LogicalOperator;
+import org.tarndb.parser.ast.expression.QuantifiedComparison;
+import org.tarndb.parser.ast.expression.UnaryExpression;
+import org.tarndb.parser.ast.expression.UnaryExpression.UnaryOperator;
 
 /** Operator precedence levels, in the order of the grammar rules. Higher values bind more tightly. */
 final class Precedence {

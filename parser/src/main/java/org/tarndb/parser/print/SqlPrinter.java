@@ -1,11 +1,11 @@
 package org.tarndb.parser.print;
 
 import java.util.function.UnaryOperator;
-import org.tarndb.parser.ast.Expression;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.Statement;
-import org.tarndb.parser.ast.TypeName;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.type.TypeName;
 
 /**
  * A printer that converts syntax trees to single-line SQL, for stored expressions, plans and messages. Thread-safe.

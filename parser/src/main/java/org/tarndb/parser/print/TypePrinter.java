@@ -1,8 +1,8 @@
 package org.tarndb.parser.print;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.IntervalQualifier;
-import org.tarndb.parser.ast.TypeName;
+import org.tarndb.parser.ast.type.IntervalQualifier;
+import org.tarndb.parser.ast.type.TypeName;
 
 /** Printer for type names and interval qualifiers. */
 final class TypePrinter {

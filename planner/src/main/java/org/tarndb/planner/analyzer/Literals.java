@@ -23,37 +23,37 @@ public final class Literals {
      * Returns the typed constant, or null if the Calcite planner must handle the literal. That applies to intervals,
      * values with a time zone and invalid values.
      */
-    public static @Nullable Literal bind(org.tarndb.parser.ast.Literal node) {
-        if (node instanceof org.tarndb.parser.ast.Literal.NullLiteral) {
+    public static @Nullable Literal bind(org.tarndb.parser.ast.expression.Literal node) {
+        if (node instanceof org.tarndb.parser.ast.expression.Literal.NullLiteral) {
             return Literal.ofNull(SqlType.NULL);
         }
-        if (node instanceof org.tarndb.parser.ast.Literal.BooleanLiteral literal) {
+        if (node instanceof org.tarndb.parser.ast.expression.Literal.BooleanLiteral literal) {
             return literal.value() ? Literal.TRUE : Literal.FALSE;
         }
-        if (node instanceof org.tarndb.parser.ast.Literal.ExactNumber literal) {
+        if (node instanceof org.tarndb.parser.ast.expression.Literal.ExactNumber literal) {
             return exact(literal.value());
         }
-        if (node instanceof org.tarndb.parser.ast.Literal.ApproximateNumber literal) {
+        if (node instanceof org.tarndb.parser.ast.expression.Literal.ApproximateNumber literal) {
             return new Literal(SqlType.DOUBLE, literal.value());
         }
-        if (node instanceof org.tarndb.parser.ast.Literal.StringLiteral literal) {
+        if (node instanceof org.tarndb.parser.ast.expression.Literal.StringLiteral literal) {
             return new Literal(SqlType.VARCHAR, literal.value());
         }
-        if (node instanceof org.tarndb.parser.ast.Literal.BinaryLiteral literal) {
+        if (node instanceof org.tarndb.parser.ast.expression.Literal.BinaryLiteral literal) {
             return new Literal(SqlType.VARBINARY, literal.value());
         }
-        if (node instanceof org.tarndb.parser.ast.Literal.DateTimeLiteral literal) {
+        if (node instanceof org.tarndb.parser.ast.expression.Literal.DateTimeLiteral literal) {
             return dateTime(literal);
         }
         return null;
     }
 
     /** Returns the negated constant, or null if the literal is not a number. */
-    static @Nullable Literal negated(org.tarndb.parser.ast.Literal node) {
-        if (node instanceof org.tarndb.parser.ast.Literal.ExactNumber literal) {
+    static @Nullable Literal negated(org.tarndb.parser.ast.expression.Literal node) {
+        if (node instanceof org.tarndb.parser.ast.expression.Literal.ExactNumber literal) {
             return exact(literal.value().negate());
         }
-        if (node instanceof org.tarndb.parser.ast.Literal.ApproximateNumber literal) {
+        if (node instanceof org.tarndb.parser.ast.expression.Literal.ApproximateNumber literal) {
             return new Literal(SqlType.DOUBLE, -literal.value());
         }
         return null;
@@ -83,7 +83,7 @@ public final class Literals {
                 : new Literal(SqlType.decimal(Math.max(1, precision), scale), value.setScale(scale));
     }
 
-    private static @Nullable Literal dateTime(org.tarndb.parser.ast.Literal.DateTimeLiteral node) {
+    private static @Nullable Literal dateTime(org.tarndb.parser.ast.expression.Literal.DateTimeLiteral node) {
         SqlType type = switch (node.kind()) {
             case DATE -> SqlType.DATE;
             case TIME -> TIME;

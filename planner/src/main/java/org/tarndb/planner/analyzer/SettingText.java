@@ -3,13 +3,13 @@ package org.tarndb.planner.analyzer;
 import static org.tarndb.planner.analyzer.Unsupported.errorAt;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.ColumnReference;
-import org.tarndb.parser.ast.DefaultValue;
-import org.tarndb.parser.ast.Expression;
-import org.tarndb.parser.ast.IntervalField;
-import org.tarndb.parser.ast.IntervalQualifier;
-import org.tarndb.parser.ast.Literal;
-import org.tarndb.parser.ast.UnaryExpression;
+import org.tarndb.parser.ast.expression.ColumnReference;
+import org.tarndb.parser.ast.expression.DefaultValue;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.expression.UnaryExpression;
+import org.tarndb.parser.ast.type.IntervalQualifier;
+import org.tarndb.parser.ast.type.IntervalQualifier.IntervalField;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 

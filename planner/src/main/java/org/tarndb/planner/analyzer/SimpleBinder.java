@@ -3,20 +3,20 @@ package org.tarndb.planner.analyzer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Between;
-import org.tarndb.parser.ast.BinaryExpression;
-import org.tarndb.parser.ast.BinaryOperator;
-import org.tarndb.parser.ast.Cast;
-import org.tarndb.parser.ast.ColumnReference;
-import org.tarndb.parser.ast.Comparison;
-import org.tarndb.parser.ast.Expression;
-import org.tarndb.parser.ast.FunctionCall;
-import org.tarndb.parser.ast.IsNull;
-import org.tarndb.parser.ast.LogicalExpression;
-import org.tarndb.parser.ast.LogicalOperator;
-import org.tarndb.parser.ast.Parameter;
-import org.tarndb.parser.ast.SpecialValue;
-import org.tarndb.parser.ast.UnaryExpression;
+import org.tarndb.parser.ast.expression.Between;
+import org.tarndb.parser.ast.expression.BinaryExpression;
+import org.tarndb.parser.ast.expression.BinaryExpression.BinaryOperator;
+import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.parser.ast.expression.ColumnReference;
+import org.tarndb.parser.ast.expression.Comparison;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.IsNull;
+import org.tarndb.parser.ast.expression.LogicalExpression;
+import org.tarndb.parser.ast.expression.LogicalExpression.LogicalOperator;
+import org.tarndb.parser.ast.expression.Parameter;
+import org.tarndb.parser.ast.expression.SpecialValue;
+import org.tarndb.parser.ast.expression.UnaryExpression;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Expr;
@@ -47,7 +47,7 @@ public final class SimpleBinder {
         if (node instanceof ColumnReference reference) {
             return scope == null ? null : scope.column(reference.name());
         }
-        if (node instanceof org.tarndb.parser.ast.Literal literal) {
+        if (node instanceof org.tarndb.parser.ast.expression.Literal literal) {
             return Literals.bind(literal);
         }
         if (node instanceof BinaryExpression binary) {
@@ -139,7 +139,7 @@ public final class SimpleBinder {
     }
 
     private @Nullable Expr negate(Expression operand) {
-        if (operand instanceof org.tarndb.parser.ast.Literal literal) {
+        if (operand instanceof org.tarndb.parser.ast.expression.Literal literal) {
             return Literals.negated(literal);
         }
         Expr bound = bind(operand);

@@ -3,9 +3,9 @@ package org.tarndb.planner.analyzer;
 import static org.tarndb.planner.analyzer.Unsupported.errorAt;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.IntervalField;
-import org.tarndb.parser.ast.IntervalQualifier;
-import org.tarndb.parser.ast.TypeName;
+import org.tarndb.parser.ast.type.IntervalQualifier;
+import org.tarndb.parser.ast.type.IntervalQualifier.IntervalField;
+import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;

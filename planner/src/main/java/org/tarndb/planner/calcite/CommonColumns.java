@@ -10,9 +10,9 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.Join;
-import org.tarndb.parser.ast.TableAlias;
-import org.tarndb.parser.ast.TableReference;
+import org.tarndb.parser.ast.query.Join;
+import org.tarndb.parser.ast.query.TableReference;
+import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.planner.calcite.operator.CoalesceOperator;
 
 /**

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.ColumnReference;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.Join;
-import org.tarndb.parser.ast.NamedTable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.QueryExpression;
-import org.tarndb.parser.ast.SelectItem;
-import org.tarndb.parser.ast.TableAlias;
-import org.tarndb.parser.ast.TableReference;
+import org.tarndb.parser.ast.expression.ColumnReference;
+import org.tarndb.parser.ast.query.Join;
+import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.QueryExpression;
+import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.query.TableReference;
+import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.planner.analyzer.locking.LockClauses;
 
 /** The columns that FROM gives, in the order of {@code *} (ISO/IEC 9075-2, subclauses 7.10 and 7.16). */

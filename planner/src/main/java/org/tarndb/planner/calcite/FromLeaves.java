@@ -1,12 +1,12 @@
 package org.tarndb.planner.calcite;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.DerivedTable;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.NamedTable;
-import org.tarndb.parser.ast.TableAlias;
-import org.tarndb.parser.ast.TableFunction;
-import org.tarndb.parser.ast.TableReference;
+import org.tarndb.parser.ast.query.DerivedTable;
+import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.TableFunction;
+import org.tarndb.parser.ast.query.TableReference;
+import org.tarndb.parser.ast.query.TableReference.TableAlias;
 
 /** The names of what stands in FROM and is no join. */
 final class FromLeaves {

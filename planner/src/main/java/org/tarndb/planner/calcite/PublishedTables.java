@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.tarndb.parser.ast.TableFunction;
+import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.planner.calcite.schema.SnapshotRelation;
 import org.tarndb.planner.exec.SnapshotSource;
 

@@ -2,10 +2,10 @@ package org.tarndb.planner.calcite;
 
 import java.time.OffsetDateTime;
 import java.util.List;
-import org.tarndb.parser.ast.Expression;
-import org.tarndb.parser.ast.Literal;
-import org.tarndb.parser.ast.Parameter;
-import org.tarndb.parser.ast.TableFunction;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.expression.Parameter;
+import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.planner.analyzer.Locations;
 import org.tarndb.planner.analyzer.Unsupported;
 import org.tarndb.planner.exec.SnapshotSource;

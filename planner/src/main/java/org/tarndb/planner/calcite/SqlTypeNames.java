@@ -9,7 +9,7 @@ import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.validate.SqlValidator;
 import org.apache.calcite.util.Litmus;
-import org.tarndb.parser.ast.TypeName;
+import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.calcite.schema.TypeMapping;
 import org.tarndb.storage.type.SqlType;

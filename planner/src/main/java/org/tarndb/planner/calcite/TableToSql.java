@@ -11,15 +11,15 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.AsOf;
-import org.tarndb.parser.ast.DerivedTable;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.Join;
-import org.tarndb.parser.ast.NamedTable;
-import org.tarndb.parser.ast.TableAlias;
-import org.tarndb.parser.ast.TableFunction;
-import org.tarndb.parser.ast.TableReference;
-import org.tarndb.parser.ast.TableReferenceVisitor;
+import org.tarndb.parser.ast.query.DerivedTable;
+import org.tarndb.parser.ast.query.Join;
+import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.NamedTable.AsOf;
+import org.tarndb.parser.ast.query.TableFunction;
+import org.tarndb.parser.ast.query.TableReference;
+import org.tarndb.parser.ast.query.TableReference.TableAlias;
+import org.tarndb.parser.ast.query.TableReferenceVisitor;
 import org.tarndb.planner.analyzer.Unsupported;
 
 /** Entries of FROM as Calcite's. */

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Backup;
+import org.tarndb.parser.ast.statement.Backup;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;

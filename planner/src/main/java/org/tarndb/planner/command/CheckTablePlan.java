@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
-import org.tarndb.parser.ast.CheckTable;
+import org.tarndb.parser.ast.statement.CheckTable;
 import org.tarndb.planner.analyzer.ObjectNames;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;

@@ -1,22 +1,22 @@
 package org.tarndb.planner.command;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Backup;
-import org.tarndb.parser.ast.CheckTable;
-import org.tarndb.parser.ast.Checkpoint;
-import org.tarndb.parser.ast.Commit;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.ReleaseSavepoint;
-import org.tarndb.parser.ast.Rollback;
-import org.tarndb.parser.ast.Savepoint;
-import org.tarndb.parser.ast.SetConstraints;
-import org.tarndb.parser.ast.SetSchema;
-import org.tarndb.parser.ast.SetTransaction;
-import org.tarndb.parser.ast.SetVariable;
-import org.tarndb.parser.ast.ShowVariable;
-import org.tarndb.parser.ast.Shutdown;
-import org.tarndb.parser.ast.StartTransaction;
-import org.tarndb.parser.ast.Statement;
+import org.tarndb.parser.ast.statement.Backup;
+import org.tarndb.parser.ast.statement.CheckTable;
+import org.tarndb.parser.ast.statement.Checkpoint;
+import org.tarndb.parser.ast.statement.Commit;
+import org.tarndb.parser.ast.statement.ReleaseSavepoint;
+import org.tarndb.parser.ast.statement.Rollback;
+import org.tarndb.parser.ast.statement.Savepoint;
+import org.tarndb.parser.ast.statement.SetConstraints;
+import org.tarndb.parser.ast.statement.SetSchema;
+import org.tarndb.parser.ast.statement.SetTransaction;
+import org.tarndb.parser.ast.statement.SetVariable;
+import org.tarndb.parser.ast.statement.ShowVariable;
+import org.tarndb.parser.ast.statement.Shutdown;
+import org.tarndb.parser.ast.statement.StartTransaction;
+import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 

@@ -3,7 +3,7 @@ package org.tarndb.planner.command;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Explain;
+import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.planner.analyzer.Unsupported;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;

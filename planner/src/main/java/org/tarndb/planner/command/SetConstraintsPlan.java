@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.SetConstraints;
+import org.tarndb.parser.ast.statement.SetConstraints;
 import org.tarndb.planner.analyzer.ObjectNames;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;

@@ -1,7 +1,7 @@
 package org.tarndb.planner.command;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.SetVariable;
+import org.tarndb.parser.ast.statement.SetVariable;
 import org.tarndb.planner.analyzer.SettingText;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;

@@ -5,7 +5,7 @@ import static org.tarndb.planner.analyzer.Unsupported.errorAt;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.ShowVariable;
+import org.tarndb.parser.ast.statement.ShowVariable;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;

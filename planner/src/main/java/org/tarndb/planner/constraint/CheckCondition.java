@@ -1,9 +1,9 @@
 package org.tarndb.planner.constraint;
 
 import java.util.List;
-import org.tarndb.parser.ast.Expression;
-import org.tarndb.parser.ast.IsTruth;
-import org.tarndb.parser.ast.TruthValue;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.IsTruth;
+import org.tarndb.parser.ast.expression.IsTruth.TruthValue;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.function.Function;
 import org.tarndb.storage.catalog.TableDef;

@@ -4,13 +4,13 @@ import static org.tarndb.planner.analyzer.Unsupported.errorAt;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Expression;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.NamedTable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.Select;
-import org.tarndb.parser.ast.SelectItem;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.SimpleBinder;
 import org.tarndb.planner.analyzer.TableScope;

@@ -7,7 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.tarndb.parser.SqlParser;
-import org.tarndb.parser.ast.Expression;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.RowExpression;

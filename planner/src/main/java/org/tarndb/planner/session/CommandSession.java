@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.TransactionDurability;
-import org.tarndb.parser.ast.TransactionModes;
+import org.tarndb.parser.ast.statement.TransactionModes;
+import org.tarndb.parser.ast.statement.TransactionModes.TransactionDurability;
 import org.tarndb.planner.exec.statement.BuildListener;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -157,7 +157,7 @@ final class CommandSession implements SessionControl {
 
     /** Returns the weakest supported level that satisfies the requested one, or null if none was requested. */
     private static @Nullable IsolationLevel isolation(TransactionModes modes) {
-        org.tarndb.parser.ast.IsolationLevel requested = modes.isolation();
+        org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel requested = modes.isolation();
         if (requested == null) {
             return null;
         }

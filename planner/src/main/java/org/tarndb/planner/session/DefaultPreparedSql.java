@@ -2,11 +2,11 @@ package org.tarndb.planner.session;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Delete;
-import org.tarndb.parser.ast.Insert;
-import org.tarndb.parser.ast.Merge;
-import org.tarndb.parser.ast.Statement;
-import org.tarndb.parser.ast.Update;
+import org.tarndb.parser.ast.statement.Delete;
+import org.tarndb.parser.ast.statement.Insert;
+import org.tarndb.parser.ast.statement.Merge;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.Update;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.StatementKind;

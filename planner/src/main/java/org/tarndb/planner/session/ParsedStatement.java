@@ -3,7 +3,7 @@ package org.tarndb.planner.session;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Statement;
+import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;

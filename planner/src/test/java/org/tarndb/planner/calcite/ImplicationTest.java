@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.parser.SqlParser;
-import org.tarndb.parser.ast.Query;
+import org.tarndb.parser.ast.query.Query;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Logical;

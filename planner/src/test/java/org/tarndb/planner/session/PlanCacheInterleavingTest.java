@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tarndb.parser.SqlParser;
-import org.tarndb.parser.ast.Statement;
+import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.storage.testkit.Interleavings;
 
 /** Tests the plan cache under controlled thread interleavings. */

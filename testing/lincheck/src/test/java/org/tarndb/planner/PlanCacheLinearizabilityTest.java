@@ -9,7 +9,7 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 import org.junit.jupiter.api.Test;
 import org.tarndb.parser.SqlParser;
-import org.tarndb.parser.ast.Statement;
+import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.session.ParsedStatement;
 import org.tarndb.planner.session.PlanCache;
 

@@ -1,6 +1,6 @@
 package org.tarndb.planner.analyzer.locking;
 
-import org.tarndb.parser.ast.NamedTable;
+import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.lock.LockMode;
 

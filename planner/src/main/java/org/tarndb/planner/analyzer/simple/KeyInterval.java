@@ -2,8 +2,8 @@ package org.tarndb.planner.analyzer.simple;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Between;
-import org.tarndb.parser.ast.Expression;
+import org.tarndb.parser.ast.expression.Between;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.analyzer.SimpleBinder;
 import org.tarndb.planner.analyzer.TableScope;
 import org.tarndb.planner.exec.scan.KeyBounds;

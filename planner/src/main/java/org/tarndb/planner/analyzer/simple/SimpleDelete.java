@@ -2,7 +2,7 @@ package org.tarndb.planner.analyzer.simple;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Delete;
+import org.tarndb.parser.ast.statement.Delete;
 import org.tarndb.planner.analyzer.ObjectNames;
 import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.SimpleBinder;

@@ -3,12 +3,12 @@ package org.tarndb.planner.analyzer.simple;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Expression;
-import org.tarndb.parser.ast.FunctionCall;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.NamedTable;
-import org.tarndb.parser.ast.Select;
-import org.tarndb.parser.ast.SelectItem;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.planner.analyzer.ObjectNames;
 import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.SimpleBinder;
@@ -171,7 +171,7 @@ final class SimpleSelect {
         }
         SelectItem.SelectExpression selected = (SelectItem.SelectExpression) item;
         Expression expression = selected.expression();
-        if (expression instanceof org.tarndb.parser.ast.ColumnReference reference) {
+        if (expression instanceof org.tarndb.parser.ast.expression.ColumnReference reference) {
             int ordinal = scope.ordinal(reference.name());
             if (ordinal >= 0) {
                 addColumn(ordinal, selected.alias());

@@ -3,10 +3,10 @@ package org.tarndb.planner.command.ddl;
 import static org.tarndb.planner.analyzer.Unsupported.errorAt;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.AlterTable;
-import org.tarndb.parser.ast.AlterTableAction;
-import org.tarndb.parser.ast.OnlineClause;
-import org.tarndb.parser.ast.TableConstraint;
+import org.tarndb.parser.ast.statement.AlterTable;
+import org.tarndb.parser.ast.statement.AlterTableAction;
+import org.tarndb.parser.ast.statement.OnlineClause;
+import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.planner.analyzer.ObjectNames;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;

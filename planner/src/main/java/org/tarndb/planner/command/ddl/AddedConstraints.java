@@ -1,7 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
 import java.util.List;
-import org.tarndb.parser.ast.TableConstraint;
+import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.StatementScope;

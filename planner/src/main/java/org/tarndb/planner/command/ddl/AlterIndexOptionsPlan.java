@@ -2,7 +2,7 @@ package org.tarndb.planner.command.ddl;
 
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.AlterIndexOptions;
+import org.tarndb.parser.ast.statement.AlterIndexOptions;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;

@@ -1,7 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.AlterTable;
+import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.planner.analyzer.ObjectNames;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;

@@ -5,10 +5,10 @@ import static org.tarndb.planner.analyzer.Unsupported.errorAt;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.tarndb.parser.ast.Deferrability;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.MatchType;
-import org.tarndb.parser.ast.TableConstraint;
+import org.tarndb.parser.ast.statement.TableConstraint;
+import org.tarndb.parser.ast.statement.TableConstraint.Deferrability;
+import org.tarndb.parser.ast.statement.TableConstraint.MatchType;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.ObjectNames;
 import org.tarndb.planner.analyzer.Unsupported;
@@ -72,7 +72,7 @@ final class ConstraintSpecs {
                 node.deferrability() == Deferrability.INITIALLY_DEFERRED);
     }
 
-    private static ReferentialAction action(org.tarndb.parser.ast.ReferentialAction action) {
+    private static ReferentialAction action(org.tarndb.parser.ast.statement.TableConstraint.ReferentialAction action) {
         return switch (action) {
             case UNSPECIFIED, NO_ACTION -> ReferentialAction.NO_ACTION;
             case RESTRICT -> ReferentialAction.RESTRICT;

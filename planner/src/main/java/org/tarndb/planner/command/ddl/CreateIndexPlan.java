@@ -3,7 +3,7 @@ package org.tarndb.planner.command.ddl;
 import static org.tarndb.planner.analyzer.Unsupported.errorAt;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.CreateIndex;
+import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.planner.analyzer.ObjectNames;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;

@@ -1,7 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.CreateSchema;
+import org.tarndb.parser.ast.statement.CreateSchema;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;

@@ -1,7 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.CreateTable;
+import org.tarndb.parser.ast.statement.CreateTable;
 import org.tarndb.planner.analyzer.ObjectNames;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;

@@ -1,21 +1,21 @@
 package org.tarndb.planner.command.ddl;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.AlterIndexBuild;
-import org.tarndb.parser.ast.AlterIndexOptions;
-import org.tarndb.parser.ast.AlterTable;
-import org.tarndb.parser.ast.AlterTableAction;
-import org.tarndb.parser.ast.CreateIndex;
-import org.tarndb.parser.ast.CreateSchema;
-import org.tarndb.parser.ast.CreateTable;
-import org.tarndb.parser.ast.DropIndex;
-import org.tarndb.parser.ast.DropSchema;
-import org.tarndb.parser.ast.DropTable;
-import org.tarndb.parser.ast.Reindex;
-import org.tarndb.parser.ast.RenameIndex;
-import org.tarndb.parser.ast.SetDatabase;
-import org.tarndb.parser.ast.Statement;
-import org.tarndb.parser.ast.Truncate;
+import org.tarndb.parser.ast.statement.AlterIndexBuild;
+import org.tarndb.parser.ast.statement.AlterIndexOptions;
+import org.tarndb.parser.ast.statement.AlterTable;
+import org.tarndb.parser.ast.statement.AlterTableAction;
+import org.tarndb.parser.ast.statement.CreateIndex;
+import org.tarndb.parser.ast.statement.CreateSchema;
+import org.tarndb.parser.ast.statement.CreateTable;
+import org.tarndb.parser.ast.statement.DropIndex;
+import org.tarndb.parser.ast.statement.DropSchema;
+import org.tarndb.parser.ast.statement.DropTable;
+import org.tarndb.parser.ast.statement.Reindex;
+import org.tarndb.parser.ast.statement.RenameIndex;
+import org.tarndb.parser.ast.statement.SetDatabase;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.planner.exec.statement.CommandPlan;
 
 /** Planner for DDL statements. The plans resolve names when they run. Stateless and thread-safe. */

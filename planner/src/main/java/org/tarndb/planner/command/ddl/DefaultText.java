@@ -4,7 +4,7 @@ import static org.tarndb.planner.analyzer.Unsupported.errorAt;
 
 import java.time.ZoneOffset;
 import java.util.List;
-import org.tarndb.parser.ast.Expression;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.SimpleBinder;

@@ -2,9 +2,9 @@ package org.tarndb.planner.command.ddl;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.AlterTable;
-import org.tarndb.parser.ast.AlterTableAction.DropConstraint;
-import org.tarndb.parser.ast.DropBehavior;
+import org.tarndb.parser.ast.statement.AlterTable;
+import org.tarndb.parser.ast.statement.AlterTableAction.DropConstraint;
+import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.planner.analyzer.ObjectNames;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;

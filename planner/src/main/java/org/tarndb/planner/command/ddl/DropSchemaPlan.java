@@ -2,8 +2,8 @@ package org.tarndb.planner.command.ddl;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.DropBehavior;
-import org.tarndb.parser.ast.DropSchema;
+import org.tarndb.parser.ast.statement.DropBehavior;
+import org.tarndb.parser.ast.statement.DropSchema;
 import org.tarndb.planner.analyzer.ObjectNames;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;

@@ -6,7 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.tarndb.parser.ast.Option;
+import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.planner.analyzer.SettingText;
 import org.tarndb.storage.catalog.IndexOption;
 import org.tarndb.storage.error.ErrorCode;

@@ -1,7 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.SetDatabase;
+import org.tarndb.parser.ast.statement.SetDatabase;
 import org.tarndb.planner.analyzer.SettingText;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;

@@ -2,8 +2,8 @@ package org.tarndb.planner.command.ddl;
 
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.AlterTable;
-import org.tarndb.parser.ast.AlterTableAction.SetOptions;
+import org.tarndb.parser.ast.statement.AlterTable;
+import org.tarndb.parser.ast.statement.AlterTableAction.SetOptions;
 import org.tarndb.planner.analyzer.ObjectNames;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;

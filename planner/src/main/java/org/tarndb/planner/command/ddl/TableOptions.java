@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Option;
+import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.planner.analyzer.SettingText;
 import org.tarndb.storage.catalog.TableOption;
 import org.tarndb.storage.error.ErrorCode;

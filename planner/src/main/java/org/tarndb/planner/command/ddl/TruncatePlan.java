@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.Truncate;
+import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.planner.analyzer.ObjectNames;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;

@@ -2,7 +2,7 @@ package org.tarndb.planner.command.snapshot;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.CreateTag;
+import org.tarndb.parser.ast.statement.CreateTag;
 import org.tarndb.planner.analyzer.Locations;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;

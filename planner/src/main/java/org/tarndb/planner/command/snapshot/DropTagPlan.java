@@ -1,7 +1,7 @@
 package org.tarndb.planner.command.snapshot;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.DropTag;
+import org.tarndb.parser.ast.statement.DropTag;
 import org.tarndb.planner.analyzer.Locations;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Option;
+import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.planner.analyzer.SettingText;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.PublicationDef;

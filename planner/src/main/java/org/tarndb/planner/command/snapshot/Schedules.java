@@ -1,7 +1,7 @@
 package org.tarndb.planner.command.snapshot;
 
 import java.time.Duration;
-import org.tarndb.parser.ast.Expression;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 

@@ -1,15 +1,15 @@
 package org.tarndb.planner.command.snapshot;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.AlterPublication;
-import org.tarndb.parser.ast.CreatePublication;
-import org.tarndb.parser.ast.CreateTag;
-import org.tarndb.parser.ast.DropPublication;
-import org.tarndb.parser.ast.DropTag;
-import org.tarndb.parser.ast.ExpireSnapshots;
-import org.tarndb.parser.ast.PublishTables;
-import org.tarndb.parser.ast.ShowSnapshots;
-import org.tarndb.parser.ast.Statement;
+import org.tarndb.parser.ast.statement.AlterPublication;
+import org.tarndb.parser.ast.statement.CreatePublication;
+import org.tarndb.parser.ast.statement.CreateTag;
+import org.tarndb.parser.ast.statement.DropPublication;
+import org.tarndb.parser.ast.statement.DropTag;
+import org.tarndb.parser.ast.statement.ExpireSnapshots;
+import org.tarndb.parser.ast.statement.PublishTables;
+import org.tarndb.parser.ast.statement.ShowSnapshots;
+import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.Locations;
 import org.tarndb.planner.exec.statement.CommandPlan;
 

@@ -3,7 +3,7 @@ package org.tarndb.planner.exec.statement;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.TransactionModes;
+import org.tarndb.parser.ast.statement.TransactionModes;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.parser.SqlParser;
-import org.tarndb.parser.ast.CreateTable;
+import org.tarndb.parser.ast.statement.CreateTable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;

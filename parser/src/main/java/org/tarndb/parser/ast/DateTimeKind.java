@@ -1,8 +1,0 @@
-package org.tarndb.parser.ast;
-
-/** The type keyword of a {@link DateTimeLiteral}. */
-public enum DateTimeKind {
-    DATE,
-    TIME,
-    TIMESTAMP
-}

@@ -1,8 +1,0 @@
-package org.tarndb.parser.ast;
-
-/** The treatment of dependent objects in a DROP. {@code UNSPECIFIED} behaves like {@code RESTRICT}. */
-public enum DropBehavior {
-    UNSPECIFIED,
-    CASCADE,
-    RESTRICT
-}

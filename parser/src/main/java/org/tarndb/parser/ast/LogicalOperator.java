@@ -1,6 +1,0 @@
-package org.tarndb.parser.ast;
-
-public enum LogicalOperator {
-    AND,
-    OR
-}

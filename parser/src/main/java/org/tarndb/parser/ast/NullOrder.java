@@ -1,8 +1,0 @@
-package org.tarndb.parser.ast;
-
-/** The NULLS FIRST or NULLS LAST clause. */
-public enum NullOrder {
-    UNSPECIFIED,
-    FIRST,
-    LAST
-}

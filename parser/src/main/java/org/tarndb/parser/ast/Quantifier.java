@@ -1,7 +1,0 @@
-package org.tarndb.parser.ast;
-
-/** The quantifier. SOME is parsed as ANY. */
-public enum Quantifier {
-    ANY,
-    ALL
-}

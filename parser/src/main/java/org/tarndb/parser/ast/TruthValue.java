@@ -1,7 +1,0 @@
-package org.tarndb.parser.ast;
-
-public enum TruthValue {
-    TRUE,
-    FALSE,
-    UNKNOWN
-}

@@ -1,0 +1,33 @@
+package org.tarndb.parser.ast.expression;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Position;
+
+/** A comparison of two values or two rows. */
+public record Comparison(ComparisonOperator operator, Expression left, Expression right, Position position)
+        implements Expression {
+
+    @Override
+    public <R extends @Nullable Object> R accept(ExpressionVisitor<R> visitor) {
+        return visitor.visitComparison(this);
+    }
+
+    public enum ComparisonOperator {
+        EQUAL("="),
+        NOT_EQUAL("<>"),
+        LESS("<"),
+        LESS_OR_EQUAL("<="),
+        GREATER(">"),
+        GREATER_OR_EQUAL(">=");
+
+        private final String symbol;
+
+        ComparisonOperator(String symbol) {
+            this.symbol = symbol;
+        }
+
+        public String symbol() {
+            return symbol;
+        }
+    }
+}

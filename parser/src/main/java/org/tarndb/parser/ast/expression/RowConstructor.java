@@ -1,0 +1,17 @@
+package org.tarndb.parser.ast.expression;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Position;
+
+/** {@code (a, b)} or {@code ROW(a, b)}. */
+public record RowConstructor(List<Expression> values, Position position) implements Expression {
+    public RowConstructor {
+        values = List.copyOf(values);
+    }
+
+    @Override
+    public <R extends @Nullable Object> R accept(ExpressionVisitor<R> visitor) {
+        return visitor.visitRowConstructor(this);
+    }
+}

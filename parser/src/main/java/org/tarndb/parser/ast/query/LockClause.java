@@ -1,0 +1,39 @@
+package org.tarndb.parser.ast.query;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
+
+/**
+ * {@code FOR {UPDATE | SHARE} [OF tables] [NOWAIT | SKIP LOCKED | WAIT n]}.
+ *
+ * @param tables the tables to lock, or an empty list for all tables in FROM
+ * @param waitSeconds the timeout, or null unless the policy is {@link WaitPolicy#WAIT}
+ */
+public record LockClause(
+        Strength strength,
+        List<QualifiedName> tables,
+        WaitPolicy policy,
+        @Nullable Expression waitSeconds,
+        Position position)
+        implements Node {
+    public LockClause {
+        tables = List.copyOf(tables);
+    }
+
+    public enum Strength {
+        UPDATE,
+        SHARE
+    }
+
+    /** The behavior when another transaction has locked a row. */
+    public enum WaitPolicy {
+        UNSPECIFIED,
+        NOWAIT,
+        SKIP_LOCKED,
+        WAIT
+    }
+}

@@ -1,0 +1,55 @@
+package org.tarndb.parser.ast.query;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.expression.Expression;
+
+/**
+ * A query with at least one clause that applies to its whole result: WITH, ORDER BY, a row limit or a locking clause.
+ */
+public record QueryExpression(
+        @Nullable With with,
+        Query body,
+        List<SortItem> orderBy,
+        @Nullable RowLimit limit,
+        List<LockClause> locks,
+        Position position)
+        implements Query {
+    public QueryExpression {
+        orderBy = List.copyOf(orderBy);
+        locks = List.copyOf(locks);
+    }
+
+    @Override
+    public <R extends @Nullable Object> R accept(QueryVisitor<R> visitor) {
+        return visitor.visitQueryExpression(this);
+    }
+
+    /** {@code WITH [RECURSIVE] ...}. */
+    public record With(boolean recursive, List<CommonTable> tables, Position position) implements Node {
+        public With {
+            tables = List.copyOf(tables);
+        }
+    }
+
+    /** A common table expression: {@code name [(columns)] AS (query)}. */
+    public record CommonTable(Identifier name, List<Identifier> columns, Query query, Position position)
+            implements Node {
+        public CommonTable {
+            columns = List.copyOf(columns);
+        }
+    }
+
+    /**
+     * The LIMIT, OFFSET and FETCH FIRST clauses.
+     *
+     * @param count the maximum number of rows, or null for no limit
+     * @param withTies whether to include rows that sort equal to the last row
+     */
+    public record RowLimit(
+            @Nullable Expression offset, @Nullable Expression count, boolean withTies, Position position)
+            implements Node {}
+}

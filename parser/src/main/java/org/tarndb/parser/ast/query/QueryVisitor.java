@@ -1,0 +1,16 @@
+package org.tarndb.parser.ast.query;
+
+import org.jspecify.annotations.Nullable;
+
+/** A visitor with one method for each kind of {@link Query}. */
+public interface QueryVisitor<R extends @Nullable Object> {
+    R visitExplicitTable(ExplicitTable node);
+
+    R visitQueryExpression(QueryExpression node);
+
+    R visitSelect(Select node);
+
+    R visitSetOperation(SetOperation node);
+
+    R visitValues(Values node);
+}

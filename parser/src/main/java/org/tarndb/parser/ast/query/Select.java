@@ -1,0 +1,47 @@
+package org.tarndb.parser.ast.query;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.Window.WindowSpecification;
+
+/**
+ * A SELECT block. ORDER BY and LIMIT belong to an enclosing {@link QueryExpression}.
+ *
+ * @param from the comma-separated FROM items, or an empty list if there is no FROM clause
+ */
+public record Select(
+        boolean distinct,
+        List<SelectItem> items,
+        List<TableReference> from,
+        @Nullable Expression where,
+        @Nullable GroupBy groupBy,
+        @Nullable Expression having,
+        List<NamedWindow> windows,
+        @Nullable Expression qualify,
+        Position position)
+        implements Query {
+    public Select {
+        items = List.copyOf(items);
+        from = List.copyOf(from);
+        windows = List.copyOf(windows);
+    }
+
+    @Override
+    public <R extends @Nullable Object> R accept(QueryVisitor<R> visitor) {
+        return visitor.visitSelect(this);
+    }
+
+    /** {@code GROUP BY [DISTINCT] ...}. */
+    public record GroupBy(boolean distinct, List<GroupingElement> elements, Position position) implements Node {
+        public GroupBy {
+            elements = List.copyOf(elements);
+        }
+    }
+
+    /** An entry of the WINDOW clause: {@code name AS (specification)}. */
+    public record NamedWindow(Identifier name, WindowSpecification specification, Position position) implements Node {}
+}

@@ -1,0 +1,18 @@
+package org.tarndb.parser.ast.statement;
+
+import java.util.List;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.ScalarSubquery;
+
+/**
+ * {@code column = value} or {@code (a, b) = value}. With several columns the value is a {@link
+ * RowConstructor} or a {@link ScalarSubquery}.
+ */
+public record Assignment(List<Identifier> columns, Expression value, Position position) implements Node {
+    public Assignment {
+        columns = List.copyOf(columns);
+    }
+}

@@ -1,0 +1,44 @@
+package org.tarndb.parser.ast.statement;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.type.TypeName;
+
+/**
+ * A column definition in CREATE TABLE or ALTER TABLE ADD COLUMN.
+ *
+ * @param generatedAs the expression of {@code GENERATED ALWAYS AS (...)}, or null
+ * @param constraints the column constraints, converted to table constraints on this column
+ */
+public record ColumnDefinition(
+        Identifier name,
+        TypeName type,
+        @Nullable Expression defaultValue,
+        Nullability nullability,
+        @Nullable Identity identity,
+        @Nullable Expression generatedAs,
+        List<TableConstraint> constraints,
+        Position position)
+        implements Node {
+    public ColumnDefinition {
+        constraints = List.copyOf(constraints);
+    }
+
+    /** {@code GENERATED {ALWAYS | BY DEFAULT} AS IDENTITY [(START WITH n INCREMENT BY m)]}. */
+    public record Identity(
+            boolean always,
+            @Nullable Long startWith,
+            @Nullable Long incrementBy,
+            Position position) implements Node {}
+
+    /** The NULL or NOT NULL clause. */
+    public enum Nullability {
+        UNSPECIFIED,
+        NULLABLE,
+        NOT_NULL
+    }
+}

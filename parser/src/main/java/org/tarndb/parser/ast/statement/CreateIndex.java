@@ -1,0 +1,45 @@
+package org.tarndb.parser.ast.statement;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.query.SortItem;
+
+/**
+ * A CREATE INDEX statement.
+ *
+ * @param name the index name, optionally qualified with the table's schema
+ * @param keys the key columns and expressions, in order
+ * @param nullsDistinct false if NULLS NOT DISTINCT is specified
+ * @param where the predicate of a partial index, or null
+ * @param online whether to build the index without blocking writes
+ * @param nowait whether to return as soon as the build has started
+ */
+public record CreateIndex(
+        QualifiedName name,
+        boolean unique,
+        boolean ifNotExists,
+        QualifiedName table,
+        List<SortItem> keys,
+        List<Identifier> include,
+        boolean nullsDistinct,
+        @Nullable Expression where,
+        boolean online,
+        boolean nowait,
+        List<Option> options,
+        Position position)
+        implements Statement {
+    public CreateIndex {
+        keys = List.copyOf(keys);
+        include = List.copyOf(include);
+        options = List.copyOf(options);
+    }
+
+    @Override
+    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
+        return visitor.visitCreateIndex(this);
+    }
+}

@@ -1,0 +1,14 @@
+package org.tarndb.parser.ast.statement;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Position;
+
+/** {@code CREATE SCHEMA [IF NOT EXISTS] name}. */
+public record CreateSchema(Identifier name, boolean ifNotExists, Position position) implements Statement {
+
+    @Override
+    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
+        return visitor.visitCreateSchema(this);
+    }
+}

@@ -1,0 +1,32 @@
+package org.tarndb.parser.ast.statement;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+
+/**
+ * A CREATE TABLE statement with column definitions.
+ *
+ * @param constraints the table-level constraints; column constraints are part of {@code columns}
+ * @param options the options of the WITH clause
+ */
+public record CreateTable(
+        QualifiedName name,
+        boolean ifNotExists,
+        List<ColumnDefinition> columns,
+        List<TableConstraint> constraints,
+        List<Option> options,
+        Position position)
+        implements Statement {
+    public CreateTable {
+        columns = List.copyOf(columns);
+        constraints = List.copyOf(constraints);
+        options = List.copyOf(options);
+    }
+
+    @Override
+    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
+        return visitor.visitCreateTable(this);
+    }
+}

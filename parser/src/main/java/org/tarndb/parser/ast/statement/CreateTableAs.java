@@ -1,0 +1,27 @@
+package org.tarndb.parser.ast.statement;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.query.Query;
+
+/** {@code CREATE TABLE name [(columns)] AS query [WITH [NO] DATA]}. */
+public record CreateTableAs(
+        QualifiedName name,
+        boolean ifNotExists,
+        List<Identifier> columns,
+        Query query,
+        boolean withData,
+        Position position)
+        implements Statement {
+    public CreateTableAs {
+        columns = List.copyOf(columns);
+    }
+
+    @Override
+    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
+        return visitor.visitCreateTableAs(this);
+    }
+}

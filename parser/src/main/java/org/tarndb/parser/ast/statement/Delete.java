@@ -1,0 +1,30 @@
+package org.tarndb.parser.ast.statement;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.query.TableReference;
+
+/** {@code DELETE FROM table [USING ...] [WHERE ...] [RETURNING ...]}. */
+public record Delete(
+        QualifiedName table,
+        @Nullable Identifier alias,
+        List<TableReference> using,
+        @Nullable Expression where,
+        List<SelectItem> returning,
+        Position position)
+        implements Statement {
+    public Delete {
+        using = List.copyOf(using);
+        returning = List.copyOf(returning);
+    }
+
+    @Override
+    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
+        return visitor.visitDelete(this);
+    }
+}

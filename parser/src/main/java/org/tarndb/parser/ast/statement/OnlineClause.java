@@ -1,0 +1,16 @@
+package org.tarndb.parser.ast.statement;
+
+import java.util.List;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.Position;
+
+/**
+ * {@code ONLINE [NOWAIT] [WITH (...)]}, which requests a build that does not block writes.
+ *
+ * @param nowait whether to return as soon as the build has started
+ */
+public record OnlineClause(boolean nowait, List<Option> options, Position position) implements Node {
+    public OnlineClause {
+        options = List.copyOf(options);
+    }
+}

@@ -1,0 +1,9 @@
+package org.tarndb.parser.ast.statement;
+
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.expression.Expression;
+
+/** A {@code name = value} entry of an option list. An identifier used as the value is parsed as a column reference. */
+public record Option(Identifier name, Expression value, Position position) implements Node {}

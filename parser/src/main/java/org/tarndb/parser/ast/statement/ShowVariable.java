@@ -1,0 +1,18 @@
+package org.tarndb.parser.ast.statement;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+
+/** {@code SHOW {name | ALL}}. */
+public record ShowVariable(QualifiedName name, Position position) implements Statement {
+
+    public boolean isAll() {
+        return name.toString().equals("all");
+    }
+
+    @Override
+    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
+        return visitor.visitShowVariable(this);
+    }
+}

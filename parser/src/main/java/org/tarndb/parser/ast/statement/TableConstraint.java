@@ -1,0 +1,82 @@
+package org.tarndb.parser.ast.statement;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
+
+/** A table constraint. */
+public sealed interface TableConstraint extends Node {
+
+    /** Returns the name in the CONSTRAINT clause, or null if a name must be generated. */
+    @Nullable
+    Identifier name();
+
+    /** {@code PRIMARY KEY (columns)}. */
+    record PrimaryKey(@Nullable Identifier name, List<Identifier> columns, Position position)
+            implements TableConstraint {
+        public PrimaryKey {
+            columns = List.copyOf(columns);
+        }
+    }
+
+    /** {@code UNIQUE [NULLS [NOT] DISTINCT] (columns)}. Nulls are distinct by default. */
+    record Unique(@Nullable Identifier name, List<Identifier> columns, boolean nullsDistinct, Position position)
+            implements TableConstraint {
+        public Unique {
+            columns = List.copyOf(columns);
+        }
+    }
+
+    /** {@code CHECK (condition)}. */
+    record Check(@Nullable Identifier name, Expression condition, Position position) implements TableConstraint {}
+
+    /**
+     * {@code FOREIGN KEY (columns) REFERENCES table [(referencedColumns)] ...}.
+     *
+     * @param referencedColumns empty to reference the primary key
+     */
+    record ForeignKey(
+            @Nullable Identifier name,
+            List<Identifier> columns,
+            QualifiedName table,
+            List<Identifier> referencedColumns,
+            ReferentialAction onDelete,
+            ReferentialAction onUpdate,
+            MatchType match,
+            Deferrability deferrability,
+            Position position)
+            implements TableConstraint {
+        public ForeignKey {
+            columns = List.copyOf(columns);
+            referencedColumns = List.copyOf(referencedColumns);
+        }
+    }
+
+    /** The DEFERRABLE and INITIALLY clauses of a constraint. */
+    enum Deferrability {
+        NOT_DEFERRABLE,
+        INITIALLY_IMMEDIATE,
+        INITIALLY_DEFERRED
+    }
+
+    /** The MATCH clause of a foreign key, which determines how nulls are treated. The default is SIMPLE. */
+    enum MatchType {
+        SIMPLE,
+        FULL,
+        PARTIAL
+    }
+
+    /** The ON DELETE or ON UPDATE action of a foreign key. {@code UNSPECIFIED} behaves like {@code NO_ACTION}. */
+    enum ReferentialAction {
+        UNSPECIFIED,
+        NO_ACTION,
+        RESTRICT,
+        CASCADE,
+        SET_NULL,
+        SET_DEFAULT
+    }
+}

@@ -1,0 +1,18 @@
+package org.tarndb.parser.ast.statement;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+
+/** {@code TRUNCATE [TABLE] t, ...}. */
+public record Truncate(List<QualifiedName> tables, Position position) implements Statement {
+    public Truncate {
+        tables = List.copyOf(tables);
+    }
+
+    @Override
+    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
+        return visitor.visitTruncate(this);
+    }
+}

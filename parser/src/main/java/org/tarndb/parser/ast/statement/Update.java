@@ -1,0 +1,32 @@
+package org.tarndb.parser.ast.statement;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.query.TableReference;
+
+/** {@code UPDATE table SET ... [FROM ...] [WHERE ...] [RETURNING ...]}. */
+public record Update(
+        QualifiedName table,
+        @Nullable Identifier alias,
+        List<Assignment> assignments,
+        List<TableReference> from,
+        @Nullable Expression where,
+        List<SelectItem> returning,
+        Position position)
+        implements Statement {
+    public Update {
+        assignments = List.copyOf(assignments);
+        from = List.copyOf(from);
+        returning = List.copyOf(returning);
+    }
+
+    @Override
+    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
+        return visitor.visitUpdate(this);
+    }
+}
