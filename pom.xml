@@ -39,6 +39,7 @@
     <antlr.version>4.13.2</antlr.version>
     <caffeine.version>3.2.2</caffeine.version>
     <calcite.version>1.42.0</calcite.version>
+    <commons-text.version>1.11.0</commons-text.version>
     <guava.version>33.4.8-jre</guava.version>
     <hadoop.version>3.4.1</hadoop.version>
     <hikaricp.version>7.1.0</hikaricp.version>
@@ -201,6 +202,11 @@
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-text</artifactId>
+        <version>${commons-text.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>

@@ -2,6 +2,7 @@ package org.tarndb.jdbc;
 
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.IndexBuildListener;
 
 /**
  * A statement extension for following the progress of {@code CREATE INDEX ... ONLINE}. Obtain it with {@code unwrap},

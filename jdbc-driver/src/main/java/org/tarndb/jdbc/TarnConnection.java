@@ -1,29 +1,51 @@
 package org.tarndb.jdbc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.sql.Array;
+import java.sql.Blob;
+import java.sql.CallableStatement;
+import java.sql.ClientInfoStatus;
+import java.sql.Clob;
+import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.NClob;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLClientInfoException;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.sql.SQLXML;
 import java.sql.Savepoint;
 import java.sql.Statement;
+import java.sql.Struct;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.jdbc.embed.ConnectionSettings;
-import org.tarndb.jdbc.embed.Lease;
+import org.tarndb.jdbc.convert.BinaryLob;
+import org.tarndb.jdbc.convert.TextLob;
 import org.tarndb.jdbc.error.SqlErrors;
-import org.tarndb.jdbc.escape.EscapeTranslator;
-import org.tarndb.jdbc.metadata.CatalogRows;
+import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.planner.api.Session;
-import org.tarndb.planner.session.SqlEngine;
+import org.tarndb.planner.api.TableInfo;
 import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.txn.IsolationLevel;
 
 /** A JDBC connection backed by one {@link Session}. The package documentation describes thread safety. */
-final class TarnConnection extends ConnectionOptions {
+final class TarnConnection implements Connection, JdbcWrapper {
+    private static final String ISOLATION_SETTING = "transaction_isolation";
+
+    /** The SQLSTATE for "option value changed" (ISO/IEC 9075-3). */
+    private static final String OPTION_CHANGED = "01S02";
+    /** The SQLSTATE for a generic warning. */
+    static final String GENERAL_WARNING = "01000";
+
     private final ConnectionSettings settings;
-    private final Lease lease;
+
     private final Session session;
 
     /** Serializes all access to the session and to its rows. */
@@ -31,37 +53,21 @@ final class TarnConnection extends ConnectionOptions {
 
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private TarnConnection(ConnectionSettings settings, Lease lease, Session session) {
+    private final Object optionsLock = new Object();
+
+    @GuardedBy("optionsLock")
+    private final Properties clientInfo = new Properties();
+
+    @GuardedBy("optionsLock")
+    private @Nullable SQLWarning warnings;
+
+    private volatile int networkTimeoutMillis;
+
+    TarnConnection(ConnectionSettings settings, Session session) {
         this.settings = settings;
-        this.lease = lease;
+
         this.session = session;
-        lease.notes().forEach(note -> warn(note, GENERAL_WARNING));
-    }
-
-    /** Opens a session as the settings ask; on failure the lease is given back. */
-    static TarnConnection open(ConnectionSettings settings, Lease lease) {
-        try {
-            return new TarnConnection(settings, lease, openSession(settings, lease.engine()));
-        } catch (RuntimeException | Error e) {
-            lease.close();
-            throw e;
-        }
-    }
-
-    private static Session openSession(ConnectionSettings settings, SqlEngine engine) {
-        Session session = engine.openSession();
-        try {
-            session.setIsolation(settings.isolation());
-            session.setReadOnly(settings.readOnly());
-            String schema = settings.schema();
-            if (schema != null) {
-                session.setSchema(schema);
-            }
-            return session;
-        } catch (RuntimeException | Error e) {
-            session.close();
-            throw e;
-        }
+        session.startupWarnings().forEach(message -> warn(message, GENERAL_WARNING));
     }
 
     // Session access for statements and result sets
@@ -91,7 +97,6 @@ final class TarnConnection extends ConnectionOptions {
         return settings;
     }
 
-    @Override
     void requireOpen() throws SQLException {
         if (closed.get()) {
             throw SqlErrors.of(ErrorCode.CONNECTION_CLOSED, "connection is closed");
@@ -246,24 +251,24 @@ final class TarnConnection extends ConnectionOptions {
 
     @Override
     public int getTransactionIsolation() throws SQLException {
-        return callLocked(() -> switch (session.isolation()) {
-            case READ_COMMITTED -> TRANSACTION_READ_COMMITTED;
-            case REPEATABLE_READ -> TRANSACTION_REPEATABLE_READ;
-            case SERIALIZABLE -> TRANSACTION_SERIALIZABLE;
+        return callLocked(() -> switch (Objects.requireNonNull(session.setting(ISOLATION_SETTING))) {
+            case "SERIALIZABLE" -> TRANSACTION_SERIALIZABLE;
+            case "REPEATABLE READ" -> TRANSACTION_REPEATABLE_READ;
+            default -> TRANSACTION_READ_COMMITTED;
         });
     }
 
     /** Sets the isolation level. READ UNCOMMITTED is upgraded to READ COMMITTED. */
     @Override
     public void setTransactionIsolation(int level) throws SQLException {
-        IsolationLevel isolation = switch (level) {
-            case TRANSACTION_READ_UNCOMMITTED, TRANSACTION_READ_COMMITTED -> IsolationLevel.READ_COMMITTED;
-            case TRANSACTION_REPEATABLE_READ -> IsolationLevel.REPEATABLE_READ;
-            case TRANSACTION_SERIALIZABLE -> IsolationLevel.SERIALIZABLE;
+        String isolation = switch (level) {
+            case TRANSACTION_READ_UNCOMMITTED, TRANSACTION_READ_COMMITTED -> "READ COMMITTED";
+            case TRANSACTION_REPEATABLE_READ -> "REPEATABLE READ";
+            case TRANSACTION_SERIALIZABLE -> "SERIALIZABLE";
             default ->
                 throw SqlErrors.of(ErrorCode.INVALID_PARAMETER_VALUE, "invalid transaction isolation level: " + level);
         };
-        runLocked(() -> session.setIsolation(isolation));
+        runLocked(() -> session.set(ISOLATION_SETTING, isolation));
     }
 
     @Override
@@ -292,13 +297,13 @@ final class TarnConnection extends ConnectionOptions {
     @Override
     public String getCatalog() throws SQLException {
         requireOpen();
-        return CatalogRows.CATALOG;
+        return TableInfo.CATALOG;
     }
 
     @Override
     public void setCatalog(String catalog) throws SQLException {
         requireOpen();
-        if (!CatalogRows.CATALOG.equalsIgnoreCase(catalog)) {
+        if (!TableInfo.CATALOG.equalsIgnoreCase(catalog)) {
             throw SqlErrors.of(ErrorCode.UNDEFINED_OBJECT, "catalog \"" + catalog + "\" does not exist");
         }
     }
@@ -322,7 +327,7 @@ final class TarnConnection extends ConnectionOptions {
             session.stop();
             lock.lock();
         }
-        try (lease) {
+        try {
             session.close();
         } finally {
             lock.unlock();
@@ -337,8 +342,8 @@ final class TarnConnection extends ConnectionOptions {
     /** Returns immediately, ignoring the timeout, because the database runs in this process. */
     @Override
     public boolean isValid(int timeoutSeconds) throws SQLException {
-        StatementOptions.requireNotNegative(timeoutSeconds, "timeout");
-        return !closed.get() && lease.isOpen();
+        SqlErrors.requireNotNegative(timeoutSeconds, "timeout");
+        return !closed.get() && session.isOpen();
     }
 
     /**
@@ -358,5 +363,248 @@ final class TarnConnection extends ConnectionOptions {
                 throw e;
             }
         }
+    }
+
+    // Statement overloads
+
+    @Override
+    public Statement createStatement() throws SQLException {
+        return createStatement(ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_READ_ONLY);
+    }
+
+    @Override
+    public Statement createStatement(int type, int concurrency) throws SQLException {
+        return createStatement(type, concurrency, ResultSet.HOLD_CURSORS_OVER_COMMIT);
+    }
+
+    @Override
+    public PreparedStatement prepareStatement(String sql) throws SQLException {
+        return prepareStatement(sql, ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_READ_ONLY);
+    }
+
+    @Override
+    public PreparedStatement prepareStatement(String sql, int type, int concurrency) throws SQLException {
+        return prepareStatement(sql, type, concurrency, ResultSet.HOLD_CURSORS_OVER_COMMIT);
+    }
+
+    /** Prepares a statement, ignoring the flag because Tarn does not generate keys. */
+    @Override
+    public PreparedStatement prepareStatement(String sql, int autoGeneratedKeys) throws SQLException {
+        return prepareStatement(sql);
+    }
+
+    @Override
+    public PreparedStatement prepareStatement(String sql, int[] columnIndexes) throws SQLException {
+        return prepareStatement(sql);
+    }
+
+    @Override
+    public PreparedStatement prepareStatement(String sql, String[] columnNames) throws SQLException {
+        return prepareStatement(sql);
+    }
+
+    /**
+     * Validates result set options and returns whether they request scrolling. Unsupported options are downgraded with
+     * a warning, as JDBC specifies.
+     */
+    private boolean isScrollable(int type, int concurrency, int holdability) throws SQLException {
+        if (concurrency != ResultSet.CONCUR_READ_ONLY) {
+            requireValidOption(concurrency == ResultSet.CONCUR_UPDATABLE, "result set concurrency", concurrency);
+            warn("CONCUR_UPDATABLE is not supported; using CONCUR_READ_ONLY", OPTION_CHANGED);
+        }
+        if (holdability != ResultSet.HOLD_CURSORS_OVER_COMMIT) {
+            requireValidOption(holdability == ResultSet.CLOSE_CURSORS_AT_COMMIT, "result set holdability", holdability);
+            warn("CLOSE_CURSORS_AT_COMMIT is not supported; using HOLD_CURSORS_OVER_COMMIT", OPTION_CHANGED);
+        }
+        if (type == ResultSet.TYPE_SCROLL_SENSITIVE) {
+            warn("TYPE_SCROLL_SENSITIVE is not supported; using TYPE_SCROLL_INSENSITIVE", OPTION_CHANGED);
+            return true;
+        }
+        requireValidOption(
+                type == ResultSet.TYPE_FORWARD_ONLY || type == ResultSet.TYPE_SCROLL_INSENSITIVE,
+                "result set type",
+                type);
+        return type == ResultSet.TYPE_SCROLL_INSENSITIVE;
+    }
+
+    private static void requireValidOption(boolean valid, String option, int value) throws SQLException {
+        if (!valid) {
+            throw SqlErrors.of(ErrorCode.INVALID_PARAMETER_VALUE, "invalid " + option + ": " + value);
+        }
+    }
+
+    // Warnings
+
+    private void warn(String message, String sqlState) {
+        SQLWarning warning = new SQLWarning(message, sqlState);
+        synchronized (optionsLock) {
+            if (warnings == null) {
+                warnings = warning;
+            } else {
+                warnings.setNextWarning(warning);
+            }
+        }
+    }
+
+    @Override
+    public @Nullable SQLWarning getWarnings() throws SQLException {
+        requireOpen();
+        synchronized (optionsLock) {
+            return warnings;
+        }
+    }
+
+    @Override
+    public void clearWarnings() throws SQLException {
+        requireOpen();
+        synchronized (optionsLock) {
+            warnings = null;
+        }
+    }
+
+    // Settings that do not affect the session
+
+    @Override
+    public int getHoldability() throws SQLException {
+        requireOpen();
+        return ResultSet.HOLD_CURSORS_OVER_COMMIT;
+    }
+
+    @Override
+    public void setHoldability(int holdability) throws SQLException {
+        requireOpen();
+        if (holdability != ResultSet.HOLD_CURSORS_OVER_COMMIT) {
+            throw SqlErrors.notSupported("CLOSE_CURSORS_AT_COMMIT");
+        }
+    }
+
+    /** Stores the timeout, which has no effect on an embedded database. */
+    @Override
+    public void setNetworkTimeout(@Nullable Executor executor, int milliseconds) throws SQLException {
+        requireOpen();
+        networkTimeoutMillis = SqlErrors.requireNotNegative(milliseconds, "network timeout");
+    }
+
+    @Override
+    public int getNetworkTimeout() throws SQLException {
+        requireOpen();
+        return networkTimeoutMillis;
+    }
+
+    @Override
+    public Map<String, Class<?>> getTypeMap() throws SQLException {
+        requireOpen();
+        return Map.of();
+    }
+
+    @Override
+    public void setTypeMap(@Nullable Map<String, Class<?>> map) throws SQLException {
+        requireOpen();
+        if (map != null && !map.isEmpty()) {
+            throw SqlErrors.notSupported("custom type mapping");
+        }
+    }
+
+    // Client info: any name is accepted and stored for the application's use
+
+    @Override
+    public void setClientInfo(String name, @Nullable String value) throws SQLClientInfoException {
+        requireOpenForClientInfo(Map.of(name, ClientInfoStatus.REASON_UNKNOWN));
+        synchronized (optionsLock) {
+            if (value == null) {
+                clientInfo.remove(name);
+            } else {
+                clientInfo.setProperty(name, value);
+            }
+        }
+    }
+
+    @Override
+    public void setClientInfo(Properties properties) throws SQLClientInfoException {
+        requireOpenForClientInfo(properties.stringPropertyNames().stream()
+                .collect(Collectors.toMap(name -> name, name -> ClientInfoStatus.REASON_UNKNOWN)));
+        synchronized (optionsLock) {
+            clientInfo.clear();
+            for (String name : properties.stringPropertyNames()) {
+                clientInfo.setProperty(name, properties.getProperty(name));
+            }
+        }
+    }
+
+    private void requireOpenForClientInfo(Map<String, ClientInfoStatus> failed) throws SQLClientInfoException {
+        try {
+            requireOpen();
+        } catch (SQLException e) {
+            throw new SQLClientInfoException(e.getMessage(), e.getSQLState(), e.getErrorCode(), failed, e);
+        }
+    }
+
+    @Override
+    public @Nullable String getClientInfo(String name) throws SQLException {
+        requireOpen();
+        synchronized (optionsLock) {
+            return clientInfo.getProperty(name);
+        }
+    }
+
+    @Override
+    public Properties getClientInfo() throws SQLException {
+        requireOpen();
+        synchronized (optionsLock) {
+            Properties copy = new Properties();
+            copy.putAll(clientInfo);
+            return copy;
+        }
+    }
+
+    // Large objects
+
+    @Override
+    public Clob createClob() throws SQLException {
+        return createNClob();
+    }
+
+    @Override
+    public NClob createNClob() throws SQLException {
+        requireOpen();
+        return new TextLob("");
+    }
+
+    @Override
+    public Blob createBlob() throws SQLException {
+        requireOpen();
+        return new BinaryLob(new byte[0]);
+    }
+
+    // Unsupported features
+
+    @Override
+    public SQLXML createSQLXML() throws SQLException {
+        throw SqlErrors.notSupported("type XML");
+    }
+
+    @Override
+    public Array createArrayOf(String typeName, Object[] elements) throws SQLException {
+        throw SqlErrors.notSupported("type ARRAY");
+    }
+
+    @Override
+    public Struct createStruct(String typeName, Object[] attributes) throws SQLException {
+        throw SqlErrors.notSupported("type STRUCT");
+    }
+
+    @Override
+    public CallableStatement prepareCall(String sql) throws SQLException {
+        throw SqlErrors.notSupported("CallableStatement");
+    }
+
+    @Override
+    public CallableStatement prepareCall(String sql, int type, int concurrency) throws SQLException {
+        throw SqlErrors.notSupported("CallableStatement");
+    }
+
+    @Override
+    public CallableStatement prepareCall(String sql, int type, int concurrency, int holdability) throws SQLException {
+        throw SqlErrors.notSupported("CallableStatement");
     }
 }

@@ -5,12 +5,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.Properties;
+import java.util.function.UnaryOperator;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
+import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.txn.quorum.Quorum;
 
 /**
  * A {@link DataSource} bean for one URL. It does not pool connections; connecting to a database that is already open is
@@ -20,7 +21,7 @@ public final class TarnDataSource implements JdbcWrapper, DataSource {
     private volatile @Nullable String url;
     private volatile @Nullable String user;
     private volatile @Nullable String password;
-    private volatile @Nullable Quorum quorum;
+    private volatile UnaryOperator<ConnectionSettings> customizer = UnaryOperator.identity();
     private volatile @Nullable PrintWriter logWriter;
     private volatile int loginTimeoutSeconds;
 
@@ -56,8 +57,8 @@ public final class TarnDataSource implements JdbcWrapper, DataSource {
      * Sets a function that adjusts the settings of each new connection. Use it for settings that a URL cannot express,
      * for example {@code settings -> settings.withQuorum(quorum)}.
      */
-    public void setQuorum(@Nullable Quorum quorum) {
-        this.quorum = quorum;
+    public void setSettingsCustomizer(UnaryOperator<ConnectionSettings> customizer) {
+        this.customizer = customizer;
     }
 
     @Override
@@ -78,7 +79,7 @@ public final class TarnDataSource implements JdbcWrapper, DataSource {
         if (userPassword != null) {
             properties.setProperty("password", userPassword);
         }
-        return TarnDriver.open(target, properties, quorum);
+        return TarnDriver.open(target, properties, customizer);
     }
 
     @Override
@@ -95,7 +96,7 @@ public final class TarnDataSource implements JdbcWrapper, DataSource {
     /** Stores the timeout. It has no effect because opening a database cannot be abandoned halfway. */
     @Override
     public void setLoginTimeout(int seconds) throws SQLException {
-        loginTimeoutSeconds = StatementOptions.requireNotNegative(seconds, "login timeout");
+        loginTimeoutSeconds = SqlErrors.requireNotNegative(seconds, "login timeout");
     }
 
     @Override

@@ -1,26 +1,34 @@
 package org.tarndb.jdbc;
 
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
+import java.sql.RowIdLifetime;
 import java.sql.SQLException;
-import java.util.Arrays;
+import java.sql.Types;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.jdbc.embed.ConnectionSettings;
-import org.tarndb.jdbc.embed.DatabaseAddress;
-import org.tarndb.jdbc.metadata.CatalogRows;
-import org.tarndb.jdbc.metadata.ForeignKeyRows;
-import org.tarndb.jdbc.metadata.ForeignKeyRows.Named;
-import org.tarndb.jdbc.metadata.Limits;
 import org.tarndb.jdbc.metadata.MetadataColumns;
-import org.tarndb.jdbc.metadata.TypeRows;
+import org.tarndb.jdbc.metadata.MetadataRows;
+import org.tarndb.planner.api.ConnectionProperty;
+import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.type.SqlType;
 
 /** The database's capabilities, and its schema objects as seen by the connection's transaction. */
-final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
+final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
+    /** The reserved words that are not reserved in SQL:2003. */
+    private static final String KEYWORDS = "CURRENT_CATALOG,CURRENT_SCHEMA,ILIKE,LIMIT,OFFSET,QUALIFY,RETURNING";
+
+    private static final String NUMERIC_FUNCTIONS = "ABS,CEILING,EXP,FLOOR,LOG,MOD,POWER,ROUND,SIGN,SQRT";
+    private static final String STRING_FUNCTIONS =
+            "CHAR_LENGTH,CONCAT,LCASE,LENGTH,LOCATE,LOWER,LTRIM,REPLACE,RTRIM,SUBSTRING,UCASE,UPPER";
+    private static final String SYSTEM_FUNCTIONS = "DATABASE,IFNULL,USER";
+    private static final String TIME_DATE_FUNCTIONS =
+            "CURDATE,CURRENT_DATE,CURRENT_TIME,CURRENT_TIMESTAMP,CURTIME,DAYOFMONTH,HOUR,MINUTE,MONTH,NOW,QUARTER,SECOND,"
+                    + "WEEK,YEAR";
+
     private final TarnConnection connection;
 
     TarnDatabaseMetaData(TarnConnection connection) {
@@ -28,19 +36,11 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
     }
 
     private ResultSet result(Function<Session, Rows> rows) throws SQLException {
-        return connection.callLocked(() -> {
-            Rows result = rows.apply(connection.session());
-            return new TarnResultSet(
-                    connection, null, result, ResultLayout.of(result.columns(), null), 0, Cancellation.never());
-        });
-    }
-
-    private static Catalog catalog(Session session, @Nullable String schemaPattern) {
-        return CatalogRows.asksForSystemSchema(schemaPattern) ? SystemViews.addTo(session) : session.catalog();
+        return connection.callLocked(() -> new TarnResultSet(connection, rows.apply(connection.session())));
     }
 
     private ResultSet emptyResult(String columns) throws SQLException {
-        return result(session -> CatalogRows.none(columns));
+        return result(session -> MetadataRows.empty(columns));
     }
 
     // Schema objects
@@ -52,23 +52,18 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
             @Nullable String tablePattern,
             String @Nullable [] types)
             throws SQLException {
-        boolean views = types == null || Arrays.asList(types).contains("VIEW");
-        return result(session -> CatalogRows.tables(
-                views ? catalog(session, schemaPattern) : session.catalog(),
-                catalog,
-                schemaPattern,
-                tablePattern,
-                types));
+
+        return result(session -> MetadataRows.tables(session, catalog, schemaPattern, tablePattern, types));
     }
 
     @Override
     public ResultSet getTableTypes() throws SQLException {
-        return result(session -> CatalogRows.tableTypes());
+        return result(session -> MetadataRows.tableTypes());
     }
 
     @Override
     public ResultSet getCatalogs() throws SQLException {
-        return result(session -> CatalogRows.catalogs());
+        return result(session -> MetadataRows.catalogs());
     }
 
     @Override
@@ -78,7 +73,7 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
 
     @Override
     public ResultSet getSchemas(@Nullable String catalog, @Nullable String schemaPattern) throws SQLException {
-        return result(session -> CatalogRows.schemas(session.catalog(), catalog, schemaPattern));
+        return result(session -> MetadataRows.schemas(session, catalog, schemaPattern));
     }
 
     @Override
@@ -88,14 +83,13 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
             @Nullable String tablePattern,
             @Nullable String columnPattern)
             throws SQLException {
-        return result(session -> CatalogRows.columns(
-                catalog(session, schemaPattern), catalog, schemaPattern, tablePattern, columnPattern));
+        return result(session -> MetadataRows.columns(session, catalog, schemaPattern, tablePattern, columnPattern));
     }
 
     @Override
     public ResultSet getPrimaryKeys(@Nullable String catalog, @Nullable String schema, @Nullable String table)
             throws SQLException {
-        return result(session -> CatalogRows.primaryKeys(session.catalog(), catalog, schema, table));
+        return result(session -> MetadataRows.primaryKeys(session, catalog, schema, table));
     }
 
     /** Lists indexes. The cardinality is always the exact row count, so {@code approximate} is ignored. */
@@ -107,40 +101,31 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
             boolean unique,
             boolean approximate)
             throws SQLException {
-        return result(session -> {
-            var view = session.view();
-            return CatalogRows.indexInfo(
-                    view.catalog(),
-                    catalog,
-                    schema,
-                    table,
-                    unique,
-                    def -> view.table(def).count());
-        });
+        return result(session -> MetadataRows.indexInfo(session, catalog, schema, table, unique));
     }
 
     @Override
     public ResultSet getBestRowIdentifier(
             @Nullable String catalog, @Nullable String schema, @Nullable String table, int scope, boolean nullable)
             throws SQLException {
-        return result(session -> CatalogRows.bestRowIdentifier(session.catalog(), catalog, schema, table, nullable));
+        return result(session -> MetadataRows.bestRowIdentifier(session, catalog, schema, table, nullable));
     }
 
     @Override
     public ResultSet getTypeInfo() throws SQLException {
-        return result(session -> TypeRows.typeInfo());
+        return result(session -> MetadataRows.typeInfo());
     }
 
     @Override
     public ResultSet getImportedKeys(@Nullable String catalog, @Nullable String schema, @Nullable String table)
             throws SQLException {
-        return result(session -> ForeignKeyRows.imported(session.catalog(), new Named(catalog, schema, table)));
+        return result(session -> MetadataRows.importedKeys(session, MetadataRows.tableFilter(catalog, schema, table)));
     }
 
     @Override
     public ResultSet getExportedKeys(@Nullable String catalog, @Nullable String schema, @Nullable String table)
             throws SQLException {
-        return result(session -> ForeignKeyRows.exported(session.catalog(), new Named(catalog, schema, table)));
+        return result(session -> MetadataRows.exportedKeys(session, MetadataRows.tableFilter(catalog, schema, table)));
     }
 
     @Override
@@ -152,10 +137,10 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
             @Nullable String foreignSchema,
             @Nullable String foreignTable)
             throws SQLException {
-        return result(session -> ForeignKeyRows.between(
-                session.catalog(),
-                new Named(parentCatalog, parentSchema, parentTable),
-                new Named(foreignCatalog, foreignSchema, foreignTable)));
+        return result(session -> MetadataRows.crossReference(
+                session,
+                MetadataRows.tableFilter(parentCatalog, parentSchema, parentTable),
+                MetadataRows.tableFilter(foreignCatalog, foreignSchema, foreignTable)));
     }
 
     @Override
@@ -276,12 +261,12 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
     /** Returns the URL without its properties, which may contain a password. */
     @Override
     public String getURL() {
-        return settings().url();
+        return TarnDriver.URL_PREFIX + settings().address();
     }
 
     @Override
     public String getUserName() {
-        return settings().user();
+        return settings().value(ConnectionProperty.USER);
     }
 
     @Override
@@ -291,7 +276,7 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
 
     @Override
     public boolean usesLocalFiles() {
-        return settings().address() instanceof DatabaseAddress.Directory;
+        return !settings().isInMemory();
     }
 
     @Override
@@ -373,26 +358,677 @@ final class TarnDatabaseMetaData extends Limits implements JdbcWrapper {
 
     @Override
     public String getSQLKeywords() {
-        return Words.KEYWORDS;
+        return KEYWORDS;
     }
 
     @Override
     public String getNumericFunctions() {
-        return Words.NUMERIC_FUNCTIONS;
+        return NUMERIC_FUNCTIONS;
     }
 
     @Override
     public String getStringFunctions() {
-        return Words.STRING_FUNCTIONS;
+        return STRING_FUNCTIONS;
     }
 
     @Override
     public String getSystemFunctions() {
-        return Words.SYSTEM_FUNCTIONS;
+        return SYSTEM_FUNCTIONS;
     }
 
     @Override
     public String getTimeDateFunctions() {
-        return Words.TIME_DATE_FUNCTIONS;
+        return TIME_DATE_FUNCTIONS;
+    }
+
+    // SQL capabilities
+
+    @Override
+    public boolean nullPlusNonNullIsNull() {
+        return true;
+    }
+
+    @Override
+    public boolean nullsAreSortedAtEnd() {
+        return false;
+    }
+
+    @Override
+    public boolean nullsAreSortedAtStart() {
+        return false;
+    }
+
+    @Override
+    public boolean nullsAreSortedHigh() {
+        return true;
+    }
+
+    @Override
+    public boolean nullsAreSortedLow() {
+        return false;
+    }
+
+    @Override
+    public boolean storesLowerCaseIdentifiers() {
+        return true;
+    }
+
+    @Override
+    public boolean storesLowerCaseQuotedIdentifiers() {
+        return false;
+    }
+
+    @Override
+    public boolean storesMixedCaseIdentifiers() {
+        return false;
+    }
+
+    @Override
+    public boolean storesMixedCaseQuotedIdentifiers() {
+        return true;
+    }
+
+    @Override
+    public boolean storesUpperCaseIdentifiers() {
+        return false;
+    }
+
+    @Override
+    public boolean storesUpperCaseQuotedIdentifiers() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsANSI92EntryLevelSQL() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsANSI92FullSQL() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsANSI92IntermediateSQL() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsAlterTableWithAddColumn() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsAlterTableWithDropColumn() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsCatalogsInDataManipulation() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsCatalogsInIndexDefinitions() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsCatalogsInPrivilegeDefinitions() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsCatalogsInProcedureCalls() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsCatalogsInTableDefinitions() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsColumnAliasing() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsConvert() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsConvert(int fromType, int toType) {
+        return fromType == toType || isText(fromType) || isText(toType) || (isNumber(fromType) && isNumber(toType));
+    }
+
+    @Override
+    public boolean supportsCoreSQLGrammar() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsCorrelatedSubqueries() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsDifferentTableCorrelationNames() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsExpressionsInOrderBy() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsExtendedSQLGrammar() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsFullOuterJoins() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsGroupBy() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsGroupByBeyondSelect() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsGroupByUnrelated() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsIntegrityEnhancementFacility() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsLikeEscapeClause() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsLimitedOuterJoins() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsMinimumSQLGrammar() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsMixedCaseIdentifiers() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsMixedCaseQuotedIdentifiers() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsNonNullableColumns() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsOrderByUnrelated() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsOuterJoins() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsSchemasInDataManipulation() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsSchemasInIndexDefinitions() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsSchemasInPrivilegeDefinitions() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsSchemasInProcedureCalls() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsSchemasInTableDefinitions() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsSelectForUpdate() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsStoredFunctionsUsingCallSyntax() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsStoredProcedures() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsSubqueriesInComparisons() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsSubqueriesInExists() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsSubqueriesInIns() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsSubqueriesInQuantifieds() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsTableCorrelationNames() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsUnion() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsUnionAll() {
+        return true;
+    }
+
+    private static boolean isText(int type) {
+        return type == Types.CHAR || type == Types.VARCHAR;
+    }
+
+    private static boolean isNumber(int type) {
+        return switch (type) {
+            case Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT -> true;
+            case Types.DECIMAL, Types.NUMERIC, Types.REAL, Types.FLOAT, Types.DOUBLE -> true;
+            default -> false;
+        };
+    }
+
+    // JDBC and transaction capabilities
+
+    @Override
+    public boolean allProceduresAreCallable() {
+        return true;
+    }
+
+    @Override
+    public boolean allTablesAreSelectable() {
+        return true;
+    }
+
+    @Override
+    public boolean autoCommitFailureClosesAllResultSets() {
+        return false;
+    }
+
+    @Override
+    public boolean dataDefinitionCausesTransactionCommit() {
+        return false;
+    }
+
+    @Override
+    public boolean dataDefinitionIgnoredInTransactions() {
+        return false;
+    }
+
+    @Override
+    public boolean deletesAreDetected(int type) {
+        return false;
+    }
+
+    @Override
+    public boolean doesMaxRowSizeIncludeBlobs() {
+        return true;
+    }
+
+    @Override
+    public boolean generatedKeyAlwaysReturned() {
+        return false;
+    }
+
+    @Override
+    public boolean insertsAreDetected(int type) {
+        return false;
+    }
+
+    @Override
+    public boolean isCatalogAtStart() {
+        return true;
+    }
+
+    @Override
+    public boolean locatorsUpdateCopy() {
+        return true;
+    }
+
+    @Override
+    public boolean othersDeletesAreVisible(int type) {
+        return false;
+    }
+
+    @Override
+    public boolean othersInsertsAreVisible(int type) {
+        return false;
+    }
+
+    @Override
+    public boolean othersUpdatesAreVisible(int type) {
+        return false;
+    }
+
+    @Override
+    public boolean ownDeletesAreVisible(int type) {
+        return false;
+    }
+
+    @Override
+    public boolean ownInsertsAreVisible(int type) {
+        return false;
+    }
+
+    @Override
+    public boolean ownUpdatesAreVisible(int type) {
+        return false;
+    }
+
+    @Override
+    public boolean supportsBatchUpdates() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsDataDefinitionAndDataManipulationTransactions() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsDataManipulationTransactionsOnly() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsGetGeneratedKeys() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsMultipleOpenResults() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsMultipleResultSets() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsMultipleTransactions() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsNamedParameters() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsOpenCursorsAcrossCommit() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsOpenCursorsAcrossRollback() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsOpenStatementsAcrossCommit() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsOpenStatementsAcrossRollback() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsPositionedDelete() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsPositionedUpdate() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsRefCursors() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsResultSetConcurrency(int type, int concurrency) {
+        return supportsResultSetType(type) && concurrency == ResultSet.CONCUR_READ_ONLY;
+    }
+
+    @Override
+    public boolean supportsResultSetHoldability(int holdability) {
+        return holdability == ResultSet.HOLD_CURSORS_OVER_COMMIT;
+    }
+
+    @Override
+    public boolean supportsResultSetType(int type) {
+        return type == ResultSet.TYPE_FORWARD_ONLY || type == ResultSet.TYPE_SCROLL_INSENSITIVE;
+    }
+
+    @Override
+    public boolean supportsSavepoints() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsSharding() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsStatementPooling() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsTransactionIsolationLevel(int level) {
+        return level == Connection.TRANSACTION_READ_UNCOMMITTED
+                || level == Connection.TRANSACTION_READ_COMMITTED
+                || level == Connection.TRANSACTION_REPEATABLE_READ
+                || level == Connection.TRANSACTION_SERIALIZABLE;
+    }
+
+    @Override
+    public boolean supportsTransactions() {
+        return true;
+    }
+
+    @Override
+    public boolean updatesAreDetected(int type) {
+        return false;
+    }
+
+    @Override
+    public boolean usesLocalFilePerTable() {
+        return false;
+    }
+
+    // Limits and defaults. A limit of 0 means unlimited or unknown.
+
+    @Override
+    public int getMaxBinaryLiteralLength() {
+        return 0;
+    }
+
+    @Override
+    public int getMaxCatalogNameLength() {
+        return 0;
+    }
+
+    @Override
+    public int getMaxCharLiteralLength() {
+        return 0;
+    }
+
+    @Override
+    public int getMaxColumnNameLength() {
+        return 0;
+    }
+
+    @Override
+    public int getMaxColumnsInGroupBy() {
+        return 0;
+    }
+
+    @Override
+    public int getMaxColumnsInIndex() {
+        return 0;
+    }
+
+    @Override
+    public int getMaxColumnsInOrderBy() {
+        return 0;
+    }
+
+    @Override
+    public int getMaxColumnsInSelect() {
+        return 0;
+    }
+
+    @Override
+    public int getMaxColumnsInTable() {
+        return 0;
+    }
+
+    @Override
+    public int getMaxConnections() {
+        return 0;
+    }
+
+    @Override
+    public int getMaxCursorNameLength() {
+        return 0;
+    }
+
+    @Override
+    public int getMaxIndexLength() {
+        return 0;
+    }
+
+    @Override
+    public int getMaxProcedureNameLength() {
+        return 0;
+    }
+
+    @Override
+    public int getMaxRowSize() {
+        return 0;
+    }
+
+    @Override
+    public int getMaxSchemaNameLength() {
+        return 0;
+    }
+
+    @Override
+    public int getMaxStatementLength() {
+        return 0;
+    }
+
+    @Override
+    public int getMaxStatements() {
+        return 0;
+    }
+
+    @Override
+    public int getMaxTableNameLength() {
+        return 0;
+    }
+
+    @Override
+    public int getMaxTablesInSelect() {
+        return 0;
+    }
+
+    @Override
+    public int getMaxUserNameLength() {
+        return 0;
+    }
+
+    @Override
+    public long getMaxLogicalLobSize() {
+        return SqlType.MAX_LENGTH;
+    }
+
+    @Override
+    public int getDefaultTransactionIsolation() {
+        return Connection.TRANSACTION_READ_COMMITTED;
+    }
+
+    @Override
+    public int getResultSetHoldability() {
+        return ResultSet.HOLD_CURSORS_OVER_COMMIT;
+    }
+
+    @Override
+    public RowIdLifetime getRowIdLifetime() {
+        return RowIdLifetime.ROWID_UNSUPPORTED;
+    }
+
+    @Override
+    public int getSQLStateType() {
+        return sqlStateSQL;
+    }
+
+    @Override
+    public int getJDBCMajorVersion() {
+        return 4;
+    }
+
+    @Override
+    public int getJDBCMinorVersion() {
+        return 3;
     }
 }

@@ -8,19 +8,26 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.Arrays;
 import java.util.Properties;
+import java.util.function.UnaryOperator;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.jdbc.embed.ConnectionProperty;
-import org.tarndb.jdbc.embed.ConnectionSettings;
-import org.tarndb.jdbc.embed.DatabaseRegistry;
 import org.tarndb.jdbc.error.SqlErrors;
-import org.tarndb.txn.quorum.Quorum;
+import org.tarndb.planner.api.ConnectionProperty;
+import org.tarndb.planner.api.ConnectionSettings;
+import org.tarndb.planner.api.Session;
+import org.tarndb.planner.api.SessionFactory;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 
 /**
  * The JDBC driver for {@code jdbc:tarn:} URLs. {@link DriverManager} discovers it automatically. URLs and properties
  * are described in {@code docs/reference/jdbc.md}. Thread-safe.
  */
 public final class TarnDriver implements Driver {
+    static final String URL_PREFIX = "jdbc:tarn:";
+
+    private static final SessionFactory SESSIONS = SessionFactory.load();
+
     static {
         try {
             DriverManager.registerDriver(new TarnDriver());
@@ -36,37 +43,65 @@ public final class TarnDriver implements Driver {
      */
     @Override
     public @Nullable Connection connect(@Nullable String url, @Nullable Properties properties) throws SQLException {
-        return url != null && ConnectionSettings.accepts(url) ? open(url, properties) : null;
+        return url != null && acceptsURL(url) ? open(url, properties, UnaryOperator.identity()) : null;
     }
 
-    static Connection open(String url, @Nullable Properties properties) throws SQLException {
-        return open(url, properties, null);
-    }
-
-    static Connection open(String url, @Nullable Properties properties, @Nullable Quorum quorum) throws SQLException {
+    static Connection open(String url, @Nullable Properties properties, UnaryOperator<ConnectionSettings> customizer)
+            throws SQLException {
         try {
-            ConnectionSettings given =
-                    ConnectionSettings.parse(url, properties == null ? new Properties() : properties);
-            ConnectionSettings settings = quorum == null ? given : given.withQuorum(quorum);
-            return TarnConnection.open(settings, DatabaseRegistry.ofThisJvm().open(settings));
+            ConnectionSettings settings = customizer.apply(parseUrl(url, properties));
+            Session session = SESSIONS.open(settings);
+            try {
+                return new TarnConnection(settings, session);
+            } catch (RuntimeException | Error e) {
+                session.close();
+                throw e;
+            }
         } catch (RuntimeException | OutOfMemoryError e) {
             throw SqlErrors.of(e);
         }
     }
 
+    /** Parses {@code jdbc:tarn:address;name=value;...} and adds the separately supplied properties. */
+    static ConnectionSettings parseUrl(String url, @Nullable Properties properties) {
+        if (!url.startsWith(URL_PREFIX)) {
+            throw invalidUrl("URL does not start with \"" + URL_PREFIX + "\"");
+        }
+        String[] parts = url.substring(URL_PREFIX.length()).split(";", -1);
+        ConnectionSettings settings = ConnectionSettings.of(parts[0]);
+        for (int i = 1; i < parts.length; i++) {
+            String[] pair = parts[i].split("=", 2);
+            if (pair.length == 2) {
+                settings = settings.with(pair[0].strip(), pair[1].strip());
+            } else if (!parts[i].isBlank()) {
+                throw invalidUrl("missing \"=\" after \"" + parts[i] + "\" in URL");
+            }
+        }
+        if (properties != null) {
+            for (String name : properties.stringPropertyNames()) {
+                settings = settings.with(name, properties.getProperty(name));
+            }
+        }
+        return settings;
+    }
+
+    private static TarnException invalidUrl(String message) {
+        return new TarnException(ErrorCode.INVALID_URL, message)
+                .withHint("Use jdbc:tarn:/path or jdbc:tarn:mem:name, optionally followed by ;property=value.");
+    }
+
     @Override
     public boolean acceptsURL(@Nullable String url) {
-        return ConnectionSettings.accepts(url);
+        return url != null && url.startsWith(URL_PREFIX);
     }
 
     @Override
     public DriverPropertyInfo[] getPropertyInfo(String url, @Nullable Properties properties) throws SQLException {
-        if (!ConnectionSettings.accepts(url)) {
+        if (!acceptsURL(url)) {
             return new DriverPropertyInfo[0];
         }
         try {
-            ConnectionSettings settings =
-                    ConnectionSettings.parse(url, properties == null ? new Properties() : properties);
+            ConnectionSettings settings = parseUrl(url, properties);
             return Arrays.stream(ConnectionProperty.values())
                     .map(property -> describe(property, settings))
                     .toArray(DriverPropertyInfo[]::new);

@@ -5,7 +5,6 @@ import java.sql.SQLException;
 import java.util.List;
 import org.tarndb.jdbc.convert.JdbcTypes;
 import org.tarndb.jdbc.error.SqlErrors;
-import org.tarndb.jdbc.metadata.TypeFacts;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
 
@@ -40,17 +39,17 @@ final class TarnParameterMetaData implements JdbcWrapper, ParameterMetaData {
 
     @Override
     public boolean isSigned(int parameter) throws SQLException {
-        return TypeFacts.isSigned(type(parameter));
+        return JdbcTypes.isSigned(type(parameter));
     }
 
     @Override
     public int getPrecision(int parameter) throws SQLException {
-        return TypeFacts.precision(type(parameter));
+        return JdbcTypes.precision(type(parameter));
     }
 
     @Override
     public int getScale(int parameter) throws SQLException {
-        return TypeFacts.scale(type(parameter));
+        return JdbcTypes.scale(type(parameter));
     }
 
     @Override

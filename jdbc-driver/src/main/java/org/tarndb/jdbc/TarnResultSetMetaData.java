@@ -5,9 +5,8 @@ import java.sql.SQLException;
 import java.util.List;
 import org.tarndb.jdbc.convert.JdbcTypes;
 import org.tarndb.jdbc.error.SqlErrors;
-import org.tarndb.jdbc.metadata.CatalogRows;
-import org.tarndb.jdbc.metadata.TypeFacts;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.TableInfo;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -50,19 +49,17 @@ final class TarnResultSetMetaData implements JdbcWrapper, ResultSetMetaData {
 
     @Override
     public String getSchemaName(int column) throws SQLException {
-        var table = column(column).table();
-        return table == null ? "" : table.schema();
+        return column(column).schemaName();
     }
 
     @Override
     public String getTableName(int column) throws SQLException {
-        var table = column(column).table();
-        return table == null ? "" : table.name();
+        return column(column).tableName();
     }
 
     @Override
     public String getCatalogName(int column) throws SQLException {
-        return column(column).table() == null ? "" : CatalogRows.CATALOG;
+        return getTableName(column).isEmpty() ? "" : TableInfo.CATALOG;
     }
 
     @Override
@@ -82,17 +79,17 @@ final class TarnResultSetMetaData implements JdbcWrapper, ResultSetMetaData {
 
     @Override
     public int getPrecision(int column) throws SQLException {
-        return TypeFacts.precision(type(column));
+        return JdbcTypes.precision(type(column));
     }
 
     @Override
     public int getScale(int column) throws SQLException {
-        return TypeFacts.scale(type(column));
+        return JdbcTypes.scale(type(column));
     }
 
     @Override
     public int getColumnDisplaySize(int column) throws SQLException {
-        return TypeFacts.displaySize(type(column));
+        return JdbcTypes.displaySize(type(column));
     }
 
     @Override
@@ -102,12 +99,12 @@ final class TarnResultSetMetaData implements JdbcWrapper, ResultSetMetaData {
 
     @Override
     public boolean isSigned(int column) throws SQLException {
-        return TypeFacts.isSigned(type(column));
+        return JdbcTypes.isSigned(type(column));
     }
 
     @Override
     public boolean isCaseSensitive(int column) throws SQLException {
-        return TypeFacts.isCaseSensitive(type(column));
+        return JdbcTypes.isCaseSensitive(type(column));
     }
 
     @Override

@@ -1,14 +1,21 @@
 package org.tarndb.jdbc;
 
 import java.sql.BatchUpdateException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
-import org.tarndb.jdbc.escape.EscapeTranslator;
-import org.tarndb.jdbc.metadata.CatalogRows;
+import org.tarndb.jdbc.metadata.MetadataColumns;
+import org.tarndb.jdbc.metadata.MetadataRows;
+import org.tarndb.planner.api.IndexBuildListener;
+import org.tarndb.planner.api.IndexBuildProgress;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
@@ -22,14 +29,14 @@ import org.tarndb.storage.error.TarnException;
  * A JDBC statement and its current result. One thread at a time may use it, but any thread may call {@link #cancel()},
  * {@link #close()} and {@link #getWarnings()}.
  */
-class TarnStatement extends StatementOptions {
+class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher {
     private static final long NO_UPDATE_COUNT = -1;
     private static final Parameters NO_PARAMETERS = new Parameters(0);
 
     private final List<String> batch = new ArrayList<>();
 
     private @Nullable TarnResultSet resultSet;
-    private @Nullable ResultLayout shape;
+    private @Nullable ResultLayout layout;
     private long updateCount = NO_UPDATE_COUNT;
     /** Result sets left open by {@link #KEEP_CURRENT_RESULT}. Modified only under the connection's session lock. */
     private final List<TarnResultSet> retainedResultSets = new ArrayList<>(0);
@@ -40,8 +47,27 @@ class TarnStatement extends StatementOptions {
     private volatile boolean closeOnCompletion;
     private volatile boolean closed;
 
+    protected final TarnConnection connection;
+
+    private final boolean scrollable;
+    private long maxRows;
+    private long timeoutNanos;
+    private int fetchSize;
+    private boolean escapeProcessing = true;
+    private boolean poolable = this instanceof PreparedStatement;
+
+    private volatile @Nullable SQLWarning warnings;
+    private volatile @Nullable IndexBuildListener buildListener;
+
+    /** The index build phases that the current execution has already reported as warnings. */
+    private final List<String> reportedPhases = new ArrayList<>();
+
+    /** The index build progress that the current execution has already reported, in tenths. */
+    private int reportedTenths;
+
     TarnStatement(TarnConnection connection, boolean scrollable) {
-        super(connection, scrollable);
+        this.connection = connection;
+        this.scrollable = scrollable;
         this.cancellation = connection.session().newCancellation();
     }
 
@@ -61,11 +87,14 @@ class TarnStatement extends StatementOptions {
             requireOpen();
             closeResultSet();
             Cancellation current = cancellation;
-            warnings.clear();
-            buildReports.begin();
-            connection.session().setBuildListener(buildReports);
-            connection.session().setWarningListener(warnings::add);
-            storeResult(connection.session().execute(prepared, parameters, timeoutNanos(), current), current);
+            if (warnings != null) { // Avoids a volatile write in the common case.
+                warnings = null;
+            }
+            reportedPhases.clear();
+            reportedTenths = 0;
+            connection.session().setBuildListener(this::onBuildProgress);
+            connection.session().setWarningListener(this::addWarning);
+            storeResult(connection.session().execute(prepared, parameters, timeoutNanos, current), current);
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             throw SqlErrors.of(e);
         } finally {
@@ -77,11 +106,9 @@ class TarnStatement extends StatementOptions {
         Rows rows = result.rows();
         updateCount = result.updateCount();
         if (rows != null) {
-            ResultLayout columns = ResultLayout.of(rows.columns(), shape);
-            shape = columns;
-            resultSet = isScrollable()
-                    ? new ScrollableResultSet(connection, this, new BufferedRows(rows, maxRows()), columns, current)
-                    : new TarnResultSet(connection, this, rows, columns, maxRows(), current);
+            ResultLayout columns = ResultLayout.of(rows.columns(), layout);
+            layout = columns;
+            resultSet = new TarnResultSet(connection, this, rows, columns, maxRows, scrollable, current);
         }
     }
 
@@ -91,7 +118,7 @@ class TarnStatement extends StatementOptions {
             requireOpen();
             return connection
                     .session()
-                    .prepare(escapes() ? EscapeTranslator.translate(sql) : sql, timeoutNanos(), cancellation);
+                    .prepare(escapeProcessing ? EscapeTranslator.translate(sql) : sql, timeoutNanos, cancellation);
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             throw SqlErrors.of(e);
         } finally {
@@ -193,9 +220,7 @@ class TarnStatement extends StatementOptions {
     @Override
     public final ResultSet getGeneratedKeys() throws SQLException {
         requireOpen();
-        Rows none = CatalogRows.generatedKeys();
-        return new TarnResultSet(
-                connection, null, none, ResultLayout.of(none.columns(), null), 0, Cancellation.never());
+        return new TarnResultSet(connection, MetadataRows.empty(MetadataColumns.GENERATED_KEYS));
     }
 
     // Results
@@ -408,11 +433,179 @@ class TarnStatement extends StatementOptions {
         return closed || connection.isClosed();
     }
 
-    @Override
     protected final void requireOpen() throws SQLException {
         if (closed) {
             throw SqlErrors.of(ErrorCode.OBJECT_NOT_IN_STATE, "statement is closed");
         }
         connection.requireOpen();
+    }
+
+    // Options and warnings
+
+    @Override
+    public final Connection getConnection() throws SQLException {
+        requireOpen();
+        return connection;
+    }
+
+    @Override
+    public final int getQueryTimeout() throws SQLException {
+        requireOpen();
+        return (int) TimeUnit.NANOSECONDS.toSeconds(timeoutNanos);
+    }
+
+    @Override
+    public final void setQueryTimeout(int seconds) throws SQLException {
+        requireOpen();
+        timeoutNanos = TimeUnit.SECONDS.toNanos(SqlErrors.requireNotNegative(seconds, "query timeout"));
+    }
+
+    @Override
+    public final int getMaxRows() throws SQLException {
+        requireOpen();
+        return (int) Math.min(maxRows, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public final void setMaxRows(int max) throws SQLException {
+        setLargeMaxRows(max);
+    }
+
+    @Override
+    public final long getLargeMaxRows() throws SQLException {
+        requireOpen();
+        return maxRows;
+    }
+
+    @Override
+    public final void setLargeMaxRows(long max) throws SQLException {
+        requireOpen();
+        maxRows = SqlErrors.requireNotNegative(max, "row limit");
+    }
+
+    @Override
+    public final int getMaxFieldSize() throws SQLException {
+        requireOpen();
+        return 0;
+    }
+
+    @Override
+    public final void setMaxFieldSize(int max) throws SQLException {
+        requireOpen();
+        if (SqlErrors.requireNotNegative(max, "field size limit") > 0) {
+            throw SqlErrors.notSupported("a maximum field size");
+        }
+    }
+
+    @Override
+    public final void setEscapeProcessing(boolean enable) throws SQLException {
+        requireOpen();
+        escapeProcessing = enable;
+    }
+
+    @Override
+    public final void setFetchDirection(int direction) throws SQLException {
+        requireOpen();
+        if (direction != ResultSet.FETCH_FORWARD && !scrollable) {
+            throw SqlErrors.notSupported("a fetch direction other than FETCH_FORWARD");
+        }
+    }
+
+    @Override
+    public final int getFetchDirection() throws SQLException {
+        requireOpen();
+        return ResultSet.FETCH_FORWARD;
+    }
+
+    /** Stores the fetch size, which has no effect on an embedded database. */
+    @Override
+    public final void setFetchSize(int rows) throws SQLException {
+        requireOpen();
+        fetchSize = SqlErrors.requireNotNegative(rows, "fetch size");
+    }
+
+    @Override
+    public final int getFetchSize() throws SQLException {
+        requireOpen();
+        return fetchSize;
+    }
+
+    @Override
+    public final void setPoolable(boolean poolable) throws SQLException {
+        requireOpen();
+        this.poolable = poolable;
+    }
+
+    @Override
+    public final boolean isPoolable() throws SQLException {
+        requireOpen();
+        return poolable;
+    }
+
+    @Override
+    public final void setCursorName(String name) throws SQLException {
+        throw SqlErrors.notSupported("naming a cursor");
+    }
+
+    @Override
+    public final int getResultSetConcurrency() throws SQLException {
+        requireOpen();
+        return ResultSet.CONCUR_READ_ONLY;
+    }
+
+    @Override
+    public final int getResultSetType() throws SQLException {
+        requireOpen();
+        return scrollable ? ResultSet.TYPE_SCROLL_INSENSITIVE : ResultSet.TYPE_FORWARD_ONLY;
+    }
+
+    @Override
+    public final int getResultSetHoldability() throws SQLException {
+        requireOpen();
+        return ResultSet.HOLD_CURSORS_OVER_COMMIT;
+    }
+
+    @Override
+    public final @Nullable SQLWarning getWarnings() throws SQLException {
+        requireOpen();
+        return warnings;
+    }
+
+    @Override
+    public final void clearWarnings() throws SQLException {
+        requireOpen();
+        warnings = null;
+    }
+
+    @Override
+    public final void setIndexBuildListener(@Nullable IndexBuildListener listener) throws SQLException {
+        requireOpen();
+        buildListener = listener;
+    }
+
+    private void addWarning(String message) {
+        SQLWarning warning = new SQLWarning(message, TarnConnection.GENERAL_WARNING);
+        SQLWarning first = warnings;
+        if (first == null) {
+            warnings = warning;
+        } else {
+            first.setNextWarning(warning);
+        }
+    }
+
+    /** Adds a warning for each new phase and each tenth of the rows, and forwards every report to the listener. */
+    private void onBuildProgress(IndexBuildProgress progress) {
+        int tenths = progress.rowsTotal() == 0 ? 0 : progress.percent() / 10;
+        if (!reportedPhases.contains(progress.phase()) || tenths > reportedTenths) {
+            reportedPhases.add(progress.phase());
+            reportedTenths = Math.max(reportedTenths, tenths);
+            addWarning("building index \"" + progress.schema() + "." + progress.index() + "\": " + progress.phase()
+                    + ", " + progress.rowsDone() + " of " + progress.rowsTotal() + " rows (" + progress.percent() + "%)"
+                    + (progress.waitReason() == null ? "" : ", waiting for " + progress.waitReason()));
+        }
+        IndexBuildListener listener = buildListener;
+        if (listener != null) {
+            listener.onProgress(progress);
+        }
     }
 }

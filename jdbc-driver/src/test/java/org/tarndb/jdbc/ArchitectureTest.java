@@ -1,27 +1,19 @@
 package org.tarndb.jdbc;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import org.junit.jupiter.api.Test;
-import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.testkit.ArchitectureSuite;
 
-/** What the driver may know. */
+/** Enforces the driver's dependency rules. */
 class ArchitectureTest extends ArchitectureSuite {
     ArchitectureTest() {
-        // Methods of java.sql that take an executor; and the directory, before there is a database with an environment.
-        super(
-                "org.tarndb.jdbc",
-                "org.tarndb.jdbc.ConnectionOptions",
-                "org.tarndb.jdbc.TarnConnection",
-                "org.tarndb.jdbc.embed.DatabaseRegistry");
+        // TarnConnection is exempt because java.sql.Connection has methods that take an Executor.
+        super("org.tarndb.jdbc", "org.tarndb.jdbc.TarnConnection");
     }
 
     @Test
-    void nothingBelowTheObjectsOfJavaSqlKnowsThem() {
+    void subpackagesDoNotDependOnRootPackage() {
         noClasses()
                 .that()
                 .resideInAnyPackage("org.tarndb.jdbc.(*)..")
@@ -32,16 +24,7 @@ class ArchitectureTest extends ArchitectureSuite {
     }
 
     @Test
-    void calciteAndAntlrAreForOthers() {
-        noClasses()
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("org.apache.calcite..", "org.antlr..", "org.tarndb.parser.grammar..")
-                .check(classes);
-    }
-
-    @Test
-    void ofTheEngineOnlyItsFacadesAreUsed() {
+    void dependsOnlyOnEngineApi() {
         noClasses()
                 .should()
                 .dependOnClassesThat()
@@ -51,28 +34,10 @@ class ArchitectureTest extends ArchitectureSuite {
                         "org.jspecify..",
                         "com.google.errorprone..",
                         "org.tarndb.jdbc..",
-                        "org.tarndb.planner",
-                        "org.tarndb.planner.result",
-                        "org.tarndb.planner.statement",
-                        "org.tarndb.parser.error",
-                        "org.tarndb.txn",
-                        "org.tarndb.txn.indexbuild",
-                        "org.tarndb.txn.quorum",
-                        "org.tarndb.txn.view",
-                        "org.tarndb.storage.catalog",
-                        "org.tarndb.storage.env",
+                        "org.tarndb.planner.api",
                         "org.tarndb.storage.error",
-                        "org.tarndb.storage.journal",
                         "org.tarndb.storage.type")
-                .because("the driver stands on the session, and knows neither plans nor trees nor files")
-                .check(classes);
-        noClasses()
-                .that()
-                .resideOutsideOfPackage("org.tarndb.jdbc.embed")
-                .should()
-                .dependOnClassesThat(resideInAnyPackage("org.tarndb.storage.env", "org.tarndb.storage.journal")
-                        .and(not(belongToAnyOf(Cancellation.class))))
-                .because("only embed opens databases; a statement is run with its cancellation")
+                .because("every front end must work through the same engine API")
                 .check(classes);
     }
 }

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.planner.api.IndexBuildProgress;
 
 /** Tests monitoring and controlling online builds through JDBC. A limit of one row per second keeps them running. */
 @Timeout(60)

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.planner.api.IndexBuildProgress;
 
 /**
  * Tests ADD CONSTRAINT ... ONLINE and REINDEX ... ONLINE through JDBC. A limit of one row per second keeps a build

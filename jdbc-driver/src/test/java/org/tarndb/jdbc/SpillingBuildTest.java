@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tarndb.jdbc.embed.DatabaseRegistry;
+import org.tarndb.planner.session.DatabaseRegistry;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.SimulatedFileSystem;
@@ -62,10 +62,9 @@ class SpillingBuildTest {
     }
 
     private void openSimulated(FileSystem fileSystem) throws SQLException {
-        DatabaseRegistry.ofThisJvm()
-                .registerInMemory(
-                        "spilling",
-                        (url, options) -> Database.open(SIMULATED, Env.system().withFiles(fileSystem), options));
+        DatabaseRegistry.registerInMemory(
+                "spilling",
+                (url, options) -> Database.open(SIMULATED, Env.system().withFiles(fileSystem), options));
         connection = DriverManager.getConnection("jdbc:tarn:mem:spilling");
     }
 

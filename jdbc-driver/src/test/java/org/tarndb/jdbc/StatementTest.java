@@ -23,6 +23,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tarndb.jdbc.error.SqlErrors;
+import org.tarndb.storage.error.TarnException;
 
 class StatementTest {
     private Connection connection;
@@ -263,5 +265,18 @@ class StatementTest {
         statement.getMoreResults(Statement.CLOSE_ALL_RESULTS);
         assertTrue(first.isClosed());
         assertTrue(second.isClosed());
+    }
+
+    @Test
+    void exposesStructuredErrorFields() {
+        SQLException e = assertState("42601", () -> statement.execute("SELECT id\nFROM )"));
+        assertEquals(
+                new TarnException.Position(2, 6),
+                SqlErrors.unwrap(e).orElseThrow().position());
+
+        e = assertState("07005", () -> statement.executeUpdate("SELECT 1"));
+        TarnException error = SqlErrors.unwrap(e).orElseThrow();
+        assertEquals("statement returns rows", error.primaryMessage());
+        assertEquals("Use execute() or executeQuery().", error.hint());
     }
 }

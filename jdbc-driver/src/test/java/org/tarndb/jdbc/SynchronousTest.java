@@ -18,15 +18,13 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tarndb.jdbc.embed.ConnectionSettings;
-import org.tarndb.jdbc.embed.Lease;
+import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.planner.session.SqlEngine;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
@@ -73,24 +71,8 @@ class SynchronousTest {
         void close();
     }
 
-    private record OneLease(SqlEngine engine) implements Lease {
-        @Override
-        public List<String> notes() {
-            return List.of();
-        }
-
-        @Override
-        public boolean isOpen() {
-            return true;
-        }
-
-        @Override
-        public void close() {}
-    }
-
     private static Connection connect(SqlEngine engine) throws SQLException {
-        ConnectionSettings settings = ConnectionSettings.parse("jdbc:tarn:mem:", new Properties());
-        return TarnConnection.open(settings, new OneLease(engine));
+        return new TarnConnection(ConnectionSettings.of("mem:"), engine.openSession());
     }
 
     private static SqlEngine inMemory(Quorum quorum, Duration timeout) {
@@ -146,7 +128,7 @@ class SynchronousTest {
     void dataSourceSuppliesQuorum() throws Exception {
         TestQuorum quorum = new TestQuorum();
         TarnDataSource source = new TarnDataSource("jdbc:tarn:" + directory + ";limbo_timeout=3600s");
-        source.setQuorum(quorum);
+        source.setSettingsCustomizer(settings -> settings.withQuorum(quorum));
         try (Connection writer = source.getConnection();
                 Connection other = DriverManager.getConnection("jdbc:tarn:" + directory);
                 Cleanup cleanup = quorum::acknowledge) {
@@ -162,7 +144,7 @@ class SynchronousTest {
             commit.get();
             assertEquals(List.of(1), column(other, "SELECT id FROM t"));
             TarnDataSource conflicting = new TarnDataSource("jdbc:tarn:" + directory);
-            conflicting.setQuorum(new TestQuorum());
+            conflicting.setSettingsCustomizer(settings -> settings.withQuorum(new TestQuorum()));
             assertState("08001", conflicting::getConnection);
         }
     }

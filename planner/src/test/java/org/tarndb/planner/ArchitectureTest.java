@@ -8,7 +8,8 @@ import org.tarndb.storage.testkit.ArchitectureSuite;
 /** What the packages of the planner may know. */
 class ArchitectureTest extends ArchitectureSuite {
     ArchitectureTest() {
-        super("org.tarndb.planner");
+        // The registry creates and resolves a directory before any database environment exists.
+        super("org.tarndb.planner", "org.tarndb.planner.session.DatabaseRegistry");
     }
 
     @Test

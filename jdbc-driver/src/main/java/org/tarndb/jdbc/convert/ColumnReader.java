@@ -1,117 +1,436 @@
 package org.tarndb.jdbc.convert;
 
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.Reader;
+import java.io.StringReader;
 import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.sql.Blob;
+import java.sql.Clob;
+import java.sql.Date;
+import java.sql.NClob;
 import java.sql.SQLException;
+import java.sql.Time;
+import java.sql.Timestamp;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.Period;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.ChronoUnit;
+import java.time.temporal.TemporalAccessor;
+import java.util.Calendar;
+import java.util.GregorianCalendar;
+import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.Values;
 
 /**
- * Reads a column of one SQL type as Java values. There is one subclass per family of types; what a family does not
- * override cannot be read from it. No method may be called when the column is NULL. Stateless.
+ * A converter from one SQL type to the Java types that JDBC allows for it (JDBC 4.3, table B-6). Immutable.
  *
- * <p>All methods throw an SQLException with INVALID_CAST (22018) when the value does not read as the wanted type or the
- * types never convert, NUMERIC_OUT_OF_RANGE (22003) when it does not fit.
+ * <p>The read methods take a 0-based column index and must not be called for NULL. They throw SQLSTATE 22018 if the
+ * conversion is not allowed or text is malformed, and 22003 if a number is out of range.
  */
-public abstract class ColumnReader {
-    protected final SqlType type;
+public final class ColumnReader {
+    private static final Map<Class<?>, Conversion> CONVERSIONS = Map.ofEntries(
+            Map.entry(Boolean.class, ColumnReader::readBoolean),
+            Map.entry(Byte.class, (reader, rows, column) -> toByte(reader.readLong(rows, column))),
+            Map.entry(Short.class, (reader, rows, column) -> toShort(reader.readLong(rows, column))),
+            Map.entry(Integer.class, (reader, rows, column) -> toInt(reader.readLong(rows, column))),
+            Map.entry(Long.class, ColumnReader::readLong),
+            Map.entry(Float.class, (reader, rows, column) -> toFloat(reader.readDouble(rows, column))),
+            Map.entry(Double.class, ColumnReader::readDouble),
+            Map.entry(BigDecimal.class, ColumnReader::readDecimal),
+            Map.entry(
+                    BigInteger.class,
+                    (reader, rows, column) -> reader.readDecimal(rows, column).toBigInteger()),
+            Map.entry(String.class, ColumnReader::readString),
+            Map.entry(byte[].class, ColumnReader::readBytes),
+            Map.entry(UUID.class, ColumnReader::readUuid),
+            Map.entry(LocalDate.class, ColumnReader::readDate),
+            Map.entry(LocalTime.class, ColumnReader::readTime),
+            Map.entry(LocalDateTime.class, ColumnReader::readTimestamp),
+            Map.entry(OffsetDateTime.class, ColumnReader::readOffsetDateTime),
+            Map.entry(
+                    ZonedDateTime.class,
+                    (reader, rows, column) ->
+                            reader.readOffsetDateTime(rows, column).toZonedDateTime()),
+            Map.entry(
+                    Instant.class,
+                    (reader, rows, column) ->
+                            reader.readOffsetDateTime(rows, column).toInstant()),
+            Map.entry(Date.class, (reader, rows, column) -> reader.readSqlDate(rows, column, null)),
+            Map.entry(Time.class, (reader, rows, column) -> reader.readSqlTime(rows, column, null)),
+            Map.entry(Timestamp.class, (reader, rows, column) -> reader.readSqlTimestamp(rows, column, null)),
+            Map.entry(java.util.Date.class, (reader, rows, column) -> reader.readSqlTimestamp(rows, column, null)),
+            Map.entry(Calendar.class, ColumnReader::readCalendar),
+            Map.entry(Clob.class, (reader, rows, column) -> new TextLob(reader.readString(rows, column))),
+            Map.entry(NClob.class, (reader, rows, column) -> new TextLob(reader.readString(rows, column))),
+            Map.entry(Blob.class, (reader, rows, column) -> new BinaryLob(reader.readBytes(rows, column))),
+            Map.entry(Reader.class, (reader, rows, column) -> new StringReader(reader.readString(rows, column))),
+            Map.entry(
+                    InputStream.class,
+                    (reader, rows, column) -> new ByteArrayInputStream(reader.readBytes(rows, column))));
 
-    protected ColumnReader(SqlType type) {
+    private static final DateTimeFormatter LOCAL_TIMESTAMP = new DateTimeFormatterBuilder()
+            .append(DateTimeFormatter.ISO_LOCAL_DATE)
+            .appendLiteral('T')
+            .append(DateTimeFormatter.ISO_LOCAL_TIME)
+            .toFormatter(Locale.ROOT);
+    private static final DateTimeFormatter OFFSET_TIMESTAMP = new DateTimeFormatterBuilder()
+            .append(LOCAL_TIMESTAMP)
+            .optionalStart()
+            .appendLiteral(' ')
+            .optionalEnd()
+            .appendOffset("+HH:mm", "Z")
+            .toFormatter(Locale.ROOT);
+
+    private final SqlType type;
+    private final TypeKind kind;
+
+    private ColumnReader(SqlType type) {
         this.type = type;
+        this.kind = type.kind();
     }
 
-    /** The reader for a column of a type. */
     public static ColumnReader of(SqlType type) {
-        return switch (type.kind()) {
-            case BOOLEAN -> new BooleanReader(type);
-            case TINYINT, SMALLINT, INTEGER, BIGINT -> new IntegerReader(type);
-            case REAL, DOUBLE_PRECISION -> new DoubleReader(type);
-            case DECIMAL -> new DecimalReader(type);
-            case CHAR, VARCHAR, NULL -> new TextReader(type);
-            case BINARY, VARBINARY -> new BinaryReader(type);
-            case DATE -> new DateReader(type);
-            case TIME -> new TimeReader(type);
-            case TIMESTAMP -> new TimestampReader(type);
-            case TIMESTAMP_WITH_TIME_ZONE -> new OffsetReader(type);
-            case UUID -> new UuidReader(type);
-            case INTERVAL_YEAR_MONTH, INTERVAL_DAY_TIME -> new IntervalReader(type);
-        };
-    }
-
-    public final SqlType type() {
-        return type;
+        return new ColumnReader(type);
     }
 
     public boolean readBoolean(Rows rows, int column) throws SQLException {
-        throw incompatible("a boolean");
+        return switch (kind) {
+            case BOOLEAN -> rows.getBoolean(column);
+            case TINYINT, SMALLINT, INTEGER, BIGINT -> rows.getLong(column) != 0;
+            case REAL, DOUBLE_PRECISION -> rows.getDouble(column) != 0;
+            case DECIMAL -> readDecimal(rows, column).signum() != 0;
+            case CHAR, VARCHAR -> parse(rows, column, "boolean", ColumnReader::parseBoolean);
+            default -> throw cannotConvert("boolean");
+        };
     }
 
+    /** Reads an integer, truncating any fraction. */
     public long readLong(Rows rows, int column) throws SQLException {
-        throw incompatible("an integer");
+        return switch (kind) {
+            case TINYINT, SMALLINT, INTEGER, BIGINT -> rows.getLong(column);
+            case BOOLEAN -> rows.getBoolean(column) ? 1 : 0;
+            case REAL, DOUBLE_PRECISION -> toLong(rows.getDouble(column));
+            case DECIMAL, CHAR, VARCHAR -> toLong(readDecimal(rows, column));
+            default -> throw cannotConvert("integer");
+        };
     }
 
     public double readDouble(Rows rows, int column) throws SQLException {
-        throw incompatible("a floating-point number");
+        return switch (kind) {
+            case REAL, DOUBLE_PRECISION -> rows.getDouble(column);
+            case BOOLEAN, TINYINT, SMALLINT, INTEGER, BIGINT -> (double) readLong(rows, column);
+            case DECIMAL -> readDecimal(rows, column).doubleValue();
+            case CHAR, VARCHAR -> parse(rows, column, "double precision", Double::valueOf);
+            default -> throw cannotConvert("double precision");
+        };
     }
 
     public BigDecimal readDecimal(Rows rows, int column) throws SQLException {
-        throw incompatible("a decimal number");
+        return switch (kind) {
+            case DECIMAL -> (BigDecimal) rows.getObject(column);
+            case BOOLEAN, TINYINT, SMALLINT, INTEGER, BIGINT -> BigDecimal.valueOf(readLong(rows, column));
+            case REAL, DOUBLE_PRECISION -> {
+                double value = rows.getDouble(column);
+                if (!Double.isFinite(value)) {
+                    throw outOfRange(value, "numeric");
+                }
+                yield kind == TypeKind.REAL ? new BigDecimal(Float.toString((float) value)) : BigDecimal.valueOf(value);
+            }
+            case CHAR, VARCHAR -> parse(rows, column, "numeric", BigDecimal::new);
+            default -> throw cannotConvert("numeric");
+        };
     }
 
-    public String readString(Rows rows, int column) throws SQLException {
-        return String.valueOf(Values.print(type, rows.get(column)));
+    public String readString(Rows rows, int column) {
+        return switch (kind) {
+            case CHAR, VARCHAR -> (String) rows.getObject(column);
+            case TINYINT, SMALLINT, INTEGER, BIGINT -> Long.toString(rows.getLong(column));
+            default -> String.valueOf(Values.print(type, rows.get(column)));
+        };
     }
 
+    /** Returns a copy of a binary value, or the 16 bytes of a UUID in RFC 9562 order. */
     public byte[] readBytes(Rows rows, int column) throws SQLException {
-        throw incompatible("bytes");
-    }
-
-    public LocalDate readDate(Rows rows, int column) throws SQLException {
-        throw incompatible("a date");
-    }
-
-    public LocalTime readTime(Rows rows, int column) throws SQLException {
-        throw incompatible("a time");
-    }
-
-    public LocalDateTime readTimestamp(Rows rows, int column) throws SQLException {
-        throw incompatible("a timestamp");
-    }
-
-    /** Where the type has no offset, that of the JVM's time zone at that time. */
-    public OffsetDateTime readOffset(Rows rows, int column) throws SQLException {
-        throw incompatible("a timestamp with time zone");
+        return switch (kind) {
+            case BINARY, VARBINARY -> ((byte[]) rows.getObject(column)).clone();
+            case UUID -> {
+                UUID uuid = readUuid(rows, column);
+                yield ByteBuffer.allocate(16)
+                        .putLong(uuid.getMostSignificantBits())
+                        .putLong(uuid.getLeastSignificantBits())
+                        .array();
+            }
+            default -> throw cannotConvert("binary");
+        };
     }
 
     public UUID readUuid(Rows rows, int column) throws SQLException {
-        throw incompatible("a UUID");
+        return switch (kind) {
+            case UUID -> (UUID) rows.getObject(column);
+            case BINARY, VARBINARY -> {
+                ByteBuffer bytes = ByteBuffer.wrap((byte[]) rows.getObject(column));
+                if (bytes.remaining() != 16) {
+                    throw invalidSyntax(readString(rows, column), "uuid", null);
+                }
+                yield new UUID(bytes.getLong(), bytes.getLong());
+            }
+            case CHAR, VARCHAR -> parse(rows, column, "uuid", UUID::fromString);
+            default -> throw cannotConvert("uuid");
+        };
     }
 
-    /** As {@code getObject} without a class gives it: the class of table B-3 of JDBC 4.3. */
-    public abstract Object readObject(Rows rows, int column) throws SQLException;
-
-    /** Whether a value of this type stands for an instant, whatever the time zone. */
-    public boolean isInstant() {
-        return false;
+    public LocalDate readDate(Rows rows, int column) throws SQLException {
+        return switch (kind) {
+            case DATE -> LocalDate.ofEpochDay(rows.getLong(column));
+            case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE ->
+                readTimestamp(rows, column).toLocalDate();
+            case CHAR, VARCHAR ->
+                parse(rows, column, "date", ColumnReader::parseTimestamp).toLocalDate();
+            default -> throw cannotConvert("date");
+        };
     }
 
-    protected final SQLException incompatible(String wanted) {
-        return SqlErrors.of(ErrorCode.INVALID_CAST, "A column of type " + type + " cannot be read as " + wanted);
+    public LocalTime readTime(Rows rows, int column) throws SQLException {
+        return switch (kind) {
+            case TIME -> LocalTime.ofNanoOfDay(rows.getLong(column));
+            case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE ->
+                readTimestamp(rows, column).toLocalTime();
+            case CHAR, VARCHAR -> parse(rows, column, "time", ColumnReader::parseTime);
+            default -> throw cannotConvert("time");
+        };
     }
 
-    protected static SQLException malformed(@Nullable Object value, String wanted, @Nullable Throwable cause) {
-        return SqlErrors.of(ErrorCode.INVALID_CAST, "'" + value + "' cannot be read as " + wanted, cause);
+    /** Reads a local timestamp. A DATE is taken at midnight, a TIME on 1970-01-01, and an offset is dropped. */
+    public LocalDateTime readTimestamp(Rows rows, int column) throws SQLException {
+        return switch (kind) {
+            case TIMESTAMP -> Values.toLocalDateTime(rows.getLong(column));
+            case DATE -> readDate(rows, column).atStartOfDay();
+            case TIME -> readTime(rows, column).atDate(LocalDate.EPOCH);
+            case TIMESTAMP_WITH_TIME_ZONE -> readOffsetDateTime(rows, column).toLocalDateTime();
+            case CHAR, VARCHAR -> parse(rows, column, "timestamp", ColumnReader::parseTimestamp);
+            default -> throw cannotConvert("timestamp");
+        };
     }
 
-    static SQLException outOfRange(Object value, String wanted) {
-        return SqlErrors.of(ErrorCode.NUMERIC_OUT_OF_RANGE, value + " is out of range for " + wanted);
+    /** Reads a timestamp with an offset. A value without one is interpreted in the JVM's time zone. */
+    public OffsetDateTime readOffsetDateTime(Rows rows, int column) throws SQLException {
+        return switch (kind) {
+            case TIMESTAMP_WITH_TIME_ZONE -> (OffsetDateTime) rows.getObject(column);
+            case DATE ->
+                readDate(rows, column).atStartOfDay(ZoneId.systemDefault()).toOffsetDateTime();
+            case TIMESTAMP ->
+                readTimestamp(rows, column).atZone(ZoneId.systemDefault()).toOffsetDateTime();
+            case CHAR, VARCHAR ->
+                parse(
+                        rows,
+                        column,
+                        "timestamp with time zone",
+                        text -> parseOffsetTimestamp(text, ZoneId.systemDefault()));
+            default -> throw cannotConvert("timestamp with time zone");
+        };
+    }
+
+    /** Reads a value as the default Java class of its type (JDBC 4.3, table B-3). */
+    public Object readObject(Rows rows, int column) throws SQLException {
+        return switch (kind) {
+            case BOOLEAN -> rows.getBoolean(column);
+            case TINYINT, SMALLINT, INTEGER -> (int) rows.getLong(column);
+            case BIGINT -> rows.getLong(column);
+            case REAL -> (float) rows.getDouble(column);
+            case DOUBLE_PRECISION -> rows.getDouble(column);
+            case BINARY, VARBINARY -> readBytes(rows, column);
+            case DATE -> readSqlDate(rows, column, null);
+            case TIME -> readSqlTime(rows, column, null);
+            case TIMESTAMP -> readSqlTimestamp(rows, column, null);
+            case INTERVAL_YEAR_MONTH ->
+                Period.of(Math.toIntExact(rows.getLong(column) / 12), (int) (rows.getLong(column) % 12), 0);
+            case INTERVAL_DAY_TIME -> Duration.of(rows.getLong(column), ChronoUnit.MICROS);
+            case DECIMAL, CHAR, VARCHAR, TIMESTAMP_WITH_TIME_ZONE, UUID, NULL -> rows.getObject(column);
+        };
+    }
+
+    /** Reads a value as an instance of a class, for {@code getObject(column, targetClass)}. */
+    public <T> T readAs(Class<T> targetClass, Rows rows, int column) throws SQLException {
+        Object value =
+                CONVERSIONS.getOrDefault(targetClass, ColumnReader::readObject).read(this, rows, column);
+        if (!targetClass.isInstance(value)) {
+            throw cannotConvert(targetClass.getName());
+        }
+        return targetClass.cast(value);
+    }
+
+    // The java.sql date classes. TIMESTAMP WITH TIME ZONE preserves its instant; other types preserve their fields.
+
+    public Date readSqlDate(Rows rows, int column, @Nullable Calendar calendar) throws SQLException {
+        LocalDate date = kind == TypeKind.TIMESTAMP_WITH_TIME_ZONE
+                ? LegacyDates.toLocalDate(readSqlTimestamp(rows, column, calendar), calendar)
+                : readDate(rows, column);
+        return LegacyDates.toDate(date, calendar);
+    }
+
+    public Time readSqlTime(Rows rows, int column, @Nullable Calendar calendar) throws SQLException {
+        LocalTime time = kind == TypeKind.TIMESTAMP_WITH_TIME_ZONE
+                ? LegacyDates.toLocalTime(readSqlTimestamp(rows, column, calendar), calendar)
+                : readTime(rows, column);
+        return LegacyDates.toTime(time, calendar);
+    }
+
+    public Timestamp readSqlTimestamp(Rows rows, int column, @Nullable Calendar calendar) throws SQLException {
+        return kind == TypeKind.TIMESTAMP_WITH_TIME_ZONE
+                ? Timestamp.from(readOffsetDateTime(rows, column).toInstant())
+                : LegacyDates.toTimestamp(readTimestamp(rows, column), calendar);
+    }
+
+    @FunctionalInterface
+    private interface Conversion {
+        Object read(ColumnReader reader, Rows rows, int column) throws SQLException;
+    }
+
+    private static Calendar readCalendar(ColumnReader reader, Rows rows, int column) throws SQLException {
+        Calendar calendar = new GregorianCalendar();
+        calendar.setTime(reader.readSqlTimestamp(rows, column, null));
+        return calendar;
+    }
+
+    // Range-checked narrowing
+
+    public static byte toByte(long value) throws SQLException {
+        if (value != (byte) value) {
+            throw outOfRange(value, "byte");
+        }
+        return (byte) value;
+    }
+
+    public static short toShort(long value) throws SQLException {
+        if (value != (short) value) {
+            throw outOfRange(value, "short");
+        }
+        return (short) value;
+    }
+
+    public static int toInt(long value) throws SQLException {
+        if (value != (int) value) {
+            throw outOfRange(value, "int");
+        }
+        return (int) value;
+    }
+
+    /** Rounds to the nearest float and rejects overflow. Infinity and NaN are preserved. */
+    public static float toFloat(double value) throws SQLException {
+        float narrow = (float) value;
+        if (Float.isInfinite(narrow) && !Double.isInfinite(value)) {
+            throw outOfRange(value, "float");
+        }
+        return narrow;
+    }
+
+    private static long toLong(double value) throws SQLException {
+        if (value >= -0x1p63 && value < 0x1p63) {
+            return (long) value;
+        }
+        throw outOfRange(value, "long");
+    }
+
+    private static long toLong(BigDecimal value) throws SQLException {
+        // Count the digits first: expanding a value with a huge exponent would take very long.
+        long integerDigits = (long) value.precision() - value.scale();
+        if (integerDigits <= 0) {
+            return 0;
+        }
+        if (integerDigits > 19 || value.toBigInteger().bitLength() >= Long.SIZE) {
+            throw outOfRange(value, "long");
+        }
+        return value.longValue();
+    }
+
+    // Parsing text values
+
+    private static <T> T parse(Rows rows, int column, String target, Function<String, T> parser) throws SQLException {
+        String text = ((String) rows.getObject(column)).strip();
+        try {
+            return parser.apply(text);
+        } catch (IllegalArgumentException | DateTimeException e) {
+            throw invalidSyntax(text, target, e);
+        }
+    }
+
+    private static boolean parseBoolean(String text) {
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "true", "t", "yes", "y", "on", "1" -> true;
+            case "false", "f", "no", "n", "off", "0" -> false;
+            default -> throw new IllegalArgumentException(text);
+        };
+    }
+
+    private static LocalTime parseTime(String text) {
+        return text.indexOf('-') > 0 ? parseTimestamp(text).toLocalTime() : LocalTime.parse(text);
+    }
+
+    /** Parses a timestamp, ignoring any offset. A date without a time means midnight. */
+    private static LocalDateTime parseTimestamp(String text) {
+        String iso = toIso8601(text);
+        if (iso.indexOf('T') < 0) {
+            return LocalDate.parse(iso).atStartOfDay();
+        }
+        return hasOffset(iso)
+                ? OffsetDateTime.parse(iso, OFFSET_TIMESTAMP).toLocalDateTime()
+                : LocalDateTime.parse(iso, LOCAL_TIMESTAMP);
+    }
+
+    /** Parses a timestamp with an offset, which defaults to that of {@code zone}. */
+    private static OffsetDateTime parseOffsetTimestamp(String text, ZoneId zone) {
+        String iso = toIso8601(text);
+        if (iso.indexOf('T') >= 0 && hasOffset(iso)) {
+            TemporalAccessor parsed = OFFSET_TIMESTAMP.parse(iso);
+            return OffsetDateTime.from(parsed);
+        }
+        return parseTimestamp(text).atZone(zone).toOffsetDateTime();
+    }
+
+    private static boolean hasOffset(String iso) {
+        int time = iso.indexOf('T');
+        return iso.endsWith("Z") || iso.indexOf('+', time) > 0 || iso.indexOf('-', time) > 0;
+    }
+
+    private static String toIso8601(String text) {
+        int space = text.indexOf(' ');
+        return space < 0 ? text : text.substring(0, space) + 'T' + text.substring(space + 1);
+    }
+
+    // Errors
+
+    private SQLException cannotConvert(String target) {
+        return SqlErrors.of(ErrorCode.INVALID_CAST, "cannot convert type " + type + " to " + target);
+    }
+
+    private static SQLException invalidSyntax(String text, String target, @Nullable Throwable cause) {
+        return SqlErrors.of(
+                ErrorCode.INVALID_CAST, "invalid input syntax for type " + target + ": \"" + text + "\"", cause);
+    }
+
+    private static SQLException outOfRange(Object value, String target) {
+        return SqlErrors.of(
+                ErrorCode.NUMERIC_OUT_OF_RANGE, "value \"" + value + "\" is out of range for type " + target);
     }
 }

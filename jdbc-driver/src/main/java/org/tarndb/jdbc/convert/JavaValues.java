@@ -1,9 +1,11 @@
 package org.tarndb.jdbc.convert;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.net.URL;
 import java.sql.Blob;
 import java.sql.Clob;
@@ -23,6 +25,8 @@ import java.util.Calendar;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
+import org.tarndb.planner.api.ListRows;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -31,6 +35,14 @@ import org.tarndb.storage.type.Values;
 /** Conversions from Java objects to SQL parameter values (JDBC 4.3, tables B-4 and B-5). */
 public final class JavaValues {
     private static final int NANOS_PER_MICRO = 1000;
+
+    /** The scale argument that leaves a decimal's scale unchanged. */
+    public static final int NO_SCALE = -1;
+
+    /** The length argument that means "read until the end of the stream". */
+    public static final long UNKNOWN_LENGTH = -1;
+
+    private static final int BUFFER_SIZE = 8192;
 
     private JavaValues() {}
 
@@ -192,16 +204,16 @@ public final class JavaValues {
             return new SqlValue(SqlType.VARCHAR, new String(chars));
         }
         if (value instanceof Clob clob) {
-            return new SqlValue(SqlType.VARCHAR, Streams.readText(clob.getCharacterStream(), Streams.UNKNOWN_LENGTH));
+            return new SqlValue(SqlType.VARCHAR, readText(clob.getCharacterStream(), UNKNOWN_LENGTH));
         }
         if (value instanceof Blob blob) {
-            return new SqlValue(SqlType.VARBINARY, Streams.readBytes(blob.getBinaryStream(), Streams.UNKNOWN_LENGTH));
+            return new SqlValue(SqlType.VARBINARY, readBytes(blob.getBinaryStream(), UNKNOWN_LENGTH));
         }
         if (value instanceof Reader reader) {
-            return new SqlValue(SqlType.VARCHAR, Streams.readText(reader, Streams.UNKNOWN_LENGTH));
+            return new SqlValue(SqlType.VARCHAR, readText(reader, UNKNOWN_LENGTH));
         }
         if (value instanceof InputStream stream) {
-            return new SqlValue(SqlType.VARBINARY, Streams.readBytes(stream, Streams.UNKNOWN_LENGTH));
+            return new SqlValue(SqlType.VARBINARY, readBytes(stream, UNKNOWN_LENGTH));
         }
         if (value instanceof URL) {
             return new SqlValue(SqlType.VARCHAR, value.toString());
@@ -213,5 +225,109 @@ public final class JavaValues {
         return SqlErrors.of(
                 ErrorCode.INVALID_CAST,
                 "cannot infer an SQL type for class " + value.getClass().getName());
+    }
+
+    // Explicit target types
+
+    /**
+     * Converts an object to an explicit target type, by the same rules as the result set getters.
+     *
+     * @param jdbcType a {@link java.sql.Types} code
+     * @param scale the scale to round a DECIMAL or NUMERIC to (half up), or {@link #NO_SCALE}
+     */
+    public static SqlValue convert(@Nullable Object value, int jdbcType, int scale) throws SQLException {
+        SqlType target = JdbcTypes.fromTypeCode(jdbcType);
+        if (value == null) {
+            return new SqlValue(target, null);
+        }
+        SqlValue source = JavaValues.of(value);
+        if (target.kind() == SqlType.NULL.kind()) {
+            return source;
+        }
+        return convert(ColumnReader.of(source.type()), ListRows.ofValue(source.type(), source.value()), target, scale);
+    }
+
+    private static SqlValue convert(ColumnReader source, Rows row, SqlType target, int scale) throws SQLException {
+        return switch (target.kind()) {
+            case BOOLEAN -> new SqlValue(target, source.readBoolean(row, 0));
+            case TINYINT -> new SqlValue(target, (long) ColumnReader.toByte(source.readLong(row, 0)));
+            case SMALLINT -> new SqlValue(target, (long) ColumnReader.toShort(source.readLong(row, 0)));
+            case INTEGER -> new SqlValue(target, (long) ColumnReader.toInt(source.readLong(row, 0)));
+            case BIGINT -> new SqlValue(target, source.readLong(row, 0));
+            case REAL -> new SqlValue(target, (double) ColumnReader.toFloat(source.readDouble(row, 0)));
+            case DOUBLE_PRECISION -> new SqlValue(target, source.readDouble(row, 0));
+            case DECIMAL -> decimal(source.readDecimal(row, 0), scale);
+            case CHAR, VARCHAR -> new SqlValue(target, source.readString(row, 0));
+            case BINARY, VARBINARY -> new SqlValue(target, source.readBytes(row, 0));
+            case DATE -> new SqlValue(target, source.readDate(row, 0).toEpochDay());
+            case TIME -> JavaValues.ofTime(source.readTime(row, 0));
+            case TIMESTAMP -> JavaValues.ofTimestamp(source.readTimestamp(row, 0));
+            case TIMESTAMP_WITH_TIME_ZONE -> JavaValues.of(source.readOffsetDateTime(row, 0));
+            case UUID -> new SqlValue(target, source.readUuid(row, 0));
+            case INTERVAL_YEAR_MONTH, INTERVAL_DAY_TIME, NULL -> JavaValues.of(source.readObject(row, 0));
+        };
+    }
+
+    private static SqlValue decimal(BigDecimal value, int scale) throws SQLException {
+        return JavaValues.ofDecimal(scale == NO_SCALE ? value : value.setScale(scale, RoundingMode.HALF_UP));
+    }
+
+    // Streams. A stream that is shorter than its declared length is an error.
+
+    /** Reads {@code length} bytes, or the whole stream for {@link #UNKNOWN_LENGTH}. */
+    public static byte[] readBytes(InputStream stream, long length) throws SQLException {
+        requireLength(length);
+        try {
+            byte[] bytes = length == UNKNOWN_LENGTH
+                    ? stream.readNBytes(SqlType.MAX_LENGTH + 1)
+                    : stream.readNBytes((int) length);
+            requireComplete(bytes.length, length, "bytes");
+            return bytes;
+        } catch (IOException e) {
+            throw readError(e);
+        }
+    }
+
+    /** Reads {@code length} characters, or the whole stream for {@link #UNKNOWN_LENGTH}. */
+    public static String readText(Reader reader, long length) throws SQLException {
+        requireLength(length);
+        long limit = length == UNKNOWN_LENGTH ? SqlType.MAX_LENGTH + 1L : length;
+        StringBuilder text = new StringBuilder();
+        char[] buffer = new char[BUFFER_SIZE];
+        try {
+            while (text.length() < limit) {
+                int read = reader.read(buffer, 0, (int) Math.min(buffer.length, limit - text.length()));
+                if (read < 0) {
+                    break;
+                }
+                text.append(buffer, 0, read);
+            }
+        } catch (IOException e) {
+            throw readError(e);
+        }
+        requireComplete(text.length(), length, "characters");
+        return text.toString();
+    }
+
+    private static void requireLength(long length) throws SQLException {
+        if (length < UNKNOWN_LENGTH || length > SqlType.MAX_LENGTH) {
+            throw SqlErrors.of(
+                    ErrorCode.INVALID_PARAMETER_VALUE,
+                    "stream length " + length + " is not between 0 and " + SqlType.MAX_LENGTH);
+        }
+    }
+
+    private static void requireComplete(int read, long length, String unit) throws SQLException {
+        if (length != UNKNOWN_LENGTH && read < length) {
+            throw SqlErrors.of(
+                    ErrorCode.INVALID_PARAMETER_VALUE, "stream ended after " + read + " of " + length + " " + unit);
+        }
+        if (read > SqlType.MAX_LENGTH) {
+            throw SqlErrors.of(ErrorCode.STRING_TOO_LONG, "stream is longer than " + SqlType.MAX_LENGTH + " " + unit);
+        }
+    }
+
+    private static SQLException readError(IOException e) {
+        return SqlErrors.of(ErrorCode.IO_ERROR, "could not read stream parameter: " + e, e);
     }
 }

@@ -11,8 +11,8 @@ import java.sql.SQLTimeoutException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.SQLTransientConnectionException;
 import java.sql.SQLTransientException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.error.ParseException;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -27,12 +27,12 @@ public final class SqlErrors {
 
     /** Creates the exception for an error detected by the driver. */
     public static SQLException of(ErrorCode code, String message) {
-        return create(code, message, null);
+        return of(code, message, null);
     }
 
     /** Creates the exception for an error detected by the driver, with an underlying cause. */
     public static SQLException of(ErrorCode code, String message, @Nullable Throwable cause) {
-        return create(code, message, cause);
+        return create(new TarnException(code, message, cause));
     }
 
     /**
@@ -40,44 +40,56 @@ public final class SqlErrors {
      * leaves the connection usable.
      */
     public static SQLException of(Throwable thrown) {
-        if (thrown instanceof TarnException e) {
-            return create(e.code(), String.valueOf(e.getMessage()), e);
-        }
-        if (thrown instanceof ParseException) {
-            return create(ErrorCode.SYNTAX_ERROR, String.valueOf(thrown.getMessage()), thrown);
+        if (thrown instanceof TarnException error) {
+            return create(error);
         }
         if (thrown instanceof StackOverflowError) {
-            return create(ErrorCode.LIMIT_EXCEEDED, "The statement is nested too deeply; split it up", thrown);
+            return create(new TarnException(ErrorCode.LIMIT_EXCEEDED, "stack depth limit exceeded", thrown)
+                    .withHint("Reduce the nesting depth of the statement."));
         }
         if (thrown instanceof OutOfMemoryError) {
-            return create(
-                    ErrorCode.OUT_OF_MEMORY,
-                    "The Java heap is full: " + thrown.getMessage()
-                            + "; give the JVM more with -Xmx, or read less at once",
-                    thrown);
+            return create(new TarnException(ErrorCode.OUT_OF_MEMORY, "out of memory: " + thrown.getMessage(), thrown)
+                    .withHint("Increase the heap size with -Xmx, or read less data at a time."));
         }
-        TarnException defect = TarnException.internal("Unexpected " + thrown);
-        return create(defect.code(), String.valueOf(defect.getMessage()), thrown);
+        TarnException internal = TarnException.internal("unexpected " + thrown);
+        internal.initCause(thrown);
+        return create(internal);
+    }
+
+    /**
+     * Returns the structured error behind an exception, with its primary message, detail, hint and position. Searches
+     * the cause chain, so it also works for batch failures and for exceptions wrapped by a pool or framework.
+     *
+     * @return the error, or empty if the exception did not come from Tarn
+     */
+    public static Optional<TarnException> unwrap(Throwable exception) {
+        for (Throwable cause = exception; cause != null; cause = cause.getCause()) {
+            if (cause instanceof TarnException error) {
+                return Optional.of(error);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Creates the exception for an unsupported JDBC feature. */
-    public static SQLFeatureNotSupportedException notSupported(String what) {
-        ErrorCode code = ErrorCode.FEATURE_NOT_SUPPORTED;
-        return new SQLFeatureNotSupportedException(what + " is not supported", code.sqlState(), code.number());
+    public static SQLFeatureNotSupportedException notSupported(String feature) {
+        return (SQLFeatureNotSupportedException) of(ErrorCode.FEATURE_NOT_SUPPORTED, feature + " is not supported");
     }
 
-    private static SQLException create(ErrorCode code, String message, @Nullable Throwable cause) {
+    private static SQLException create(TarnException cause) {
+        ErrorCode code = cause.code();
+        String message = cause.getMessage();
         String state = code.sqlState();
         int number = code.number();
         return switch (code) {
             case QUERY_TIMEOUT -> new SQLTimeoutException(message, state, number, cause);
             case FEATURE_NOT_SUPPORTED -> new SQLFeatureNotSupportedException(message, state, number, cause);
             case CANNOT_CONNECT, DATABASE_IN_USE -> new SQLTransientConnectionException(message, state, number, cause);
-            default -> ofClass(code, message, cause);
+            default -> fromSqlStateClass(code, message, cause);
         };
     }
 
-    private static SQLException ofClass(ErrorCode code, String message, @Nullable Throwable cause) {
+    private static SQLException fromSqlStateClass(ErrorCode code, String message, @Nullable Throwable cause) {
         String state = code.sqlState();
         int number = code.number();
         return switch (state.substring(0, 2)) {
@@ -93,5 +105,18 @@ public final class SqlErrors {
                         ? new SQLTransientException(message, state, number, cause)
                         : new SQLNonTransientException(message, state, number, cause);
         };
+    }
+
+    /** Returns an argument, or fails with SQLSTATE 22023 if it is negative. */
+    public static int requireNotNegative(int value, String name) throws SQLException {
+        return (int) requireNotNegative((long) value, name);
+    }
+
+    /** Returns an argument, or fails with SQLSTATE 22023 if it is negative. */
+    public static long requireNotNegative(long value, String name) throws SQLException {
+        if (value < 0) {
+            throw of(ErrorCode.INVALID_PARAMETER_VALUE, name + " must not be negative: " + value);
+        }
+        return value;
     }
 }

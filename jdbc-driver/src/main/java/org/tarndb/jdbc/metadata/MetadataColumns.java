@@ -60,5 +60,7 @@ public final class MetadataColumns {
             + " I COLUMN_SIZE, I DECIMAL_DIGITS, I NUM_PREC_RADIX, S COLUMN_USAGE, S REMARKS, I CHAR_OCTET_LENGTH,"
             + " S IS_NULLABLE";
 
+    public static final String GENERATED_KEYS = "L GENERATED_KEY";
+
     private MetadataColumns() {}
 }

@@ -1,38 +1,386 @@
 package org.tarndb.jdbc.metadata;
 
+import java.sql.DatabaseMetaData;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.jdbc.convert.JdbcTypes;
+import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.api.Session;
+import org.tarndb.planner.api.TableInfo;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
-/** Rows made by the driver itself. */
-final class MetadataRows implements Rows {
-    private final List<ResultColumn> columns;
-    private final List<@Nullable Object[]> rows;
-    private int current = -1;
+/** Builders for the results of {@link DatabaseMetaData}. Methods and parameters correspond to that interface. */
+public final class MetadataRows {
+    private static final Comparator<TableInfo> BY_NAME =
+            Comparator.comparing(TableInfo::schema).thenComparing(TableInfo::name);
 
-    private MetadataRows(List<ResultColumn> columns, List<@Nullable Object[]> rows) {
-        this.columns = columns;
-        this.rows = rows;
+    private MetadataRows() {}
+
+    /** Returns a result without rows for one of the {@link MetadataColumns} lists. */
+    public static Rows empty(String columns) {
+        return toRows(columns, List.of());
     }
 
-    /**
-     * Rows of columns that are described as text.
-     *
-     * @param columns for each, a letter (S string, I integer, H short, B boolean, L long) and the name
-     * @param rows String, Integer, Boolean, Long or null for each column
-     */
-    static Rows of(String columns, List<@Nullable Object[]> rows) {
-        List<ResultColumn> parsed = new ArrayList<>();
-        for (String column : columns.split(",\\s*", -1)) {
-            String name = column.substring(2);
-            parsed.add(new ResultColumn(name, name, type(column.charAt(0)), true, null));
+    public static Rows tableTypes() {
+        return toRows(MetadataColumns.TABLE_TYPES, List.<@Nullable Object[]>of(row("TABLE"), row("VIEW")));
+    }
+
+    public static Rows catalogs() {
+        return toRows(MetadataColumns.CATALOGS, List.<@Nullable Object[]>of(row(TableInfo.CATALOG)));
+    }
+
+    public static Rows schemas(Session session, @Nullable String catalog, @Nullable String schemaPattern) {
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        Predicate<String> filter = like(schemaPattern);
+        for (String schema : session.schemas()) {
+            if (matches(catalog, TableInfo.CATALOG) && filter.test(schema)) {
+                rows.add(row(schema, TableInfo.CATALOG));
+            }
         }
-        return new MetadataRows(
-                parsed, rows.stream().map(MetadataRows::internal).toList());
+        return toRows(MetadataColumns.SCHEMAS, rows);
+    }
+
+    public static Rows tables(
+            Session session,
+            @Nullable String catalog,
+            @Nullable String schemaPattern,
+            @Nullable String tablePattern,
+            String @Nullable [] types) {
+        List<String> requested = types == null ? List.of("TABLE", "VIEW") : Arrays.asList(types);
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        for (TableInfo table :
+                findByPattern(session, catalog, schemaPattern, tablePattern, requested.contains("VIEW"))) {
+            String type = table.schema().equals(TableInfo.SYSTEM_SCHEMA) ? "VIEW" : "TABLE";
+            if (requested.contains(type)) {
+                rows.add(
+                        row(TableInfo.CATALOG, table.schema(), table.name(), type, null, null, null, null, null, null));
+            }
+        }
+        return toRows(MetadataColumns.TABLES, rows, "TABLE_TYPE");
+    }
+
+    public static Rows columns(
+            Session session,
+            @Nullable String catalog,
+            @Nullable String schemaPattern,
+            @Nullable String tablePattern,
+            @Nullable String columnPattern) {
+        Predicate<String> filter = like(columnPattern);
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        for (TableInfo table : findByPattern(session, catalog, schemaPattern, tablePattern, true)) {
+            for (int i = 0; i < table.columns().size(); i++) {
+                TableInfo.Column column = table.columns().get(i);
+                if (filter.test(column.name())) {
+                    rows.add(columnRow(table, column, i + 1));
+                }
+            }
+        }
+        return toRows(MetadataColumns.COLUMNS, rows);
+    }
+
+    private static @Nullable Object[] columnRow(TableInfo table, TableInfo.Column column, int position) {
+        var type = column.type();
+        return row(
+                TableInfo.CATALOG,
+                table.schema(),
+                table.name(),
+                column.name(),
+                JdbcTypes.typeCode(type.kind()),
+                type.kind().sqlName(),
+                JdbcTypes.precision(type),
+                null,
+                JdbcTypes.scale(type),
+                JdbcTypes.radix(type),
+                column.nullable() ? DatabaseMetaData.columnNullable : DatabaseMetaData.columnNoNulls,
+                null,
+                column.defaultSql(),
+                null,
+                null,
+                JdbcTypes.octetLength(type),
+                position,
+                column.nullable() ? "YES" : "NO",
+                null,
+                null,
+                null,
+                null,
+                "NO",
+                "NO");
+    }
+
+    public static Rows primaryKeys(
+            Session session, @Nullable String catalog, @Nullable String schema, @Nullable String name) {
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        for (TableInfo table : findByName(session, catalog, schema, name)) {
+            for (TableInfo.Index index : table.indexes()) {
+                if (index.primary()) {
+                    for (int i = 0; i < index.key().size(); i++) {
+                        String column = index.key().get(i).text();
+                        rows.add(row(TableInfo.CATALOG, table.schema(), table.name(), column, i + 1, index.name()));
+                    }
+                }
+            }
+        }
+        return toRows(MetadataColumns.PRIMARY_KEYS, rows, "TABLE_SCHEM", "COLUMN_NAME");
+    }
+
+    /** Lists indexes. The cardinality is the table's row count, an upper bound on the number of distinct keys. */
+    public static Rows indexInfo(
+            Session session,
+            @Nullable String catalog,
+            @Nullable String schema,
+            @Nullable String name,
+            boolean uniqueOnly) {
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        for (TableInfo table : findByName(session, catalog, schema, name)) {
+            long rowCount = table.rowCount().getAsLong();
+            for (TableInfo.Index index : table.indexes()) {
+                if (uniqueOnly && !index.unique()) {
+                    continue;
+                }
+                int type = index.primary() ? DatabaseMetaData.tableIndexClustered : DatabaseMetaData.tableIndexOther;
+                for (int i = 0; i < index.key().size(); i++) {
+                    TableInfo.KeyPart part = index.key().get(i);
+                    rows.add(row(
+                            TableInfo.CATALOG,
+                            table.schema(),
+                            table.name(),
+                            !index.unique(),
+                            null,
+                            index.name(),
+                            type,
+                            i + 1,
+                            part.text(),
+                            part.descending() ? "D" : "A",
+                            rowCount,
+                            0L,
+                            index.predicate()));
+                }
+            }
+        }
+        return toRows(MetadataColumns.INDEX_INFO, rows, "NON_UNIQUE", "TYPE DESC", "INDEX_NAME");
+    }
+
+    public static Rows bestRowIdentifier(
+            Session session,
+            @Nullable String catalog,
+            @Nullable String schema,
+            @Nullable String name,
+            boolean allowNullable) {
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        for (TableInfo table : findByName(session, catalog, schema, name)) {
+            for (TableInfo.Column column : identifyingColumns(table, allowNullable)) {
+                SqlType type = column.type();
+                rows.add(row(
+                        DatabaseMetaData.bestRowSession,
+                        column.name(),
+                        JdbcTypes.typeCode(type.kind()),
+                        type.kind().sqlName(),
+                        JdbcTypes.precision(type),
+                        null,
+                        JdbcTypes.scale(type),
+                        DatabaseMetaData.bestRowNotPseudo));
+            }
+        }
+        return toRows(MetadataColumns.BEST_ROW_IDENTIFIER, rows);
+    }
+
+    /** Returns the columns of the first unique index that covers all rows and has no expressions. */
+    private static List<TableInfo.Column> identifyingColumns(TableInfo table, boolean allowNullable) {
+        for (TableInfo.Index index : table.indexes()) {
+            List<TableInfo.Column> columns = new ArrayList<>();
+            for (TableInfo.KeyPart part : index.key()) {
+                TableInfo.Column column = part.column();
+                if (column != null && (allowNullable || !column.nullable())) {
+                    columns.add(column);
+                }
+            }
+            if (index.unique()
+                    && index.predicate() == null
+                    && columns.size() == index.key().size()) {
+                return columns;
+            }
+        }
+        return List.of();
+    }
+
+    // Foreign keys
+
+    public static Rows importedKeys(Session session, BiPredicate<String, String> referencing) {
+        return toRows(
+                MetadataColumns.FOREIGN_KEYS,
+                foreignKeys(session, (schema, name) -> true, referencing),
+                "PKTABLE_SCHEM",
+                "PKTABLE_NAME",
+                "FK_NAME");
+    }
+
+    public static Rows exportedKeys(Session session, BiPredicate<String, String> referenced) {
+        return crossReference(session, referenced, (schema, name) -> true);
+    }
+
+    public static Rows crossReference(
+            Session session, BiPredicate<String, String> referenced, BiPredicate<String, String> referencing) {
+        return toRows(
+                MetadataColumns.FOREIGN_KEYS,
+                foreignKeys(session, referenced, referencing),
+                "FKTABLE_SCHEM",
+                "FKTABLE_NAME",
+                "FK_NAME");
+    }
+
+    private static List<@Nullable Object[]> foreignKeys(
+            Session session, BiPredicate<String, String> referenced, BiPredicate<String, String> referencing) {
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        for (TableInfo table : session.tables(referencing)) {
+            for (TableInfo.ForeignKey key : table.foreignKeys()) {
+                if (!referenced.test(key.referencedSchema(), key.referencedTable())) {
+                    continue;
+                }
+                for (int i = 0; i < key.columns().size(); i++) {
+                    rows.add(row(
+                            TableInfo.CATALOG,
+                            key.referencedSchema(),
+                            key.referencedTable(),
+                            key.referencedIndex().key().get(i).text(),
+                            TableInfo.CATALOG,
+                            table.schema(),
+                            table.name(),
+                            key.columns().get(i),
+                            i + 1,
+                            ruleCode(key.onUpdate()),
+                            ruleCode(key.onDelete()),
+                            key.name(),
+                            key.referencedIndex().name(),
+                            deferrability(key)));
+                }
+            }
+        }
+        return rows;
+    }
+
+    private static int ruleCode(String action) {
+        return switch (action) {
+            case "NO ACTION" -> DatabaseMetaData.importedKeyNoAction;
+            case "RESTRICT" -> DatabaseMetaData.importedKeyRestrict;
+            case "CASCADE" -> DatabaseMetaData.importedKeyCascade;
+            case "SET NULL" -> DatabaseMetaData.importedKeySetNull;
+            case "SET DEFAULT" -> DatabaseMetaData.importedKeySetDefault;
+            default -> throw new IllegalArgumentException("unknown referential action: " + action);
+        };
+    }
+
+    private static int deferrability(TableInfo.ForeignKey key) {
+        if (!key.deferrable()) {
+            return DatabaseMetaData.importedKeyNotDeferrable;
+        }
+        return key.initiallyDeferred()
+                ? DatabaseMetaData.importedKeyInitiallyDeferred
+                : DatabaseMetaData.importedKeyInitiallyImmediate;
+    }
+
+    // Name matching
+
+    /** Returns a filter on a table's exact schema and name. A null argument matches everything. */
+    public static BiPredicate<String, String> tableFilter(
+            @Nullable String catalog, @Nullable String schema, @Nullable String name) {
+        return (tableSchema, tableName) ->
+                matches(catalog, TableInfo.CATALOG) && matches(schema, tableSchema) && matches(name, tableName);
+    }
+
+    private static boolean matches(@Nullable String requested, String actual) {
+        return requested == null || requested.equals(actual);
+    }
+
+    private static List<TableInfo> findByName(
+            Session session, @Nullable String catalog, @Nullable String schema, @Nullable String name) {
+        if (name == null) {
+            return List.of();
+        }
+        return session.tables(tableFilter(catalog, schema, name)).stream()
+                .sorted(BY_NAME)
+                .toList();
+    }
+
+    private static List<TableInfo> findByPattern(
+            Session session,
+            @Nullable String catalog,
+            @Nullable String schemaPattern,
+            @Nullable String tablePattern,
+            boolean includeViews) {
+        if (!matches(catalog, TableInfo.CATALOG)) {
+            return List.of();
+        }
+        Predicate<String> schemas = like(schemaPattern);
+        Predicate<String> names = like(tablePattern);
+        List<TableInfo> tables =
+                new ArrayList<>(session.tables((schema, name) -> schemas.test(schema) && names.test(name)));
+        if (includeViews && schemas.test(TableInfo.SYSTEM_SCHEMA)) {
+            session.systemViews().stream()
+                    .filter(view -> names.test(view.name()))
+                    .forEach(tables::add);
+        }
+        tables.sort(BY_NAME);
+        return tables;
+    }
+
+    /** Compiles a case-sensitive LIKE pattern with backslash as its escape. A null pattern matches everything. */
+    private static Predicate<String> like(@Nullable String pattern) {
+        return pattern == null
+                ? name -> true
+                : Pattern.compile(regex(pattern), Pattern.DOTALL).asMatchPredicate();
+    }
+
+    private static String regex(String like) {
+        StringBuilder regex = new StringBuilder();
+        for (int i = 0; i < like.length(); i++) {
+            char c = like.charAt(i);
+            if (c == '\\' && i + 1 < like.length()) {
+                regex.append(Pattern.quote(like.substring(++i, i + 1)));
+            } else if (c == '%') {
+                regex.append(".*");
+            } else if (c == '_') {
+                regex.append('.');
+            } else {
+                regex.append(Pattern.quote(String.valueOf(c)));
+            }
+        }
+        return regex.toString();
+    }
+
+    // Result construction
+
+    /** Creates a row, widening integers to the engine's internal representation. */
+    private static @Nullable Object[] row(@Nullable Object... values) {
+        for (int i = 0; i < values.length; i++) {
+            if (values[i] instanceof Integer value) {
+                values[i] = (long) value;
+            }
+        }
+        return values;
+    }
+
+    /** Creates a result that is stably sorted by the text of the {@code orderBy} columns, which may end in DESC. */
+    private static Rows toRows(String columnList, List<@Nullable Object[]> rows, String... orderBy) {
+        List<ResultColumn> columns = Arrays.stream(columnList.split(", ", -1))
+                .map(column -> ResultColumn.of(column.substring(2), type(column.charAt(0))))
+                .toList();
+        List<String> labels = columns.stream().map(ResultColumn::label).toList();
+        for (int i = orderBy.length - 1; i >= 0; i--) {
+            int column = labels.indexOf(orderBy[i].replace(" DESC", ""));
+            Comparator<@Nullable Object[]> ascending =
+                    Comparator.comparing((@Nullable Object[] row) -> String.valueOf(row[column]));
+            rows.sort(orderBy[i].endsWith(" DESC") ? ascending.reversed() : ascending);
+        }
+        return new ListRows(columns, rows);
     }
 
     private static SqlType type(char letter) {
@@ -46,57 +394,70 @@ final class MetadataRows implements Rows {
         };
     }
 
-    private static @Nullable Object[] internal(@Nullable Object[] row) {
-        @Nullable Object[] internal = row.clone();
-        for (int i = 0; i < internal.length; i++) {
-            if (internal[i] instanceof Integer value) {
-                internal[i] = (long) value;
+    // Types
+
+    /** Lists the column types, ordered by JDBC type code. */
+    public static Rows typeInfo() {
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        for (TypeKind kind : TypeKind.values()) {
+            if (kind != TypeKind.NULL) {
+                rows.add(typeRow(kind));
             }
         }
-        return internal;
+        rows.sort(Comparator.comparing((@Nullable Object[] row) -> row[1] instanceof Long code ? code : 0L));
+        return toRows(MetadataColumns.TYPE_INFO, rows);
     }
 
-    @Override
-    public List<ResultColumn> columns() {
-        return columns;
+    private static @Nullable Object[] typeRow(TypeKind kind) {
+        SqlType largest = widestType(kind);
+        boolean quoted = !kind.isNumeric() && kind != TypeKind.BOOLEAN;
+        return row(
+                kind.sqlName(),
+                JdbcTypes.typeCode(kind),
+                JdbcTypes.precision(largest),
+                quoted ? literalPrefix(kind) : null,
+                quoted ? "'" : null,
+                createParameters(kind),
+                DatabaseMetaData.typeNullable,
+                kind.isCharacter(),
+                kind.isCharacter() ? DatabaseMetaData.typeSearchable : DatabaseMetaData.typePredBasic,
+                !kind.isNumeric(),
+                kind == TypeKind.DECIMAL || kind.isInteger(),
+                false,
+                null,
+                0,
+                kind == TypeKind.DECIMAL ? SqlType.MAX_DECIMAL_PRECISION : JdbcTypes.scale(largest),
+                null,
+                null,
+                JdbcTypes.radix(largest));
     }
 
-    @Override
-    public boolean next() {
-        current = Math.min(current + 1, rows.size());
-        return current < rows.size();
+    private static SqlType widestType(TypeKind kind) {
+        return switch (kind) {
+            case DECIMAL -> SqlType.decimal(SqlType.MAX_DECIMAL_PRECISION, 0);
+            case TIME -> new SqlType(kind, SqlType.MAX_TIME_PRECISION, 0);
+            case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> new SqlType(kind, SqlType.MAX_TIMESTAMP_PRECISION, 0);
+            default -> new SqlType(kind, SqlType.UNSPECIFIED, 0);
+        };
     }
 
-    @Override
-    public boolean isNull(int column) {
-        return get(column) == null;
+    private static String literalPrefix(TypeKind kind) {
+        return switch (kind) {
+            case DATE -> "DATE '";
+            case TIME -> "TIME '";
+            case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> "TIMESTAMP '";
+            case BINARY, VARBINARY -> "X'";
+            case INTERVAL_YEAR_MONTH, INTERVAL_DAY_TIME -> "INTERVAL '";
+            default -> "'";
+        };
     }
 
-    @Override
-    public boolean getBoolean(int column) {
-        return (Boolean) getObject(column);
+    private static @Nullable String createParameters(TypeKind kind) {
+        return switch (kind) {
+            case DECIMAL -> "precision,scale";
+            case CHAR, VARCHAR, BINARY, VARBINARY -> "length";
+            case TIME, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> "fractional seconds precision";
+            default -> null;
+        };
     }
-
-    @Override
-    public long getLong(int column) {
-        return (Long) getObject(column);
-    }
-
-    @Override
-    public double getDouble(int column) {
-        return (Double) getObject(column);
-    }
-
-    @Override
-    public Object getObject(int column) {
-        return Objects.requireNonNull(get(column));
-    }
-
-    @Override
-    public @Nullable Object get(int column) {
-        return rows.get(current)[column];
-    }
-
-    @Override
-    public void close() {}
 }

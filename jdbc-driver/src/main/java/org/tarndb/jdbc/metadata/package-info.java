@@ -1,4 +1,4 @@
-/** The result sets of {@link java.sql.DatabaseMetaData}, with the columns and row order that JDBC 4.3 specifies. */
+/** The result sets of {@link java.sql.DatabaseMetaData}, with the columns  that JDBC 4.3 specifies. */
 @NullMarked
 package org.tarndb.jdbc.metadata;
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tarndb.planner.api.ListRows;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -31,7 +32,7 @@ class ColumnReaderTest {
     private static final UUID SOME_UUID = UUID.fromString("00112233-4455-6677-8899-aabbccddeeff");
 
     private static <T> T read(SqlType type, Object value, Class<T> targetClass) throws SQLException {
-        return ObjectClasses.read(targetClass, ColumnReader.of(type), new OneValue(value), 0);
+        return ColumnReader.of(type).readAs(targetClass, ListRows.ofValue(type, value), 0);
     }
 
     private static String stateOf(SqlType type, Object value, Class<?> targetClass) {

@@ -142,7 +142,7 @@ class JavaValuesTest {
     @MethodSource("targets")
     void convertsToTargetType(@Nullable Object object, int jdbcType, TypeKind kind, @Nullable Object internal)
             throws SQLException {
-        SqlValue value = TargetTypes.convert(object, jdbcType, TargetTypes.NO_SCALE);
+        SqlValue value = JavaValues.convert(object, jdbcType, JavaValues.NO_SCALE);
         assertEquals(kind, value.type().kind());
         assertEquals(internal, value.value());
     }
@@ -151,37 +151,37 @@ class JavaValuesTest {
     void roundsToScaleHalfUp() throws SQLException {
         assertEquals(
                 new BigDecimal("2.35"),
-                TargetTypes.convert(new BigDecimal("2.345"), Types.DECIMAL, 2).value());
+                JavaValues.convert(new BigDecimal("2.345"), Types.DECIMAL, 2).value());
         assertEquals(
                 new BigDecimal("7.000"),
-                TargetTypes.convert("7", Types.NUMERIC, 3).value());
+                JavaValues.convert("7", Types.NUMERIC, 3).value());
     }
 
     @Test
     void rejectsOverflowAndUnsupportedTarget() {
         assertEquals(
                 "22003",
-                assertThrows(SQLException.class, () -> TargetTypes.convert(300, Types.TINYINT, TargetTypes.NO_SCALE))
+                assertThrows(SQLException.class, () -> JavaValues.convert(300, Types.TINYINT, JavaValues.NO_SCALE))
                         .getSQLState());
         assertEquals(
                 "0A000",
-                assertThrows(SQLException.class, () -> TargetTypes.convert(1, Types.ARRAY, TargetTypes.NO_SCALE))
+                assertThrows(SQLException.class, () -> JavaValues.convert(1, Types.ARRAY, JavaValues.NO_SCALE))
                         .getSQLState());
     }
 
     @Test
     void readsDeclaredStreamLength() throws SQLException {
-        assertArrayEquals(new byte[] {1, 2}, Streams.readBytes(new ByteArrayInputStream(new byte[] {1, 2, 3}), 2));
-        assertEquals("ab", Streams.readText(new StringReader("abc"), 2));
+        assertArrayEquals(new byte[] {1, 2}, JavaValues.readBytes(new ByteArrayInputStream(new byte[] {1, 2, 3}), 2));
+        assertEquals("ab", JavaValues.readText(new StringReader("abc"), 2));
         String large = "x".repeat(20_000);
-        assertEquals(large, Streams.readText(new StringReader(large), Streams.UNKNOWN_LENGTH));
+        assertEquals(large, JavaValues.readText(new StringReader(large), JavaValues.UNKNOWN_LENGTH));
         assertEquals(
                 "22023",
-                assertThrows(SQLException.class, () -> Streams.readText(new StringReader("abc"), 4))
+                assertThrows(SQLException.class, () -> JavaValues.readText(new StringReader("abc"), 4))
                         .getSQLState());
         assertEquals(
                 "22023",
-                assertThrows(SQLException.class, () -> Streams.readBytes(new ByteArrayInputStream(new byte[3]), 4))
+                assertThrows(SQLException.class, () -> JavaValues.readBytes(new ByteArrayInputStream(new byte[3]), 4))
                         .getSQLState());
     }
 
@@ -193,7 +193,8 @@ class JavaValuesTest {
                 throw new IOException("gone");
             }
         };
-        SQLException e = assertThrows(SQLException.class, () -> Streams.readBytes(broken, Streams.UNKNOWN_LENGTH));
+        SQLException e =
+                assertThrows(SQLException.class, () -> JavaValues.readBytes(broken, JavaValues.UNKNOWN_LENGTH));
         assertEquals("58030", e.getSQLState());
     }
 }

@@ -20,8 +20,6 @@ import java.sql.SQLTransientException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.tarndb.parser.ast.Position;
-import org.tarndb.parser.error.ParseException;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -81,11 +79,17 @@ class SqlErrorsTest {
 
     @Test
     void exposesDetailHintAndPosition() {
-        ParseException cause = new ParseException(new Position(3, 7, 40), "unexpected FROM", null);
+        TarnException cause = new TarnException(ErrorCode.SYNTAX_ERROR, "syntax error")
+                .withDetail("Detail.")
+                .withHint("Hint.")
+                .withPosition(3, 7);
         SQLException e = SqlErrors.of(cause);
         assertInstanceOf(SQLSyntaxErrorException.class, e);
         assertEquals("42601", e.getSQLState());
         assertTrue(String.valueOf(e.getMessage()).contains("line 3, column 7"));
+        assertSame(cause, SqlErrors.unwrap(new IllegalStateException(e)).orElseThrow());
+        assertTrue(SqlErrors.unwrap(SqlErrors.notSupported("feature")).isPresent());
+        assertTrue(SqlErrors.unwrap(new SQLException("from another driver")).isEmpty());
         assertSame(cause, e.getCause());
     }
 
@@ -94,7 +98,7 @@ class SqlErrorsTest {
         IllegalStateException cause = new IllegalStateException("boom");
         SQLException e = SqlErrors.of(cause);
         assertEquals("XX000", e.getSQLState());
-        assertSame(cause, e.getCause());
+        assertSame(cause, SqlErrors.unwrap(e).orElseThrow().getCause());
         assertEquals("54000", SqlErrors.of(new StackOverflowError()).getSQLState());
         assertEquals(
                 "53200", SqlErrors.of(new OutOfMemoryError("Java heap space")).getSQLState());

@@ -1,5 +1,6 @@
 package org.tarndb.planner.api;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
@@ -9,19 +10,53 @@ import org.tarndb.storage.type.SqlType;
 public final class ListRows implements Rows {
     private final List<ResultColumn> columns;
     private List<@Nullable Object[]> rows;
-    private int at = -1;
+    private int index = -1;
 
     public ListRows(List<ResultColumn> columns, List<@Nullable Object[]> rows) {
         this.columns = columns;
         this.rows = List.copyOf(rows);
     }
 
+    /** Reads up to {@code maxRows} rows, or all rows for 0, and closes the source. */
+    public static ListRows copyOf(Rows source, long maxRows) {
+        try (source) {
+            List<ResultColumn> columns = source.columns();
+            List<@Nullable Object[]> rows = new ArrayList<>();
+            while ((maxRows == 0 || rows.size() < maxRows) && source.next()) {
+                @Nullable Object[] row = new @Nullable Object[columns.size()];
+                for (int i = 0; i < row.length; i++) {
+                    row[i] = source.get(i);
+                }
+                rows.add(row);
+            }
+            return new ListRows(columns, rows);
+        }
+    }
+
+    /** Returns a single value as a one-column result whose cursor is already on the row. */
+    public static ListRows ofValue(SqlType type, @Nullable Object value) {
+        ListRows result = new ListRows(
+                List.of(ResultColumn.of("value", type)), List.<@Nullable Object[]>of(new @Nullable Object[] {value}));
+        result.next();
+        return result;
+    }
+
+    public int size() {
+        return rows.size();
+    }
+
+    /** Moves to a 0-based row index and returns whether that row exists. */
+    public boolean moveTo(long row) {
+        index = (int) Math.max(-1, Math.min(row, rows.size()));
+        return index >= 0 && index < rows.size();
+    }
+
     public static ResultColumn text(String label) {
-        return new ResultColumn(label, label, SqlType.VARCHAR, true, null);
+        return ResultColumn.of(label, SqlType.VARCHAR);
     }
 
     public static ResultColumn number(String label) {
-        return new ResultColumn(label, label, SqlType.BIGINT, true, null);
+        return ResultColumn.of(label, SqlType.BIGINT);
     }
 
     @Override
@@ -31,10 +66,7 @@ public final class ListRows implements Rows {
 
     @Override
     public boolean next() {
-        if (at < rows.size()) {
-            at++;
-        }
-        return at < rows.size();
+        return moveTo(index + 1L);
     }
 
     @Override
@@ -68,12 +100,12 @@ public final class ListRows implements Rows {
 
     @Override
     public @Nullable Object get(int column) {
-        return rows.get(at)[column];
+        return rows.get(index)[column];
     }
 
     @Override
     public void close() {
         rows = List.of();
-        at = 0;
+        index = 0;
     }
 }

@@ -16,4 +16,19 @@ public record ResultColumn(
         String name,
         SqlType type,
         boolean nullable,
-        @Nullable TableName table) {}
+        @Nullable TableName table) {
+    /** Returns a nullable column that does not come from a table. */
+    public static ResultColumn of(String label, SqlType type) {
+        return new ResultColumn(label, label, type, true, null);
+    }
+
+    /** Returns the schema of the underlying table, or an empty string for an expression. */
+    public String schemaName() {
+        return table == null ? "" : table.schema();
+    }
+
+    /** Returns the name of the underlying table, or an empty string for an expression. */
+    public String tableName() {
+        return table == null ? "" : table.name();
+    }
+}

@@ -1,12 +1,10 @@
 package org.tarndb.planner.api;
 
+import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.exec.statement.BuildListener;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.Cancellation;
-import org.tarndb.txn.IsolationLevel;
-import org.tarndb.txn.view.ReadView;
 
 /**
  * A client's connection to a database, with its current transaction and settings.
@@ -47,7 +45,7 @@ public interface Session extends AutoCloseable {
     }
 
     /** Sets the listener for online index builds that subsequent statements wait for. */
-    void setBuildListener(BuildListener listener);
+    void setBuildListener(IndexBuildListener listener);
 
     /** Sets the listener for warnings from subsequent statements. */
     void setWarningListener(Consumer<String> listener);
@@ -86,11 +84,6 @@ public interface Session extends AutoCloseable {
 
     void release(SessionSavepoint savepoint);
 
-    IsolationLevel isolation();
-
-    /** For the next transaction; throws ACTIVE_TRANSACTION inside one. */
-    void setIsolation(IsolationLevel isolation);
-
     boolean readOnly();
 
     /** Sets the access mode of subsequent transactions. Fails with {@code ACTIVE_TRANSACTION} inside one. */
@@ -101,11 +94,27 @@ public interface Session extends AutoCloseable {
     /** Sets the schema for unqualified names. Fails with {@code UNDEFINED_SCHEMA} if it does not exist. */
     void setSchema(String schema);
 
-    /** The schema objects as the next statement sees them. */
-    Catalog catalog();
+    /** Returns a configuration parameter as SHOW displays it, or null if the lower-case name is unknown. */
+    @Nullable
+    String setting(String name);
 
-    /** What the next query would read: for metadata and statistics. */
-    ReadView view();
+    /** Changes a configuration parameter as SET does. A null value restores the default. */
+    void set(String name, @Nullable String value);
+
+    /** Returns the sorted names of all schemas visible to this session, including the system schema. */
+    List<String> schemas();
+
+    /** Describes the visible tables whose schema and name pass a filter, in no particular order. */
+    List<TableInfo> tables(BiPredicate<String, String> filter);
+
+    /** Describes the views in {@link TableInfo#SYSTEM_SCHEMA}. */
+    List<TableInfo> systemViews();
+
+    /** Returns the warnings from recovery. They are reported only to the session that opened the database. */
+    List<String> startupWarnings();
+
+    /** Returns false once the session has been stopped or closed, or its database shut down. Thread-safe. */
+    boolean isOpen();
 
     /** Rolls back the open transaction and releases the database, which may close it. Idempotent. */
     @Override

@@ -1,11 +1,11 @@
 package org.tarndb.planner.session;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.TransactionModes;
 import org.tarndb.parser.ast.statement.TransactionModes.TransactionDurability;
+import org.tarndb.planner.api.IndexBuildProgress;
 import org.tarndb.planner.exec.statement.BuildListener;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -16,18 +16,11 @@ import org.tarndb.storage.journal.Durability;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.IsolationLevel;
 import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.indexbuild.BuildStatus;
 import org.tarndb.txn.view.ReadView;
 
 /** The adapter through which a running DDL or utility statement accesses its session. */
 final class CommandSession implements SessionControl {
-    private static final List<String> VARIABLES = List.of(
-            "autocommit",
-            "schema",
-            "statement_timeout",
-            "time_zone",
-            "transaction_durability",
-            "transaction_isolation",
-            "transaction_read_only");
 
     private final DefaultSession session;
     private final String sql;
@@ -51,7 +44,32 @@ final class CommandSession implements SessionControl {
 
     @Override
     public BuildListener buildListener() {
-        return session.buildListener();
+        return this::reportProgress;
+    }
+
+    private void reportProgress(BuildStatus status) {
+
+        BuildStatus.Metrics pace = status.metrics();
+        IndexBuildProgress report = new IndexBuildProgress(
+                status.table().schema(),
+                status.table().name(),
+                status.indexName(),
+                status.phase().name().replace('_', ' '),
+                pace.rowsDone(),
+                pace.rowsTotal(),
+                pace.rowsPerSecond(),
+                pace.estimatedEnd(),
+                status.waitReason() == null ? null : status.waitReason().name().replace('_', ' '),
+                status.blockers());
+        try {
+            session.buildListener().onProgress(report);
+        } catch (RuntimeException e) {
+            throw new TarnException(
+                            ErrorCode.LISTENER_FAILED,
+                            "progress listener for index \"" + report.index() + "\" failed: " + e,
+                            e)
+                    .withDetail("The build continues in the background.");
+        }
     }
 
     @Override
@@ -175,81 +193,17 @@ final class CommandSession implements SessionControl {
 
     @Override
     public List<String> variables() {
-        return VARIABLES;
+        return SessionSettings.NAMES;
     }
 
     @Override
     public @Nullable String variable(String name) {
-        return switch (name) {
-            case "autocommit" -> onOff(session.autoCommit());
-            case "schema" -> session.schema();
-            case "statement_timeout" -> Long.toString(session.settings().timeoutMillis());
-            case "time_zone" -> session.settings().info().zone().getId();
-            case "transaction_durability" -> session.transaction().durability().name();
-            case "transaction_isolation" -> session.isolation().name().replace('_', ' ');
-            case "transaction_read_only" -> onOff(session.readOnly());
-            default -> null;
-        };
-    }
-
-    private static String onOff(boolean on) {
-        return on ? "ON" : "OFF";
+        return session.setting(name);
     }
 
     @Override
     public void setVariable(String name, @Nullable String value) {
-        switch (name) {
-            case "autocommit" -> session.setAutoCommit(value == null || parseBoolean(name, value));
-            case "schema" -> session.setSchema(value == null ? "public" : value);
-            case "statement_timeout" -> session.settings().setTimeout(value);
-            case "time_zone" -> session.settings().setTimeZone(value == null ? "LOCAL" : value);
-            case "transaction_durability" ->
-                session.transaction().setSessionDurability(value == null ? Durability.DEFAULT : parseDurability(value));
-            case "transaction_read_only" -> session.setReadOnly(value != null && parseBoolean(name, value));
-            case "transaction_isolation" ->
-                session.setIsolation(value == null ? IsolationLevel.READ_COMMITTED : parseIsolation(value));
-            default ->
-                throw new TarnException(
-                                ErrorCode.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"")
-                        .withHint("Available parameters: " + String.join(", ", VARIABLES) + ".");
-        }
-    }
-
-    private static Durability parseDurability(String text) {
-        return switch (text.toUpperCase(Locale.ROOT)) {
-            case "DEFAULT" -> Durability.DEFAULT;
-            case "SYNC" -> Durability.SYNC;
-            case "INTERVAL" -> Durability.INTERVAL;
-            case "OFF" -> Durability.OFF;
-            default ->
-                throw new TarnException(
-                                ErrorCode.INVALID_PARAMETER_VALUE,
-                                "invalid value for parameter \"transaction_durability\": \"" + text + "\"")
-                        .withHint("Available values: default, sync, interval, off.");
-        };
-    }
-
-    private static IsolationLevel parseIsolation(String text) {
-        return switch (text.toUpperCase(Locale.ROOT).replace('_', ' ')) {
-            case "READ UNCOMMITTED", "READ COMMITTED" -> IsolationLevel.READ_COMMITTED;
-            case "REPEATABLE READ" -> IsolationLevel.REPEATABLE_READ;
-            case "SERIALIZABLE" -> IsolationLevel.SERIALIZABLE;
-            default ->
-                throw new TarnException(
-                                ErrorCode.INVALID_PARAMETER_VALUE,
-                                "invalid value for parameter \"transaction_isolation\": \"" + text + "\"")
-                        .withHint("Available values: serializable, repeatable read, read committed, read uncommitted.");
-        };
-    }
-
-    private static boolean parseBoolean(String name, String value) {
-        return switch (value.toUpperCase(Locale.ROOT)) {
-            case "ON", "TRUE", "1" -> true;
-            case "OFF", "FALSE", "0" -> false;
-            default ->
-                throw new TarnException(
-                        ErrorCode.INVALID_PARAMETER_VALUE, "parameter \"" + name + "\" requires a Boolean value");
-        };
+        session.set(name, value);
     }
 
     @Override

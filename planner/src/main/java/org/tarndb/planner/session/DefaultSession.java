@@ -1,16 +1,21 @@
 package org.tarndb.planner.session;
 
 import java.time.ZoneId;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.IndexBuildListener;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionSavepoint;
+import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.constraint.SessionRules;
-import org.tarndb.planner.exec.statement.BuildListener;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
@@ -31,27 +36,32 @@ import org.tarndb.txn.view.ReadView;
  * The implementation of {@link Session}. Dispatches each statement by the kind of its plan and applies auto-commit and
  * timeouts.
  */
-final class DefaultSession implements Session {
+public final class DefaultSession implements Session {
     /** The maximum number of attempts for an auto-commit statement that conflicts with concurrent schema changes. */
     private static final int MAX_ATTEMPTS = 10;
 
     private final SqlEngine engine;
     private final SessionTransaction transaction;
     private final SessionSettings settings;
+    private final List<String> startupWarnings;
+    private final Runnable onClose;
 
     /** The parent of every statement's cancellation. Canceled when the session ends. */
     private final Cancellation sessionCancellation = new Cancellation();
 
-    private BuildListener buildListener = BuildListener.NONE;
+    private IndexBuildListener buildListener = progress -> {};
     private Consumer<String> warnings = message -> {};
 
     private boolean closed;
 
-    DefaultSession(SqlEngine engine) {
+    DefaultSession(SqlEngine engine, List<String> startupWarnings, Runnable onClose) {
+        this.startupWarnings = startupWarnings;
+        this.onClose = onClose;
         this.engine = engine;
         this.transaction =
                 new SessionTransaction(engine.database(), new SessionRules(engine.checks(), this::emptyContext));
         this.settings = new SessionSettings(
+                this,
                 new SessionInfo("tarn", Catalog.DEFAULT_SCHEMA, Catalog.SQL_NAME, ZoneId.systemDefault(), transaction));
     }
 
@@ -125,7 +135,7 @@ final class DefaultSession implements Session {
         try {
             Result result = execute(prepared, parameters, timed);
             rows = result.rows();
-            return rows == null ? result : Result.ofRows(new TimedRows(rows, timer));
+            return rows == null ? result : Result.ofRows(new RowsWithCleanup(rows, timer::close, false));
         } finally {
             if (rows == null) {
                 timer.close();
@@ -148,7 +158,9 @@ final class DefaultSession implements Session {
         }
         Rows rows = result.rows();
         // Validating the plan has already opened every table snapshot that the rows will read.
-        return rows != null && context.holdsSnapshots() ? Result.ofRows(new SnapshotRows(rows, context)) : result;
+        return rows != null && context.holdsSnapshots()
+                ? Result.ofRows(new RowsWithCleanup(rows, context::close, true))
+                : result;
     }
 
     private Result run(DefaultPreparedSql prepared, StatementContext context) {
@@ -278,7 +290,7 @@ final class DefaultSession implements Session {
     }
 
     @Override
-    public void setBuildListener(BuildListener listener) {
+    public void setBuildListener(IndexBuildListener listener) {
         buildListener = listener;
     }
 
@@ -287,7 +299,7 @@ final class DefaultSession implements Session {
         warnings = listener;
     }
 
-    BuildListener buildListener() {
+    IndexBuildListener buildListener() {
         return buildListener;
     }
 
@@ -344,13 +356,11 @@ final class DefaultSession implements Session {
         transaction.release(savepoint);
     }
 
-    @Override
-    public IsolationLevel isolation() {
+    IsolationLevel isolation() {
         return transaction.isolation();
     }
 
-    @Override
-    public void setIsolation(IsolationLevel isolation) {
+    void setIsolation(IsolationLevel isolation) {
         requireOpen();
         transaction.setSessionIsolation(isolation);
     }
@@ -383,16 +393,48 @@ final class DefaultSession implements Session {
         settings.setSchema(schema, catalog());
     }
 
-    SessionSettings settings() {
-        return settings;
+    @Override
+    public @Nullable String setting(String name) {
+        return settings.get(name);
     }
 
     @Override
-    public Catalog catalog() {
+    public void set(String name, @Nullable String value) {
+        requireOpen();
+        settings.set(name, value);
+    }
+
+    @Override
+    public List<String> schemas() {
+        Set<String> names = new TreeSet<>(catalog().schemas());
+        names.add(TableInfo.SYSTEM_SCHEMA);
+        return List.copyOf(names);
+    }
+
+    @Override
+    public List<TableInfo> tables(BiPredicate<String, String> filter) {
+        ReadView view = view();
+        return view.catalog().tables().stream()
+                .filter(table -> filter.test(table.name().schema(), table.name().name()))
+                .map(table -> TableDescriptions.describeTable(view, table))
+                .toList();
+    }
+
+    @Override
+    public List<TableInfo> systemViews() {
+        return TableDescriptions.describeSystemViews(this);
+    }
+
+    @Override
+    public List<String> startupWarnings() {
+        return startupWarnings;
+    }
+
+    Catalog catalog() {
         return view().catalog();
     }
 
-    @Override
+    /** Returns the data and catalog that the next query would read. */
     public ReadView view() {
         requireOpen();
         return transaction.view();
@@ -404,6 +446,11 @@ final class DefaultSession implements Session {
 
     // Closing
 
+    @Override
+    public boolean isOpen() {
+        return !sessionCancellation.isCancelled();
+    }
+
     private void requireOpen() {
         sessionCancellation.throwIfCancelled();
     }
@@ -412,9 +459,13 @@ final class DefaultSession implements Session {
     public void close() {
         if (!closed) {
             closed = true;
-            stop();
-            engine.removeSession(this);
-            transaction.rollback();
+            try {
+                stop();
+                engine.removeSession(this);
+                transaction.rollback();
+            } finally {
+                onClose.run();
+            }
         }
     }
 

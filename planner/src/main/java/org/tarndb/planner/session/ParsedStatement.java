@@ -14,17 +14,15 @@ import org.tarndb.txn.view.ReadView;
  * <p>Thread-safe and shared by all sessions. Two threads that find a stale plan may both replan; either result is
  * valid.
  */
-public final class ParsedStatement {
+final class ParsedStatement {
     private final String sql;
     private final String schema;
     private final Statement statement;
     private final List<@Nullable SqlType> parameterTypes;
     private volatile @Nullable PlannedStatement cachedPlan;
 
-    private boolean used;
-
     /** Creates an entry whose unqualified names resolve in {@code schema}. */
-    public ParsedStatement(String sql, String schema, Statement statement) {
+    ParsedStatement(String sql, String schema, Statement statement) {
         this(sql, schema, statement, List.of());
     }
 
@@ -66,17 +64,5 @@ public final class ParsedStatement {
 
     void setPlan(PlannedStatement planned) {
         cachedPlan = planned;
-    }
-
-    void markUsed() {
-        if (!used) {
-            used = true;
-        }
-    }
-
-    boolean takeUsed() {
-        boolean was = used;
-        used = false;
-        return was;
     }
 }

@@ -1,77 +1,46 @@
 package org.tarndb.planner.session;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.ArrayDeque;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.SqlType;
 
-/**
- * Statements by their text, the schema it is read in, and the parameters' types as far as they are given, so that a text seen before is neither parsed nor planned again. Bounded: the CLOCK
- * algorithm evicts what was not used for longest, nearly. A hit takes no lock. Thread-safe.
- */
-public final class PlanCache {
-    /** Longer texts are not kept: they are generated, seldom repeated, and large. */
+/** A bounded cache of statements and their plans, keyed by schema, SQL text and parameter types. Thread-safe. */
+final class PlanCache {
+    /** Longer statements are not cached: they use much memory and are rarely repeated. */
     private static final int MAX_SQL_LENGTH = 1 << 16;
 
-    private final int capacity;
-    private final ConcurrentHashMap<Key, ParsedStatement> statements = new ConcurrentHashMap<>();
+    private record Key(String schema, String sql, List<@Nullable SqlType> parameterTypes) {}
 
-    /** The clock's hand is at the head: a statement used since the hand last passed goes back to the tail. */
-    @GuardedBy("this")
-    private final ArrayDeque<Key> clock;
+    private final Cache<Key, ParsedStatement> statements;
 
-    public PlanCache(int capacity) {
-        this.capacity = capacity;
-        // With room for all, it never grows: one that can't for want of memory is broken.
-        this.clock = new ArrayDeque<>(capacity + 2);
+    PlanCache(int capacity) {
+        // Evict on the calling thread, so that the cache needs no background thread.
+        statements = Caffeine.newBuilder()
+                .maximumSize(capacity)
+                .executor(Runnable::run)
+                .build();
     }
 
-    public @Nullable ParsedStatement get(String schema, String sql, List<@Nullable SqlType> parameterTypes) {
-        ParsedStatement found = statements.get(new Key(schema, sql, parameterTypes));
-        if (found != null) {
-            found.markUsed();
-        }
-        return found;
+    @Nullable
+    ParsedStatement get(String schema, String sql, List<@Nullable SqlType> parameterTypes) {
+        return statements.getIfPresent(new Key(schema, sql, parameterTypes));
     }
 
-    /** Adds a statement; gives the one already there when another thread was first. */
-    public ParsedStatement add(ParsedStatement statement) {
+    /** Adds a statement and returns it, or returns the existing entry if another thread added one first. */
+    ParsedStatement add(ParsedStatement statement) {
         if (statement.sql().length() > MAX_SQL_LENGTH) {
             return statement;
         }
         Key key = new Key(statement.schema(), statement.sql(), statement.parameterTypes());
-        ParsedStatement earlier = statements.putIfAbsent(key, statement);
-        if (earlier != null) {
-            return earlier;
-        }
-        synchronized (this) {
-            clock.addLast(key);
-            while (clock.size() > capacity) {
-                evictOne();
-            }
-        }
-        return statement;
+        ParsedStatement existing = statements.asMap().putIfAbsent(key, statement);
+        return existing == null ? statement : existing;
     }
 
-    @GuardedBy("this")
-    private void evictOne() {
-        while (true) {
-            Key oldest = clock.removeFirst();
-            ParsedStatement statement = statements.get(oldest);
-            if (statement != null && statement.takeUsed()) {
-                clock.addLast(oldest);
-            } else {
-                statements.remove(oldest);
-                return;
-            }
-        }
+    /** Completes pending evictions and returns the number of entries. */
+    long size() {
+        statements.cleanUp();
+        return statements.estimatedSize();
     }
-
-    int size() {
-        return statements.size();
-    }
-
-    private record Key(String schema, String sql, List<@Nullable SqlType> parameterTypes) {}
 }

@@ -5,10 +5,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.AsOf;
+import org.tarndb.planner.exec.scan.CountRows;
+import org.tarndb.planner.exec.scan.IndexOnlyScan;
+import org.tarndb.planner.exec.scan.IndexScan;
+import org.tarndb.planner.exec.scan.KeyLookup;
 import org.tarndb.planner.exec.scan.SnapshotScan;
+import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.view.ReadView;
 
 /**
@@ -23,30 +30,48 @@ import org.tarndb.txn.view.ReadView;
 record PlannedStatement(
         Catalog catalog,
         StatementPlan plan,
-        PlannedSizes sizes,
+        List<TableSize> sizes,
         List<AsOf> asOfNodes,
         List<SnapshotScan> snapshotScans) {
+    /** A statement is replanned when a table grows or shrinks by this factor. */
+    private static final long REPLAN_FACTOR = 8;
+    /** Up to this row count, the choice of plan does not matter. */
+    private static final long SMALL_TABLE_ROWS = 256;
+
     static PlannedStatement of(StatementPlan plan, ReadView view) {
-        List<AsOf> asOfNodes = new ArrayList<>(0);
-        List<SnapshotScan> snapshotScans = new ArrayList<>(0);
-        collect(plan.operators(), asOfNodes, snapshotScans);
-        return new PlannedStatement(
-                view.catalog(), plan, PlannedSizes.of(plan.operators(), view), asOfNodes, snapshotScans);
+        PlannedStatement planned =
+                new PlannedStatement(view.catalog(), plan, new ArrayList<>(1), new ArrayList<>(0), new ArrayList<>(0));
+        planned.collectAssumptions(plan.operators(), view);
+        return planned;
     }
 
-    private static void collect(@Nullable Plan plan, List<AsOf> asOfNodes, List<SnapshotScan> snapshotScans) {
-        if (plan instanceof AsOf asOf) {
-            asOfNodes.add(asOf);
-        } else if (plan instanceof SnapshotScan scan) {
+    private void collectAssumptions(@Nullable Plan node, ReadView view) {
+        if (node instanceof AsOf asOf) {
+            asOfNodes.add(asOf); // Its inputs are skipped: historical tables never change size.
+        } else if (node instanceof SnapshotScan scan) {
             snapshotScans.add(scan);
-        } else if (plan != null) {
-            plan.inputs().forEach(input -> collect(input, asOfNodes, snapshotScans));
+        } else if (node != null) {
+            TableDef table = tableOf(node);
+            if (table != null) {
+                sizes.add(new TableSize(table, rowCount(view, table)));
+            }
+            node.inputs().forEach(input -> collectAssumptions(input, view));
         }
     }
 
     /** Returns whether the catalog is unchanged and the tables are still roughly the same size. */
     boolean isValidFor(ReadView view) {
-        return catalog == view.catalog() && sizes.stillHold(view);
+        if (catalog != view.catalog()) {
+            return false;
+        }
+        for (TableSize size : sizes) {
+            long rows = rowCount(view, size.table);
+            long larger = Math.max(rows, size.rows);
+            if (larger > SMALL_TABLE_ROWS && larger / REPLAN_FACTOR > Math.min(rows, size.rows)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**
@@ -64,5 +89,27 @@ record PlannedStatement(
             }
         }
         return snapshotScans.stream().allMatch(scan -> scan.isFor(context.published(scan.source())));
+    }
+
+    record TableSize(TableDef table, long rows) {}
+
+    private static @Nullable TableDef tableOf(Plan plan) {
+        if (plan instanceof TableScan scan) {
+            return scan.table();
+        }
+        if (plan instanceof IndexScan scan) {
+            return scan.table();
+        }
+        if (plan instanceof IndexOnlyScan scan) {
+            return scan.table();
+        }
+        if (plan instanceof KeyLookup lookup) {
+            return lookup.table();
+        }
+        return plan instanceof CountRows count ? count.table() : null;
+    }
+
+    private static long rowCount(ReadView view, TableDef table) {
+        return view.table(table).estimate(KeyRange.all());
     }
 }

@@ -11,6 +11,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.IsolationLevel;
+import org.tarndb.txn.Savepoint;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.commit.CommitMode;
 import org.tarndb.txn.constraint.RowRules;
@@ -324,7 +325,7 @@ final class SessionTransaction implements TransactionQueries {
 
     void rollbackTo(SessionSavepoint savepoint) {
         int index = indexOf(savepoint);
-        current().rollbackTo(savepoints.get(index).inTransaction());
+        current().rollbackTo(savepoints.get(index).undoPoint());
         savepoints.subList(index + 1, savepoints.size()).clear();
     }
 
@@ -346,4 +347,6 @@ final class SessionTransaction implements TransactionQueries {
     private static TarnException undefinedSavepoint(String name) {
         return new TarnException(ErrorCode.INVALID_SAVEPOINT, "savepoint \"" + name + "\" does not exist");
     }
+
+    record TransactionSavepoint(int id, @Nullable String name, Savepoint undoPoint) implements SessionSavepoint {}
 }

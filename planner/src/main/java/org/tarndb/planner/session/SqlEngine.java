@@ -6,7 +6,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.error.ParseException;
-import org.tarndb.planner.api.Session;
 import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.error.ErrorCode;
@@ -53,8 +52,12 @@ public final class SqlEngine implements AutoCloseable {
      *
      * @throws TarnException with {@code DATABASE_CLOSED} if the engine is closed
      */
-    public Session openSession() {
-        DefaultSession session = new DefaultSession(this);
+    public DefaultSession openSession() {
+        return openSession(List.of(), () -> {});
+    }
+
+    DefaultSession openSession(List<String> startupWarnings, Runnable onClose) {
+        DefaultSession session = new DefaultSession(this, startupWarnings, onClose);
         sessions.add(session);
         // Check after adding, so that a concurrent close() either stops this session or is detected here.
         if (closed) {
@@ -121,7 +124,7 @@ public final class SqlEngine implements AutoCloseable {
     }
 
     /** Returns the number of open sessions. */
-    public int sessionCount() {
+    int sessionCount() {
         return sessions.size();
     }
 

@@ -14,7 +14,6 @@ import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.Update;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.api.Session;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.MemoryBudget;
@@ -23,6 +22,7 @@ import org.tarndb.planner.exec.Versions;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.TransactionQueries;
 import org.tarndb.planner.optimizer.AccessChoice;
+import org.tarndb.planner.session.DefaultSession;
 import org.tarndb.planner.session.SqlEngine;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.env.Entropy;
@@ -39,7 +39,7 @@ final class Queries implements AutoCloseable {
     private final Database database =
             Database.openInMemory("queries" + NUMBER.incrementAndGet(), Env.system(), DatabaseOptions.defaults());
     private final SqlEngine engine = new SqlEngine(database, () -> {});
-    private final Session session = engine.openSession();
+    private final DefaultSession session = engine.openSession();
     private final QueryPlanner planner = new QueryPlanner(database);
 
     /** Runs DDL, or an INSERT of values. */

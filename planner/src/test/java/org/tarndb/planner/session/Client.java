@@ -13,7 +13,6 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.api.Session;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -21,7 +20,7 @@ import org.tarndb.storage.type.SqlType;
 
 /** A session wrapper with convenience methods for tests. */
 final class Client implements AutoCloseable {
-    private final Session session;
+    private final DefaultSession session;
     private volatile Cancellation cancellation;
 
     Client(SqlEngine engine) {
@@ -29,7 +28,7 @@ final class Client implements AutoCloseable {
         this.cancellation = session.newCancellation();
     }
 
-    Session session() {
+    DefaultSession session() {
         return session;
     }
 

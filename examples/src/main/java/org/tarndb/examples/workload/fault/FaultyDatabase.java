@@ -1,7 +1,7 @@
 package org.tarndb.examples.workload.fault;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.jdbc.embed.DatabaseRegistry;
+import org.tarndb.planner.session.DatabaseRegistry;
 import org.tarndb.storage.env.Env;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
@@ -21,7 +21,7 @@ public final class FaultyDatabase {
     /** Has the next connection to {@code jdbc:tarn:mem:name} open such a database; it must not be open. */
     public static FaultyDatabase expect(String name, SyncFailures failures, Env env) {
         FaultyDatabase faulty = new FaultyDatabase(env, new FaultInjector(failures));
-        DatabaseRegistry.ofThisJvm().registerInMemory(name, faulty::open);
+        DatabaseRegistry.registerInMemory(name, faulty::open);
         return faulty;
     }
 

@@ -1,0 +1,216 @@
+package org.tarndb.jdbc;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/**
+ * A translator from JDBC escape syntax (JDBC 4.3, section 13.4 and appendix C) to SQL. Quoted text and comments are
+ * left unchanged.
+ */
+final class EscapeTranslator {
+    private static final int END_OF_INPUT = -1;
+
+    private static final Map<String, String> NO_ARGUMENT_FUNCTIONS = Map.of(
+            "CURDATE", "CURRENT_DATE",
+            "CURRENT_DATE", "CURRENT_DATE",
+            "CURTIME", "LOCALTIME",
+            "CURRENT_TIME", "LOCALTIME",
+            "NOW", "LOCALTIMESTAMP",
+            "CURRENT_TIMESTAMP", "LOCALTIMESTAMP",
+            "USER", "CURRENT_USER",
+            "DATABASE", "CURRENT_CATALOG");
+    private static final Map<String, String> RENAMED_FUNCTIONS = Map.of(
+            "UCASE", "UPPER",
+            "LCASE", "LOWER",
+            "LENGTH", "CHAR_LENGTH",
+            "IFNULL", "COALESCE",
+            "LOG", "LN");
+    private static final List<String> DATE_FIELDS =
+            List.of("YEAR", "MONTH", "HOUR", "MINUTE", "SECOND", "QUARTER", "WEEK");
+
+    private final String sql;
+    private final StringBuilder out;
+    private int position;
+
+    private EscapeTranslator(String sql) {
+        this.sql = sql;
+        this.out = new StringBuilder(sql.length() + 16);
+    }
+
+    /**
+     * Returns the SQL with all escapes translated.
+     *
+     * @throws TarnException if an escape is unknown, unterminated or a procedure call
+     */
+    static String translate(String sql) {
+        return sql.indexOf('{') < 0 ? sql : new EscapeTranslator(sql).run();
+    }
+
+    private String run() {
+        copyUntil(END_OF_INPUT);
+        return out.toString();
+    }
+
+    /** Translates the input up to the closing character, which is consumed but not copied. */
+    private void copyUntil(int closing) {
+        while (position < sql.length()) {
+            char c = sql.charAt(position);
+            if (c == closing) {
+                position++;
+                return;
+            }
+            if (c == '{') {
+                translateEscape();
+            } else {
+                int end = endOfToken(sql, position);
+                out.append(sql, position, end);
+                position = end;
+            }
+        }
+        if (closing != END_OF_INPUT) {
+            throw error(ErrorCode.SYNTAX_ERROR, "unterminated JDBC escape", sql.length());
+        }
+    }
+
+    private void translateEscape() {
+        int start = position++;
+        skipSpaces();
+        int wordStart = position;
+        while (position < sql.length()
+                && (Character.isLetter(sql.charAt(position)) || "?=".indexOf(sql.charAt(position)) >= 0)) {
+            position++;
+        }
+        String word = sql.substring(wordStart, position).toLowerCase(Locale.ROOT);
+        int outStart = out.length();
+        switch (word) {
+            case "d" -> translateLiteral("DATE");
+            case "t" -> translateLiteral("TIME");
+            case "ts" -> translateLiteral("TIMESTAMP");
+            case "oj" -> copyUntil('}');
+            case "escape" -> translateLiteral("ESCAPE");
+            case "limit" -> {
+                out.append("LIMIT");
+                copyUntil('}');
+            }
+            case "fn" -> {
+                copyUntil('}');
+                rewriteFunction(out, outStart);
+            }
+            case "call", "?=call", "?" ->
+                throw error(ErrorCode.FEATURE_NOT_SUPPORTED, "stored procedures are not supported", start);
+            default -> throw error(ErrorCode.SYNTAX_ERROR, "unrecognized JDBC escape \"" + word + "\"", start);
+        }
+    }
+
+    private void translateLiteral(String keyword) {
+        out.append(keyword).append(' ');
+        skipSpaces();
+        copyUntil('}');
+    }
+
+    private void skipSpaces() {
+        while (position < sql.length() && Character.isWhitespace(sql.charAt(position))) {
+            position++;
+        }
+    }
+
+    private TarnException error(ErrorCode code, String message, int offset) {
+        int line = 1;
+        int column = 1;
+        for (int i = 0; i < offset; i++) {
+            boolean newLine = sql.charAt(i) == '\n';
+            line += newLine ? 1 : 0;
+            column = newLine ? 1 : column + 1;
+        }
+        return new TarnException(code, message).withPosition(line, column);
+    }
+
+    /** Rewrites the function call that starts at {@code start} in the output. Unknown functions are left unchanged. */
+    private static void rewriteFunction(StringBuilder out, int start) {
+        String call = out.substring(start).strip();
+        out.setLength(start);
+        int open = call.indexOf('(');
+        if (open < 0 || !call.endsWith(")")) {
+            out.append(call);
+            return;
+        }
+        String name = call.substring(0, open).strip().toUpperCase(Locale.ROOT);
+        List<String> arguments = splitArguments(call.substring(open + 1, call.length() - 1));
+        out.append(translateCall(name, arguments, call));
+    }
+
+    private static String translateCall(String name, List<String> arguments, String call) {
+        String constant = NO_ARGUMENT_FUNCTIONS.get(name);
+        if (constant != null && arguments.isEmpty()) {
+            return constant;
+        }
+        if (name.equals("CONVERT") && arguments.size() == 2) {
+            return "CAST(" + arguments.get(0) + " AS " + typeName(arguments.get(1)) + ")";
+        }
+        if (name.equals("LOCATE") && arguments.size() == 2) {
+            return "POSITION(" + arguments.get(0) + " IN " + arguments.get(1) + ")";
+        }
+        if (DATE_FIELDS.contains(name) && arguments.size() == 1) {
+            return "EXTRACT(" + name + " FROM " + arguments.get(0) + ")";
+        }
+        if (name.equals("DAYOFMONTH") && arguments.size() == 1) {
+            return "EXTRACT(DAY FROM " + arguments.get(0) + ")";
+        }
+        String sqlName = RENAMED_FUNCTIONS.get(name);
+        return sqlName == null ? call : sqlName + "(" + String.join(", ", arguments) + ")";
+    }
+
+    /** Translates a JDBC type name such as SQL_VARCHAR to an SQL type name. */
+    private static String typeName(String type) {
+        String name = type.toUpperCase(Locale.ROOT);
+        String bare = name.startsWith("SQL_") ? name.substring("SQL_".length()) : name;
+        return bare.equals("DOUBLE") || bare.equals("FLOAT") ? "DOUBLE PRECISION" : bare;
+    }
+
+    /** Splits an argument list at the commas outside parentheses and quotes. */
+    private static List<String> splitArguments(String text) {
+        List<String> arguments = new ArrayList<>();
+        int depth = 0;
+        int start = 0;
+        for (int i = 0; i < text.length(); i = endOfToken(text, i)) {
+            char c = text.charAt(i);
+            depth += c == '(' ? 1 : c == ')' ? -1 : 0;
+            if (c == ',' && depth == 0) {
+                arguments.add(text.substring(start, i).strip());
+                start = i + 1;
+            }
+        }
+        if (!text.isBlank()) {
+            arguments.add(text.substring(start).strip());
+        }
+        return arguments;
+    }
+
+    /** Returns the index after the quoted text, comment or single character at {@code start}. */
+    private static int endOfToken(String sql, int start) {
+        char c = sql.charAt(start);
+        if (c == '\'' || c == '"') {
+            return endOfQuoted(sql, start, c);
+        }
+        if (sql.startsWith("--", start)) {
+            return indexAfter(sql, sql.indexOf('\n', start), 1);
+        }
+        if (sql.startsWith("/*", start)) {
+            return indexAfter(sql, sql.indexOf("*/", start + 2), 2);
+        }
+        return start + 1;
+    }
+
+    /** Treats a doubled quote as two adjacent quoted texts, which is sufficient for skipping them. */
+    private static int endOfQuoted(String sql, int start, char quote) {
+        return indexAfter(sql, sql.indexOf(quote, start + 1), 1);
+    }
+
+    private static int indexAfter(String sql, int found, int length) {
+        return found < 0 ? sql.length() : found + length;
+    }
+}

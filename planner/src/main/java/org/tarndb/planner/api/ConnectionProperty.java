@@ -1,0 +1,115 @@
+package org.tarndb.planner.api;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.apache.commons.text.similarity.LevenshteinDistance;
+import org.jspecify.annotations.Nullable;
+
+/** The connection properties that Tarn recognizes. */
+public enum ConnectionProperty {
+    USER("user", false, "", "User name reported in metadata; not authenticated"),
+    PASSWORD("password", false, "", "Ignored; Tarn has no authentication"),
+    SCHEMA("schema", false, "public", "Schema for unqualified names"),
+    ISOLATION(
+            "isolation",
+            false,
+            "read_committed",
+            "Default transaction isolation level",
+            "read_committed",
+            "repeatable_read",
+            "serializable"),
+    READ_ONLY("read_only", false, "false", "Whether the connection starts read-only", "false", "true"),
+    SYNC(
+            "sync",
+            true,
+            "sync",
+            "When commits are forced to disk: immediately (sync), periodically (interval) or by the OS (off)",
+            "sync",
+            "interval",
+            "off"),
+    SYNC_INTERVAL("sync_interval", true, "1s", "Maximum delay before a commit is forced to disk with sync=interval"),
+    LOCK_TIMEOUT("lock_timeout", true, "10s", "How long a statement waits for a lock before it fails with 55P03"),
+    LIMBO_TIMEOUT(
+            "limbo_timeout", true, "5s", "How long a synchronous commit waits for the quorum before it is rolled back"),
+    CHECKPOINT_SIZE("checkpoint_size", true, "64MB", "Journal size that triggers a checkpoint"),
+    MEMORY_LIMIT(
+            "memory_limit",
+            true,
+            "25%",
+            "Memory for uncommitted changes and time travel, as a size or a percentage of the maximum heap"),
+    KEEP_OPEN(
+            "keep_open",
+            true,
+            "false",
+            "Whether the database stays open when its last connection closes, until SHUTDOWN or the end of the JVM",
+            "false",
+            "true");
+
+    private final String key;
+    private final boolean isDatabaseWide;
+    private final String defaultValue;
+    private final String description;
+    /** Immutable, although Error Prone cannot tell from the type. */
+    @SuppressWarnings("Immutable")
+    private final List<String> choices;
+
+    ConnectionProperty(String key, boolean isDatabaseWide, String defaultValue, String description, String... choices) {
+        this.key = key;
+        this.isDatabaseWide = isDatabaseWide;
+        this.defaultValue = defaultValue;
+        this.description = description;
+        this.choices = List.of(choices);
+    }
+
+    public String key() {
+        return key;
+    }
+
+    /** Returns whether the property applies to the whole database and is fixed by the connection that opens it. */
+    public boolean isDatabaseWide() {
+        return isDatabaseWide;
+    }
+
+    public String defaultValue() {
+        return defaultValue;
+    }
+
+    public String description() {
+        return description;
+    }
+
+    /** Returns the valid values, or an empty list if they cannot be enumerated. */
+    public List<String> choices() {
+        return choices;
+    }
+
+    /** Finds a property by its case-insensitive name, or returns null. */
+    static @Nullable ConnectionProperty find(String name) {
+        for (ConnectionProperty property : values()) {
+            if (property.key.equalsIgnoreCase(name)) {
+                return property;
+            }
+        }
+        return null;
+    }
+
+    static String allKeys() {
+        return Arrays.stream(values()).map(ConnectionProperty::key).collect(Collectors.joining(", "));
+    }
+
+    /** Returns the most similar property within two edits of a misspelled name, or null. */
+    static @Nullable ConnectionProperty findSimilar(String name) {
+        ConnectionProperty nearest = null;
+        int minDistance = 3;
+        for (ConnectionProperty property : values()) {
+            int distance = LevenshteinDistance.getDefaultInstance().apply(property.key, name.toLowerCase(Locale.ROOT));
+            if (distance < minDistance) {
+                minDistance = distance;
+                nearest = property;
+            }
+        }
+        return nearest;
+    }
+}

@@ -1,0 +1,94 @@
+package org.tarndb.planner.api;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.quorum.Quorum;
+
+/**
+ * The database address and properties for a new session. Immutable. The address and the property values are validated
+ * when the session is opened.
+ */
+public final class ConnectionSettings {
+    /** The prefix of in-memory database addresses. */
+    public static final String MEMORY_PREFIX = "mem:";
+
+    private final String address;
+    private final Map<ConnectionProperty, String> properties;
+    private final @Nullable Quorum quorum;
+
+    private ConnectionSettings(String address, Map<ConnectionProperty, String> properties, @Nullable Quorum quorum) {
+        this.address = address;
+        this.properties = properties;
+        this.quorum = quorum;
+    }
+
+    /**
+     * Returns the default settings for a database.
+     *
+     * @param address a directory path, {@code mem:name} for a shared in-memory database, or {@code mem:} for a private
+     *     one
+     */
+    public static ConnectionSettings of(String address) {
+        return new ConnectionSettings(address, Map.of(), null);
+    }
+
+    /**
+     * Returns a copy with a {@link ConnectionProperty} set. The name is case-insensitive.
+     *
+     * @throws TarnException if the property is unknown or already has a different value
+     */
+    public ConnectionSettings with(String name, String value) {
+        ConnectionProperty property = ConnectionProperty.find(name);
+        if (property == null) {
+            ConnectionProperty similar = ConnectionProperty.findSimilar(name);
+            throw new TarnException(ErrorCode.INVALID_PROPERTY, "unrecognized connection property \"" + name + "\"")
+                    .withDetail("Available properties: " + ConnectionProperty.allKeys() + ".")
+                    .withHint(similar == null ? null : "Did you mean \"" + similar.key() + "\"?");
+        }
+        Map<ConnectionProperty, String> updated = new HashMap<>(properties);
+        String previous = updated.putIfAbsent(property, value);
+        if (previous != null && !previous.equalsIgnoreCase(value)) {
+            throw new TarnException(
+                            ErrorCode.INVALID_PROPERTY,
+                            "conflicting values for connection property \"" + property.key() + "\"")
+                    .withDetail(
+                            property == ConnectionProperty.PASSWORD
+                                    ? null
+                                    : "The values are \"" + previous + "\" and \"" + value + "\".");
+        }
+        return new ConnectionSettings(address, updated, quorum);
+    }
+
+    /**
+     * Returns a copy with the quorum that synchronous commits wait for. The database takes ownership of the quorum and
+     * closes it. Opening a session fails if the database is already open without this quorum.
+     */
+    public ConnectionSettings withQuorum(Quorum newQuorum) {
+        return new ConnectionSettings(address, properties, newQuorum);
+    }
+
+    public String address() {
+        return address;
+    }
+
+    public boolean isInMemory() {
+        return address.startsWith(MEMORY_PREFIX);
+    }
+
+    public @Nullable Quorum quorum() {
+        return quorum;
+    }
+
+    /** Returns whether a property was set explicitly. */
+    public boolean isSet(ConnectionProperty property) {
+        return properties.containsKey(property);
+    }
+
+    /** Returns a property's value, or its default. */
+    public String value(ConnectionProperty property) {
+        return properties.getOrDefault(property, property.defaultValue());
+    }
+}

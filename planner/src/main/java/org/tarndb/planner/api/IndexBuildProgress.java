@@ -1,0 +1,37 @@
+package org.tarndb.planner.api;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A progress report for an online index build. The values match {@code information_schema.tarn_index_builds}.
+ *
+ * @param phase the current phase, such as SCANNING or SORTING; DONE, FAILED or CANCELED once the build has ended
+ * @param rowsDone the number of rows scanned
+ * @param rowsTotal the current number of rows in the table
+ * @param rowsPerSecond the recent scan rate, or 0 if unknown
+ * @param estimatedEnd the expected end of the scan, or null if unknown
+ * @param waitReason the reason for waiting, such as RATE LIMIT, or null if the build is not waiting
+ * @param waitsFor the IDs of the transactions that the build is waiting for
+ */
+public record IndexBuildProgress(
+        String schema,
+        String table,
+        String index,
+        String phase,
+        long rowsDone,
+        long rowsTotal,
+        long rowsPerSecond,
+        @Nullable Instant estimatedEnd,
+        @Nullable String waitReason,
+        List<String> waitsFor) {
+    public IndexBuildProgress {
+        waitsFor = List.copyOf(waitsFor);
+    }
+
+    /** Returns the percentage of rows scanned, from 0 to 100. */
+    public int percent() {
+        return rowsTotal == 0 ? 100 : (int) Math.min(100, rowsDone * 100 / rowsTotal);
+    }
+}

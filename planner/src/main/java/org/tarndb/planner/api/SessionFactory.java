@@ -1,0 +1,26 @@
+package org.tarndb.planner.api;
+
+import java.util.ServiceLoader;
+
+/** The entry point of the engine API: opens sessions, and the databases behind them. Thread-safe. */
+public interface SessionFactory {
+    /** Loads the engine's implementation. All instances from one class loader share their open databases. */
+    static SessionFactory load() {
+        return ServiceLoader.load(SessionFactory.class, SessionFactory.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(
+                        "META-INF/services/" + SessionFactory.class.getName() + " is missing from the class path"));
+    }
+
+    /**
+     * Opens a session in auto-commit mode, creating or recovering the database if it is not already open. Blocks while
+     * another thread opens or closes the same database.
+     *
+     * <p>A database closes with its last session. A named in-memory database, or one opened with {@code keep_open},
+     * instead stays open until the SHUTDOWN statement.
+     *
+     * @throws org.tarndb.storage.error.TarnException if a setting is invalid or conflicts with the open database, if
+     *     another process has the database open, or if recovery fails
+     */
+    Session open(ConnectionSettings settings);
+}

@@ -1,0 +1,63 @@
+package org.tarndb.planner.api;
+
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * A description of a table or system view for client tools. It refers to other objects by name, and omits indexes and
+ * foreign keys that are still being built.
+ *
+ * @param indexes the primary key, if any, followed by the secondary indexes
+ * @param rowCount counts the rows on demand, as a read by the session's transaction; 0 for a system view
+ */
+public record TableInfo(
+        String schema,
+        String name,
+        List<Column> columns,
+        List<Index> indexes,
+        List<ForeignKey> foreignKeys,
+        LongSupplier rowCount) {
+    /** The name of the only catalog in a database. */
+    public static final String CATALOG = Catalog.SQL_NAME;
+
+    /** The schema that contains the system views. */
+    public static final String SYSTEM_SCHEMA = Catalog.INFORMATION_SCHEMA;
+
+    /** A column and the SQL text of its default, if any. */
+    public record Column(
+            String name,
+            SqlType type,
+            boolean nullable,
+            @Nullable String defaultSql) {}
+
+    /** An index. A partial index has the SQL text of its predicate. */
+    public record Index(
+            String name,
+            boolean primary,
+            boolean unique,
+            List<KeyPart> key,
+            @Nullable String predicate) {}
+
+    /**
+     * One element of an index key.
+     *
+     * @param text the column name or the expression's SQL text
+     * @param column the column, or null for an expression
+     */
+    public record KeyPart(String text, @Nullable Column column, boolean descending) {}
+
+    /** A foreign key. The referential actions are SQL text, such as {@code SET NULL}. */
+    public record ForeignKey(
+            String name,
+            List<String> columns,
+            String referencedSchema,
+            String referencedTable,
+            Index referencedIndex,
+            String onUpdate,
+            String onDelete,
+            boolean deferrable,
+            boolean initiallyDeferred) {}
+}

@@ -1,0 +1,216 @@
+package org.tarndb.planner.session;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.ConnectionProperty;
+import org.tarndb.planner.api.ConnectionSettings;
+import org.tarndb.planner.api.Session;
+import org.tarndb.planner.api.SessionFactory;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.Database;
+import org.tarndb.txn.DatabaseOptions;
+
+/** The {@link SessionFactory} implementation, which tracks the databases open in this class loader. Thread-safe. */
+public final class DatabaseRegistry implements SessionFactory {
+    /** Keyed by the address of an in-memory database or the real path of a directory. */
+    private static final ConcurrentMap<String, SharedDatabase> DATABASES = new ConcurrentHashMap<>();
+
+    /** A function that opens a database with the options of its first session. */
+    @FunctionalInterface
+    public interface Opener {
+        Database open(String address, DatabaseOptions options);
+    }
+
+    @Override
+    public Session open(ConnectionSettings settings) {
+        ParsedSettings parsed = ParsedSettings.of(settings);
+        DefaultSession session = connect(settings, parsed);
+        try {
+            session.setIsolation(parsed.isolation());
+            session.setReadOnly(parsed.readOnly());
+            String schema = parsed.schema();
+            if (schema != null) {
+                session.setSchema(schema);
+            }
+            return session;
+        } catch (RuntimeException | Error e) {
+            session.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Registers a custom way to open the database {@code mem:name}, so that tests can inject a faulty journal or file
+     * system. The registration lasts until that database closes.
+     *
+     * @throws TarnException with {@code DATABASE_IN_USE} if the name is already open or registered
+     */
+    public static void registerInMemory(String name, Opener opener) {
+        String key = ConnectionSettings.MEMORY_PREFIX + name;
+        if (DATABASES.putIfAbsent(key, new SharedDatabase(key, opener)) != null) {
+            throw new TarnException(ErrorCode.DATABASE_IN_USE, "database \"" + key + "\" is already open")
+                    .withHint("Close it with SHUTDOWN, or choose another name.");
+        }
+    }
+
+    private static DefaultSession connect(ConnectionSettings settings, ParsedSettings parsed) {
+        Path path = parsed.directory();
+        Path directory = path == null ? null : createDirectory(path);
+        String key = directory == null ? settings.address() : directory.toString();
+        Opener opener = (address, options) -> directory == null
+                ? Database.openInMemory(address, Env.system(), options)
+                : Database.open(directory, Env.system(), options);
+        // Retry if the database closes between the lookup and the connect.
+        while (true) {
+            SharedDatabase database = isPrivate(settings)
+                    ? new SharedDatabase(key, opener)
+                    : DATABASES.computeIfAbsent(key, k -> new SharedDatabase(k, opener));
+            DefaultSession session = database.connect(settings, parsed);
+            if (session != null) {
+                return session;
+            }
+        }
+    }
+
+    private static boolean isPrivate(ConnectionSettings settings) {
+        return settings.address().equals(ConnectionSettings.MEMORY_PREFIX);
+    }
+
+    /** Creates the directory if necessary and returns its real path, which is the same for all of its aliases. */
+    private static Path createDirectory(Path directory) {
+        Path path = directory.toAbsolutePath().normalize();
+        if (Files.exists(path) && !Files.isDirectory(path)) {
+            throw new TarnException(ErrorCode.CANNOT_CONNECT, "\"" + path + "\" is not a directory");
+        }
+        try {
+            return Files.createDirectories(path).toRealPath();
+        } catch (IOException e) {
+            throw new TarnException(ErrorCode.CANNOT_CONNECT, "could not create directory \"" + path + "\": " + e, e);
+        }
+    }
+
+    /** Rejects database-wide settings that differ from those that the database was opened with. */
+    private static void requireCompatible(ConnectionSettings current, ConnectionSettings requested) {
+        if (requested.quorum() != null && requested.quorum() != current.quorum()) {
+            throw conflict(requested, "without the requested quorum");
+        }
+        for (ConnectionProperty property : ConnectionProperty.values()) {
+            if (property.isDatabaseWide()
+                    && requested.isSet(property)
+                    && !requested.value(property).equalsIgnoreCase(current.value(property))) {
+                throw conflict(requested, "with " + property.key() + "=" + current.value(property))
+                        .withDetail(
+                                "This connection requests " + property.key() + "=" + requested.value(property) + ".");
+            }
+        }
+    }
+
+    private static TarnException conflict(ConnectionSettings requested, String difference) {
+        return new TarnException(
+                        ErrorCode.INVALID_PROPERTY,
+                        "database \"" + requested.address() + "\" is already open " + difference)
+                .withHint("Omit the setting, or close the database first.");
+    }
+
+    /** A reference-counted database. It opens and closes once; reopening the database creates a new instance. */
+    private static final class SharedDatabase {
+        private final String key;
+        private final Opener opener;
+
+        /** Held while the database opens or closes, so that concurrent connects wait for the outcome. */
+        private final ReentrantLock lock = new ReentrantLock();
+
+        @GuardedBy("lock")
+        private @Nullable SqlEngine engine;
+
+        @GuardedBy("lock")
+        private @Nullable ConnectionSettings openedWith;
+
+        @GuardedBy("lock")
+        private boolean keepOpen;
+
+        @GuardedBy("lock")
+        private int references;
+
+        @GuardedBy("lock")
+        private boolean closed;
+
+        SharedDatabase(String key, Opener opener) {
+            this.key = key;
+            this.opener = opener;
+        }
+
+        /** Opens a session, and on the first call the database. Returns null if the database has been closed. */
+        @Nullable
+        DefaultSession connect(ConnectionSettings settings, ParsedSettings parsed) {
+            lock.lock();
+            try {
+                if (closed) {
+                    return null;
+                }
+                List<String> warnings = List.of();
+                if (engine == null) {
+                    engine = new SqlEngine(opener.open(settings.address(), parsed.options()), this::close);
+                    openedWith = settings;
+                    keepOpen = parsed.keepOpen() || (settings.isInMemory() && !isPrivate(settings));
+                    warnings = engine.database().notes();
+                } else {
+                    requireCompatible(Objects.requireNonNull(openedWith), settings);
+                }
+                DefaultSession session = engine.openSession(warnings, this::release);
+                references++;
+                return session;
+            } catch (RuntimeException | Error e) {
+                closeIfUnused();
+                throw e;
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        private void release() {
+            lock.lock();
+            try {
+                references--;
+                closeIfUnused();
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        @GuardedBy("lock")
+        private void closeIfUnused() {
+            if (references == 0 && !keepOpen) {
+                close();
+            }
+        }
+
+        private void close() {
+            lock.lock();
+            try {
+                if (closed) {
+                    return;
+                }
+                closed = true;
+                if (engine != null) {
+                    try (Database database = engine.database()) {
+                        engine.close();
+                    }
+                }
+            } finally {
+                DATABASES.remove(key, this);
+                lock.unlock();
+            }
+        }
+    }
+}

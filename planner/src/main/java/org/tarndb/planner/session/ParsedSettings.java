@@ -1,0 +1,163 @@
+package org.tarndb.planner.session;
+
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.ConnectionProperty;
+import org.tarndb.planner.api.ConnectionSettings;
+import org.tarndb.storage.env.UserPath;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.Durability;
+import org.tarndb.storage.journal.SyncPolicy;
+import org.tarndb.txn.DatabaseOptions;
+import org.tarndb.txn.IsolationLevel;
+
+/**
+ * The validated, typed form of {@link ConnectionSettings}.
+ *
+ * @param directory the database directory, or null for an in-memory database
+ * @param schema the initial schema, folded like an unquoted identifier, or null for the default
+ */
+record ParsedSettings(
+        @Nullable Path directory,
+        DatabaseOptions options,
+        IsolationLevel isolation,
+        @Nullable String schema,
+        boolean readOnly,
+        boolean keepOpen) {
+    /** Requires two characters, so that a Windows drive letter is not mistaken for a scheme. */
+    private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]+:");
+
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})\\s*(ms|s|min)");
+    private static final Pattern SIZE = Pattern.compile("(\\d{1,9})\\s*(B|KB|MB|GB)");
+
+    private static final Pattern PERCENT = Pattern.compile("(\\d{1,3})\\s*%");
+
+    static ParsedSettings of(ConnectionSettings settings) {
+        DatabaseOptions options = DatabaseOptions.defaults()
+                .withSync(parseSync(
+                        settings, ConnectionProperty.SYNC, parseDuration(settings, ConnectionProperty.SYNC_INTERVAL)))
+                .withLockTimeout(parseDuration(settings, ConnectionProperty.LOCK_TIMEOUT))
+                .withLimboTimeout(parseDuration(settings, ConnectionProperty.LIMBO_TIMEOUT))
+                .withCheckpointJournalBytes(parseSize(settings, ConnectionProperty.CHECKPOINT_SIZE))
+                .withMemoryLimitBytes(parseMemoryLimit(settings, ConnectionProperty.MEMORY_LIMIT))
+                .withQuorum(settings.quorum());
+        return new ParsedSettings(
+                settings.isInMemory() ? null : parseDirectory(settings.address()),
+                options,
+                parseIsolation(settings, ConnectionProperty.ISOLATION),
+                settings.isSet(ConnectionProperty.SCHEMA)
+                        ? settings.value(ConnectionProperty.SCHEMA).toLowerCase(Locale.ROOT)
+                        : null,
+                parseBoolean(settings, ConnectionProperty.READ_ONLY),
+                parseBoolean(settings, ConnectionProperty.KEEP_OPEN));
+    }
+
+    private static Path parseDirectory(String address) {
+        String message = "invalid database address \"" + address + "\"";
+        // A bare "mem" or an unknown scheme is more likely a mistake than a directory name.
+        if (address.isBlank()
+                || address.equalsIgnoreCase("mem")
+                || SCHEME.matcher(address).lookingAt()) {
+            throw new TarnException(ErrorCode.INVALID_URL, message)
+                    .withHint("Use a directory path, \"mem:\" or \"mem:name\". Start an ambiguous path with \"./\".");
+        }
+        try {
+            return UserPath.of(address);
+        } catch (InvalidPathException e) {
+            throw new TarnException(ErrorCode.INVALID_URL, message + ": " + e.getReason(), e);
+        }
+    }
+
+    /** Parses the sync policy. The interval is always kept because a transaction may request DURABILITY INTERVAL. */
+    private static SyncPolicy parseSync(ConnectionSettings settings, ConnectionProperty property, Duration interval) {
+        String value = settings.value(property);
+        return switch (normalize(value)) {
+            case "sync" -> new SyncPolicy(Durability.SYNC, interval.toNanos());
+            case "interval" -> SyncPolicy.interval(interval.toNanos());
+            case "off" -> new SyncPolicy(Durability.OFF, interval.toNanos());
+            default -> throw invalidValue(property, value, String.join(", ", property.choices()));
+        };
+    }
+
+    private static IsolationLevel parseIsolation(ConnectionSettings settings, ConnectionProperty property) {
+        String value = settings.value(property);
+        return switch (normalize(value)) {
+            case "read_committed" -> IsolationLevel.READ_COMMITTED;
+            case "repeatable_read" -> IsolationLevel.REPEATABLE_READ;
+            case "serializable" -> IsolationLevel.SERIALIZABLE;
+            default -> throw invalidValue(property, value, String.join(", ", property.choices()));
+        };
+    }
+
+    private static boolean parseBoolean(ConnectionSettings settings, ConnectionProperty property) {
+        String value = settings.value(property);
+        return switch (normalize(value)) {
+            case "true" -> true;
+            case "false" -> false;
+            default -> throw invalidValue(property, value, "true, false");
+        };
+    }
+
+    /** Parses a positive duration such as {@code 500ms}. */
+    private static Duration parseDuration(ConnectionSettings settings, ConnectionProperty property) {
+        String value = settings.value(property);
+        Matcher matcher = DURATION.matcher(normalize(value));
+        if (!matcher.matches() || Long.parseLong(matcher.group(1)) == 0) {
+            throw invalidValue(property, value, "a positive number with ms, s or min, as in 500ms or 10s");
+        }
+        long amount = Long.parseLong(matcher.group(1));
+        return switch (matcher.group(2)) {
+            case "ms" -> Duration.ofMillis(amount);
+            case "s" -> Duration.ofSeconds(amount);
+            default -> Duration.ofMinutes(amount);
+        };
+    }
+
+    /** Parses a positive size such as {@code 64MB}. The units are powers of 1024. */
+    private static long parseSize(ConnectionSettings settings, ConnectionProperty property) {
+        String value = settings.value(property);
+        Matcher matcher = SIZE.matcher(value.strip().toUpperCase(Locale.ROOT));
+        if (!matcher.matches() || Long.parseLong(matcher.group(1)) == 0) {
+            throw invalidValue(property, value, "a positive number with B, KB, MB or GB, as in 64MB");
+        }
+        long amount = Long.parseLong(matcher.group(1));
+        return switch (matcher.group(2)) {
+            case "B" -> amount;
+            case "KB" -> amount << 10;
+            case "MB" -> amount << 20;
+            default -> amount << 30;
+        };
+    }
+
+    /** Parses a size or a percentage of the maximum heap. */
+    private static long parseMemoryLimit(ConnectionSettings settings, ConnectionProperty property) {
+        String value = settings.value(property);
+        Matcher matcher = PERCENT.matcher(value.strip());
+        if (!matcher.matches()) {
+            return parseSize(settings, property);
+        }
+        long percent = Long.parseLong(matcher.group(1));
+        if (percent < 1 || percent > 100) {
+            throw invalidValue(property, value, "1% to 100%, or a size as in 512MB");
+        }
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        return heapBytes / 100 * percent + heapBytes % 100 * percent / 100;
+    }
+
+    private static String normalize(String value) {
+        return value.strip().toLowerCase(Locale.ROOT);
+    }
+
+    private static TarnException invalidValue(ConnectionProperty property, String value, String accepted) {
+        return new TarnException(
+                        ErrorCode.INVALID_PROPERTY,
+                        "invalid value for connection property \"" + property.key() + "\": \"" + value + "\"")
+                .withHint("Valid values: " + accepted + ".");
+    }
+}

@@ -1,0 +1,103 @@
+package org.tarndb.planner.session;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.tarndb.planner.api.ListRows;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.PreparedSql;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.api.Session;
+import org.tarndb.planner.api.TableInfo;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.txn.view.ReadView;
+
+/** Factory methods that resolve the IDs and ordinals of catalog entries into {@link TableInfo}. */
+final class TableDescriptions {
+    private TableDescriptions() {}
+
+    static TableInfo describeTable(ReadView view, TableDef table) {
+        List<TableInfo.Index> indexes = new ArrayList<>();
+        if (table.hasPrimaryKey()) {
+            indexes.add(describePrimaryKey(table));
+        }
+        table.indexes().stream().filter(IndexDef::isPublic).forEach(index -> indexes.add(describeIndex(table, index)));
+        return new TableInfo(
+                table.name().schema(),
+                table.name().name(),
+                table.columns().stream().map(TableDescriptions::describeColumn).toList(),
+                indexes,
+                table.foreignKeys().stream()
+                        .filter(ForeignKeyDef::isPublic)
+                        .map(key -> describeForeignKey(view.catalog(), table, key))
+                        .toList(),
+                () -> view.table(table).count());
+    }
+
+    /** Describes the system views by querying them, because the catalog contains only stored tables. */
+    static List<TableInfo> describeSystemViews(Session session) {
+        PreparedSql query = session.prepare(
+                "SELECT table_name FROM information_schema.tables WHERE table_schema = 'information_schema'");
+        Rows names = ListRows.copyOf(
+                Objects.requireNonNull(
+                        session.execute(query, new Parameters(0), 0).rows()),
+                0);
+        List<TableInfo> views = new ArrayList<>();
+        while (names.next()) {
+            String name = (String) names.getObject(0);
+            List<TableInfo.Column> columns =
+                    session.prepare("SELECT * FROM information_schema." + name).columns().stream()
+                            .map(column -> new TableInfo.Column(column.name(), column.type(), column.nullable(), null))
+                            .toList();
+            views.add(new TableInfo(TableInfo.SYSTEM_SCHEMA, name, columns, List.of(), List.of(), () -> 0));
+        }
+        return views;
+    }
+
+    private static TableInfo.Column describeColumn(ColumnDef column) {
+        return new TableInfo.Column(column.name(), column.type(), column.nullable(), column.defaultSql());
+    }
+
+    private static TableInfo.KeyPart describeKeyColumn(TableDef table, int ordinal, boolean descending) {
+        ColumnDef column = table.columns().get(ordinal);
+        return new TableInfo.KeyPart(column.name(), describeColumn(column), descending);
+    }
+
+    private static TableInfo.Index describePrimaryKey(TableDef table) {
+        List<TableInfo.KeyPart> key = table.primaryKey().stream()
+                .map(ordinal -> describeKeyColumn(table, ordinal, false))
+                .toList();
+        return new TableInfo.Index(table.primaryKeyName(), true, true, key, null);
+    }
+
+    private static TableInfo.Index describeIndex(TableDef table, IndexDef index) {
+        List<TableInfo.KeyPart> key = index.columns().stream()
+                .map(part -> part.isExpression()
+                        ? new TableInfo.KeyPart(Objects.requireNonNull(part.expression()), null, part.descending())
+                        : describeKeyColumn(table, part.ordinal(), part.descending()))
+                .toList();
+        return new TableInfo.Index(
+                index.name(), false, index.unique(), key, index.shape().predicate());
+    }
+
+    private static TableInfo.ForeignKey describeForeignKey(Catalog catalog, TableDef table, ForeignKeyDef key) {
+        TableDef referenced = Objects.requireNonNull(catalog.table(key.referencedTableId()));
+        IndexDef index = referenced.index(key.referencedIndexId());
+        return new TableInfo.ForeignKey(
+                key.name(),
+                key.columns().stream()
+                        .map(ordinal -> table.columns().get(ordinal).name())
+                        .toList(),
+                referenced.name().schema(),
+                referenced.name().name(),
+                index == null ? describePrimaryKey(referenced) : describeIndex(referenced, index),
+                key.onUpdate().name().replace('_', ' '),
+                key.onDelete().name().replace('_', ' '),
+                key.deferrable(),
+                key.initiallyDeferred());
+    }
+}

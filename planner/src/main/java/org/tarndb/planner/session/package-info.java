@@ -1,0 +1,11 @@
+/**
+ * The implementation of {@link org.tarndb.planner.api}, and the first stage of the SQL pipeline.
+ *
+ * <p>{@link org.tarndb.planner.session.DatabaseRegistry} opens and shares databases. Each open database has one
+ * {@link org.tarndb.planner.session.SqlEngine}, which owns the plan cache, and one
+ * {@link org.tarndb.planner.session.DefaultSession} per client, which runs plans in transactions.
+ */
+@NullMarked
+package org.tarndb.planner.session;
+
+import org.jspecify.annotations.NullMarked;
