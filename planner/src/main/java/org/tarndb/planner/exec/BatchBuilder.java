@@ -6,7 +6,7 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 
-/** Collects single rows into a batch. */
+/** A builder that assembles batches one row at a time. Not thread-safe. */
 public final class BatchBuilder {
     private final List<SqlType> types;
     private final int capacity;
@@ -41,14 +41,14 @@ public final class BatchBuilder {
         size++;
     }
 
-    /** Adds a row of a batch, its columns put from some column on; the others are set by {@link #set}. */
+    /** Copies a row of another batch into the current row, starting at {@code firstColumn}. */
     public void addPart(int firstColumn, Batch batch, int position) {
         for (int i = 0; i < batch.columnCount(); i++) {
             columns[firstColumn + i].copy(size, batch.column(i), position);
         }
     }
 
-    /** Sets a value of the row that {@link #endRow} will add. */
+    /** Sets a column of the current row. Call {@link #endRow} when all columns are set. */
     public void set(int column, @Nullable Object value) {
         columns[column].set(size, value);
     }
@@ -57,7 +57,7 @@ public final class BatchBuilder {
         size++;
     }
 
-    /** What was collected; the builder starts anew. */
+    /** Returns the rows added so far and resets the builder. */
     public Batch take() {
         Batch batch = Batch.of(columns, size);
         columns = newColumns();

@@ -16,7 +16,7 @@ import org.tarndb.txn.snapshot.SnapshotTable;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.TableView;
 
-/** One execution of a plan: what it reads and the values that differ between executions. Used by one thread at a time. */
+/** The state of one execution of a plan, including its read snapshot, parameters and memory budget. Not thread-safe. */
 public final class ExecutionContext implements EvaluationContext {
     private final ReadView view;
     private final Parameters parameters;
@@ -28,14 +28,16 @@ public final class ExecutionContext implements EvaluationContext {
     private final Versions versions;
     private final Bindings bindings;
 
-    /** What operators tell each other, wherever in the plan they are. */
+    /** Mutable state shared by all operators of the execution, including those that read an earlier version. */
     private static final class Bindings {
         private @Nullable Map<Integer, @Nullable Object[]> correlations;
         private @Nullable Map<Integer, RowBuffer> workTables;
         private long rowGoal = Long.MAX_VALUE;
     }
 
-    /** @param versions gives those that are read beside the view */
+    /**
+     * Creates a context that reads {@code view}. AS OF clauses and table snapshots are resolved by {@code versions}.
+     */
     public ExecutionContext(
             ReadView view,
             Parameters parameters,
@@ -68,12 +70,12 @@ public final class ExecutionContext implements EvaluationContext {
         this.bindings = original.bindings;
     }
 
-    /** This execution, reading another version. */
+    /** Returns a context for the same execution that reads the database at an earlier point in time. */
     public ExecutionContext at(PointInTime point) {
         return new ExecutionContext(this, versions.at(point, view));
     }
 
-    /** As {@link Versions#published}. */
+    /** Opens a table snapshot. See {@link Versions#published}. */
     public SnapshotTable published(SnapshotSource source) {
         return versions.published(source);
     }
@@ -83,15 +85,16 @@ public final class ExecutionContext implements EvaluationContext {
     }
 
     /**
-     * The table as this execution reads it.
+     * Returns the contents of a table in this execution's read snapshot.
      *
-     * @throws TarnException SCHEMA_CHANGED when the view's catalog has another definition than the plan was made for
+     * @throws TarnException SCHEMA_CHANGED if the table definition differs from the one used for planning
      */
     public TableView table(TableDef table) {
         if (view.catalog().table(table.id()) != table) {
             throw new TarnException(
-                    ErrorCode.SCHEMA_CHANGED,
-                    "table " + table.name() + " was changed since the statement was planned; run the statement again");
+                            ErrorCode.SCHEMA_CHANGED,
+                            "table \"" + table.name() + "\" changed after the statement was planned")
+                    .withHint("Run the statement again.");
         }
         return view.table(table);
     }
@@ -110,7 +113,7 @@ public final class ExecutionContext implements EvaluationContext {
         return statementTime;
     }
 
-    /** How many rows are wanted of the operator that is being opened, as far as is known: a hint for how far to read ahead. */
+    /** Returns the number of rows that an enclosing LIMIT needs. Scans use it as a read-ahead hint when they open. */
     public long rowGoal() {
         return bindings.rowGoal;
     }
@@ -142,7 +145,7 @@ public final class ExecutionContext implements EvaluationContext {
         return row[index];
     }
 
-    /** Binds a correlation variable to a row until it is bound again. */
+    /** Binds a correlation variable to a row, replacing any previous binding. */
     public void bind(int correlationId, @Nullable Object[] row) {
         if (bindings.correlations == null) {
             bindings.correlations = new HashMap<>();

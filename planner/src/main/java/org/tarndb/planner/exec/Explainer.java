@@ -3,7 +3,7 @@ package org.tarndb.planner.exec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Shows a plan: a line per node with its estimated rows, inputs indented below it. */
+/** The formatter for EXPLAIN output: one line per node with its row estimate, and its inputs indented below it. */
 public final class Explainer {
     private static final String INDENT = "  ";
 
@@ -15,7 +15,7 @@ public final class Explainer {
         return lines;
     }
 
-    /** @param headline what is done with the plan's rows */
+    /** Formats a plan below a heading, such as the line that describes an UPDATE. */
     public static List<String> explain(String headline, Plan plan) {
         List<String> lines = new ArrayList<>();
         lines.add(headline);

@@ -6,7 +6,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.storage.type.SqlType;
 
-/** The rows for which the condition is TRUE. */
+/** A node that keeps the input rows for which a condition is TRUE. */
 public record Filter(Plan input, CompiledExpr condition, double estimatedRows) implements Plan {
     public static Filter of(Plan input, Expr condition, double estimatedRows) {
         return new Filter(input, ExprCompiler.compile(condition), estimatedRows);

@@ -4,7 +4,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.vector.Batch;
 
-/** Narrows the selection of each batch. */
 final class FilterOperator implements Operator {
     private final Operator input;
     private final CompiledExpr condition;

@@ -4,12 +4,12 @@ import java.math.BigDecimal;
 import java.time.OffsetDateTime;
 import org.jspecify.annotations.Nullable;
 
-/** About how many bytes of heap a value takes. */
+/** Estimates of the heap size of values, in bytes. */
 public final class Footprint {
     static final int REFERENCE = 8;
     private static final int OBJECT = 24;
 
-    /** A BigDecimal with more holds a BigInteger and its array. */
+    /** A BigDecimal with more digits than this also allocates a BigInteger. */
     private static final int COMPACT_DIGITS = 18;
 
     private Footprint() {}
@@ -28,12 +28,12 @@ public final class Footprint {
             return number.precision() <= COMPACT_DIGITS ? 2L * OBJECT : 4L * OBJECT + number.precision() / 2;
         }
         if (value instanceof OffsetDateTime) {
-            return 4L * OBJECT; // with the date, the time, and both together
+            return 4L * OBJECT; // Includes its LocalDateTime, LocalDate and LocalTime.
         }
         return value instanceof Object[] array ? OBJECT + (long) array.length * (REFERENCE + OBJECT) : OBJECT;
     }
 
-    /** Whether the JVM keeps the text with one byte a char. */
+    /** Returns whether the string is Latin-1, which the JVM stores in one byte per character. */
     private static boolean isLatin(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) > 0xFF) {

@@ -7,7 +7,10 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 
-/** Numbers the distinct keys it meets from 0. NULL is a key like any other. */
+/**
+ * A hash table that assigns consecutive numbers, starting at 0, to distinct keys. NULL is treated as an ordinary value.
+ * Not thread-safe.
+ */
 public abstract sealed class KeyTable implements AutoCloseable permits LongKeyTable, ObjectKeyTable {
     private final MemoryBudget memory;
     private final String holder;
@@ -18,25 +21,29 @@ public abstract sealed class KeyTable implements AutoCloseable permits LongKeyTa
         this.holder = holder;
     }
 
-    /** A table for keys of one or more columns, given as vectors in these forms. */
+    /**
+     * Creates a table with one key column per comparison type.
+     *
+     * @param holder the operator name to report if the memory budget is exceeded
+     */
     public static KeyTable of(List<CommonForm> forms, MemoryBudget memory, String holder) {
         return forms.size() == 1 && forms.get(0).representation() == Representation.LONG
                 ? new LongKeyTable(memory, holder)
                 : new ObjectKeyTable(forms, memory, holder);
     }
 
-    /** The forms of values that are compared with values of their own type. */
+    /** Returns the comparison types for keys that are compared only with keys of the same SQL types. */
     public static List<CommonForm> formsOf(List<SqlType> types) {
         return types.stream().map(type -> CommonForm.of(type, type)).toList();
     }
 
-    /** The number of the key at a position; a new one if it was not met before. */
+    /** Adds the key at a vector position if it is absent, and returns its number. */
     public abstract int add(ColumnVector[] keys, int position);
 
-    /** The number of the key at a position, or -1. */
+    /** Returns the number of the key at a vector position, or -1 if it is absent. */
     public abstract int find(ColumnVector[] keys, int position);
 
-    /** Adds the rows of a batch, all of its columns being the key, and gives those that were not known. */
+    /** Adds each row of a batch as a key, and returns the rows that were not already present. */
     public final Batch addAll(Batch batch) {
         int[] chosen = new int[batch.size()];
         int count = 0;
@@ -50,7 +57,6 @@ public abstract sealed class KeyTable implements AutoCloseable permits LongKeyTa
         return batch.select(chosen, count);
     }
 
-    /** How many keys there are. */
     public abstract int size();
 
     final void reserve(long bytes) {

@@ -4,12 +4,12 @@ import java.util.Arrays;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
 
-/** Keys of one column of longs, by open addressing. */
+/** An open-addressing table with linear probing for keys that are a single long. */
 final class LongKeyTable extends KeyTable {
     private static final int NONE = -1;
 
     private long[] keys = new long[16];
-    /** Key numbers by slot, -1 for an empty slot; at most half of the slots are taken. */
+    /** The key number in each slot, or NONE if the slot is empty. The load factor is at most 0.5. */
     private int[] slots = new int[32];
 
     private int size;
@@ -51,7 +51,7 @@ final class LongKeyTable extends KeyTable {
         return size;
     }
 
-    /** The slot that holds the key, or the empty one where it belongs. */
+    /** Returns the slot that contains the key, or the empty slot where it would be inserted. */
     private int slotOf(long key) {
         long hash = key * 0x9E3779B97F4A7C15L;
         int mask = slots.length - 1;

@@ -3,9 +3,7 @@ package org.tarndb.planner.exec;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/**
- * The memory that the operators of one execution may hold, by estimate. Used by the execution's thread only.
- */
+/** A limit on the estimated memory held by the operators of one execution. Not thread-safe. */
 public final class MemoryBudget {
     public static final long DEFAULT_BYTES = 256L << 20;
 
@@ -29,18 +27,16 @@ public final class MemoryBudget {
     }
 
     /**
-     * Takes memory.
+     * Reserves memory.
      *
-     * @param holder the operator, for the message
-     * @throws TarnException OUT_OF_MEMORY when the limit would be exceeded
+     * @param holder the operator name to report in the error
+     * @throws TarnException OUT_OF_MEMORY if the limit would be exceeded
      */
     public void reserve(long bytes, String holder) {
         if (usedBytes + bytes > limitBytes) {
-            throw new TarnException(
-                    ErrorCode.OUT_OF_MEMORY,
-                    holder + " needs more than the " + (limitBytes >> 20)
-                            + " MiB that a query may use; select fewer rows or columns, or add an index that gives"
-                            + " the order or the join");
+            throw new TarnException(ErrorCode.OUT_OF_MEMORY, "query memory limit exceeded")
+                    .withDetail(holder + " needs more than the limit of " + (limitBytes >> 20) + " MiB.")
+                    .withHint("Select fewer rows or columns, or add an index that supports the sort or join.");
         }
         usedBytes += bytes;
     }

@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.CommonForm;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** Keys of any columns, by a hash map of their hashable forms. */
+/** A table for keys of any type and column count, backed by a HashMap. */
 final class ObjectKeyTable extends KeyTable {
     private static final int ENTRY_BYTES = 64;
 
     private final CommonForm[] forms;
     private final Map<@Nullable Object, Integer> numbers = new HashMap<>();
 
-    /** Several values as one key. */
+    /** A multicolumn key with a cached hash code. */
     private record Composite(@Nullable Object[] values, int hash) {
         @Override
         public boolean equals(@Nullable Object other) {

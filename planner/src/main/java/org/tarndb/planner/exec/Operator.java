@@ -3,17 +3,18 @@ package org.tarndb.planner.exec;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.vector.Batch;
 
-/** A running plan node. Not thread-safe. */
+/** An iterator over the output batches of a plan node during one execution. Not thread-safe. */
 public interface Operator extends AutoCloseable {
     /**
-     * The next rows, or null at the end; never an empty batch. The batch before it is no longer valid.
+     * Returns the next non-empty batch, or null if there are no more rows. Invalidates the previous batch.
      *
-     * @throws org.tarndb.storage.error.TarnException any error of a row; QUERY_CANCELED, QUERY_TIMEOUT, OUT_OF_MEMORY
+     * @throws org.tarndb.storage.error.TarnException if an expression fails; QUERY_CANCELED, QUERY_TIMEOUT or
+     *     OUT_OF_MEMORY
      */
     @Nullable
     Batch next();
 
-    /** Gives back what is held; a second call does nothing. */
+    /** Closes the inputs and releases reserved memory. Idempotent. */
     @Override
     void close();
 }

@@ -3,17 +3,17 @@ package org.tarndb.planner.exec;
 import java.util.List;
 import org.tarndb.storage.type.SqlType;
 
-/** A node of a physical plan. Immutable, thread-safe, run by any number of executions at once. */
+/** A node of a physical plan. Plans are immutable, so any number of threads can execute one concurrently. */
 public interface Plan {
     List<Plan> inputs();
 
     List<SqlType> outputTypes();
 
-    /** One line for EXPLAIN, without inputs and row counts, as {@code IndexScan ORDERS.BY_DATE ...}. */
+    /** Returns this node's line in EXPLAIN output, without the row estimate. */
     String describe();
 
     double estimatedRows();
 
-    /** Starts an execution. The caller closes the operator, also after an error. */
+    /** Starts executing this node. The caller must close the operator, even after an error. */
     Operator open(ExecutionContext context);
 }

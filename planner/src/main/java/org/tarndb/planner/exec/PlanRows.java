@@ -13,18 +13,18 @@ import org.tarndb.planner.vector.ObjectVector;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 
-/** Runs a plan and gives its rows one at a time. */
+/** A query result that streams rows from a plan. Not thread-safe. */
 public final class PlanRows implements Rows {
     private final List<ResultColumn> columns;
     private final Cancellation cancellation;
-    /** Null once closed: it holds the version of the database that is read, and who runs a query may keep its rows. */
+    /** Cleared on close so that a caller who keeps the result does not keep its read snapshot in memory. */
     private @Nullable Operator operator;
 
     private @Nullable Batch batch;
     private int row;
     private int position;
 
-    /** @param columns one per output column of the plan */
+    /** Opens a plan. {@code columns} must have one entry per output column. */
     public PlanRows(Plan plan, List<ResultColumn> columns, ExecutionContext context) {
         this.columns = columns;
         this.cancellation = context.cancellation();
@@ -79,7 +79,7 @@ public final class PlanRows implements Rows {
     public Object getObject(int column) {
         Object value = ((ObjectVector) vector(column)).values()[position];
         if (value == null) {
-            throw TarnException.internal("column " + column + " is NULL and was read as a value");
+            throw TarnException.internal("column " + column + " is unexpectedly null");
         }
         return value;
     }
@@ -91,7 +91,7 @@ public final class PlanRows implements Rows {
 
     private ColumnVector vector(int column) {
         if (batch == null) {
-            throw TarnException.internal("a result is read that is not on a row");
+            throw TarnException.internal("result is not positioned on a row");
         }
         return batch.column(column);
     }

@@ -12,15 +12,15 @@ import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * The time or CSN of an AS OF. Has the same value throughout one execution of a statement.
+ * The timestamp or commit sequence number (CSN) of an AS OF clause. Its value is constant during one execution.
  *
- * @param value gives it: one row, one column
- * @param kind what it is
- * @param parameters the numbers of those it is made of
- * @param text as SQL writes it, for EXPLAIN
+ * @param value a plan that produces the value as one row with one column
+ * @param kind whether the value is a timestamp or a CSN
+ * @param parameters the indexes of the statement parameters that the value depends on
+ * @param text the SQL text of the clause, for EXPLAIN
  */
 public record PointInTime(Plan value, PointInTime.Kind kind, List<Integer> parameters, String text) {
-    /** How a version is named. */
+    /** The ways to identify a database version. */
     public enum Kind {
         /** FOR SYSTEM_TIME AS OF: microseconds since 1970 UTC. */
         TIME,
@@ -32,23 +32,22 @@ public record PointInTime(Plan value, PointInTime.Kind kind, List<Integer> param
         parameters = List.copyOf(parameters);
     }
 
-    /** Whether all that it is made of has a value. */
+    /** Returns whether all parameters that the value depends on are set. */
     public boolean isGiven(Parameters given) {
         return parameters.stream().allMatch(index -> index < given.count() && given.type(index) != null);
     }
 
     /**
-     * Evaluates it.
+     * Returns the CSN, or the timestamp in microseconds since 1970-01-01 UTC.
      *
-     * @return the CSN, or microseconds since 1970 UTC
-     * @throws TarnException INVALID_PARAMETER_VALUE for NULL; what the conversion of its value throws
+     * @throws TarnException INVALID_PARAMETER_VALUE if the value is NULL, or a conversion error
      */
     public long evaluate(ExecutionContext context) {
         Object point = value(context);
         SqlType from = value.outputTypes().get(0);
         Object converted = Casts.cast(point, from, type(kind), context.session().zone());
         if (converted == null) {
-            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, text + " names no version: the value is NULL");
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "argument of " + text + " must not be null");
         }
         return converted instanceof OffsetDateTime time ? micros(time) : (Long) converted;
     }
@@ -64,7 +63,7 @@ public record PointInTime(Plan value, PointInTime.Kind kind, List<Integer> param
         }
     }
 
-    /** The type that the value is converted to, and that a bare parameter has. */
+    /** Returns the type that the value is cast to, which is also the type inferred for a parameter. */
     public static SqlType type(Kind kind) {
         return kind == Kind.TIME ? SqlType.TIMESTAMP_TZ : SqlType.BIGINT;
     }

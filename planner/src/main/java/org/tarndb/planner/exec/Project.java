@@ -6,7 +6,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.storage.type.SqlType;
 
-/** One row of expressions per input row. */
+/** A node that evaluates a list of expressions for each input row. */
 public record Project(Plan input, List<CompiledExpr> expressions) implements Plan {
     public Project {
         expressions = List.copyOf(expressions);

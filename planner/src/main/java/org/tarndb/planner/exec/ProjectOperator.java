@@ -6,7 +6,6 @@ import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** Evaluates expressions over each batch; the selection stays. */
 final class ProjectOperator implements Operator {
     private final Operator input;
     private final List<CompiledExpr> expressions;

@@ -8,8 +8,8 @@ import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Rows that an operator holds, numbered from 0, as chunks of column vectors. Their memory is taken from the execution's
- * budget until it is closed.
+ * An append-only buffer of rows, stored in chunks of column vectors and numbered from 0. Its memory counts against the
+ * budget until it is closed. Not thread-safe.
  */
 public final class RowBuffer implements AutoCloseable {
     private static final int CHUNK_BITS = 10;
@@ -23,7 +23,7 @@ public final class RowBuffer implements AutoCloseable {
     private int size;
     private long reservedBytes;
 
-    /** @param holder the operator's name, for the message when memory runs out */
+    /** Creates an empty buffer. {@code holder} is reported in the error if the memory budget is exceeded. */
     public RowBuffer(List<SqlType> types, MemoryBudget memory, String holder) {
         this.representations = types.stream().map(SqlType::representation).toArray(Representation[]::new);
         this.memory = memory;
@@ -38,14 +38,14 @@ public final class RowBuffer implements AutoCloseable {
         return representations.length;
     }
 
-    /** Copies the selected rows to the end. */
+    /** Appends copies of the selected rows. */
     public void append(Batch batch) {
         for (int row = 0; row < batch.size(); row++) {
             append(batch, batch.position(row));
         }
     }
 
-    /** Copies one row to the end. */
+    /** Appends a copy of one row. */
     public void append(Batch batch, int position) {
         if (size == Integer.MAX_VALUE) {
             memory.reserve(Long.MAX_VALUE / 2, holder);
@@ -78,7 +78,7 @@ public final class RowBuffer implements AutoCloseable {
         chunks.add(chunk);
     }
 
-    /** Takes memory for what belongs to the rows; it is given back with them, or by {@link #release}. */
+    /** Reserves additional memory until {@link #release} or {@link #close} is called. */
     public void reserve(long bytes) {
         memory.reserve(bytes, holder);
         reservedBytes += bytes;
@@ -89,7 +89,7 @@ public final class RowBuffer implements AutoCloseable {
         reservedBytes -= bytes;
     }
 
-    /** The vector that holds a row's value of a column, at {@link #position}. */
+    /** Returns the vector that contains a value. Use {@link #position} to locate the row in the vector. */
     public ColumnVector vector(int row, int column) {
         return chunks.get(row >> CHUNK_BITS)[column];
     }
@@ -98,7 +98,7 @@ public final class RowBuffer implements AutoCloseable {
         return row & CHUNK_MASK;
     }
 
-    /** Copies a column's values of some rows. */
+    /** Copies one column of the listed rows into a vector. */
     void gather(int column, int[] rows, int from, int count, ColumnVector into) {
         for (int i = 0; i < count; i++) {
             int row = rows[from + i];
@@ -106,7 +106,7 @@ public final class RowBuffer implements AutoCloseable {
         }
     }
 
-    /** Some rows as a batch. */
+    /** Copies {@code count} rows, listed from {@code rows[from]} onward, into a new batch. */
     public Batch batch(int[] rows, int from, int count) {
         ColumnVector[] columns = new ColumnVector[representations.length];
         for (int i = 0; i < columns.length; i++) {
@@ -120,7 +120,7 @@ public final class RowBuffer implements AutoCloseable {
         return chunks.size();
     }
 
-    /** A run of consecutive rows, without copying. */
+    /** Returns a chunk of consecutive rows without copying them. */
     public Batch chunk(int index) {
         int rows = Math.min(CHUNK_ROWS, size - (index << CHUNK_BITS));
         return Batch.of(chunks.get(index), rows);

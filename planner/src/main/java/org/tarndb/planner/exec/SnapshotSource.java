@@ -8,10 +8,10 @@ import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.VersionChoice;
 
 /**
- * A published table that a statement reads, and which version of it.
+ * The location and version of a table snapshot that a statement reads.
  *
- * @param version null when it is named by {@code local}
- * @param local a time in the zone of whatever session runs the statement
+ * @param version the version, or null if it is selected by a local timestamp
+ * @param local a timestamp to interpret in the session time zone, or null
  */
 public record SnapshotSource(
         SnapshotLocation location,
@@ -25,7 +25,7 @@ public record SnapshotSource(
         return new SnapshotSource(location, null, local);
     }
 
-    /** The version, for a session in this time zone. */
+    /** Returns the version to read in a session with the specified time zone. */
     public VersionChoice choice(ZoneId zone) {
         return local != null ? new VersionChoice.At(local.atZone(zone).toInstant()) : Objects.requireNonNull(version);
     }

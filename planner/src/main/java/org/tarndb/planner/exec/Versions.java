@@ -4,27 +4,28 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.snapshot.SnapshotTable;
 import org.tarndb.txn.view.ReadView;
 
-/** The versions that one execution of a statement reads beside its own: earlier ones of the database, and published ones. */
+/** A resolver for data outside a statement's read snapshot: earlier database versions and table snapshots. */
 public interface Versions {
     /**
-     * The version at a point in time; the same each time it is asked for.
+     * Returns the database version at a point in time. Repeated calls in one execution return the same version.
      *
-     * @param current what the statement reads elsewhere; it stands for a version that can't be known yet, since
-     *     parameters have no values
-     * @throws TarnException VERSION_NOT_AVAILABLE; INVALID_PARAMETER_VALUE
+     * @param current the statement's read snapshot, which is returned if the point depends on unset parameters
+     * @throws TarnException VERSION_NOT_AVAILABLE or INVALID_PARAMETER_VALUE
      */
     ReadView at(PointInTime point, ReadView current);
 
     /**
-     * A published table, opened when it is first asked for and closed when the execution ends; the same version each time,
-     * whatever is published meanwhile.
+     * Returns a table snapshot, which is opened on first use and closed when the execution ends. Repeated calls return
+     * the same version even if a newer one has been published.
      *
-     * @throws TarnException FEATURE_NOT_SUPPORTED without a provider; SNAPSHOT_NOT_FOUND, SNAPSHOT_CORRUPTED, or that a
-     *     store does not answer; the cancellation's
+     * @throws TarnException FEATURE_NOT_SUPPORTED if no snapshot provider is installed; SNAPSHOT_NOT_FOUND;
+     *     SNAPSHOT_CORRUPTED; or an error for an unreachable store or a canceled statement
      */
     SnapshotTable published(SnapshotSource source);
 
-    /** For what is planned without being run: every version is the current one, and nothing published is read. */
+    /**
+     * A resolver for planning outside an execution. It always returns the current version and cannot open snapshots.
+     */
     Versions CURRENT = new Versions() {
         @Override
         public ReadView at(PointInTime point, ReadView current) {
@@ -33,7 +34,7 @@ public interface Versions {
 
         @Override
         public SnapshotTable published(SnapshotSource source) {
-            throw TarnException.internal("a published table is read outside a statement");
+            throw TarnException.internal("cannot read a table snapshot outside a statement");
         }
     };
 }

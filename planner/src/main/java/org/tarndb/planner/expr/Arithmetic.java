@@ -10,8 +10,8 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
- * {@code + - * / %}. Computed as doubles when an operand or the result is approximate, as decimals when one is a DECIMAL, else as
- * 64-bit integers; then checked for, or rounded to, the call's type.
+ * The compiler for {@code + - * / %}. It uses doubles if an operand or the result is approximate, BigDecimal if one is
+ * DECIMAL, and longs otherwise. The result is rounded to the type of the call and checked for overflow.
  */
 final class Arithmetic {
     private Arithmetic() {}
@@ -42,7 +42,7 @@ final class Arithmetic {
         });
     }
 
-    /** Computes with another result type and casts to the call's. */
+    /** Compiles a call with an intermediate result type, followed by a cast to its declared type. */
     private static CompiledExpr resultAs(
             Call call, SqlType type, java.util.function.Function<Call, CompiledExpr> compiler) {
         if (call.type().equals(type)) {

@@ -10,11 +10,11 @@ public record Call(Function function, List<Expr> arguments, SqlType type, boolea
     public Call {
         arguments = List.copyOf(arguments);
         if (arguments.size() < function.minArguments() || arguments.size() > function.maxArguments()) {
-            throw new IllegalArgumentException(function + " with " + arguments.size() + " arguments");
+            throw new IllegalArgumentException("wrong number of arguments for " + function + ": " + arguments.size());
         }
     }
 
-    /** A call that is nullable when the function's kind and its arguments say so. */
+    /** Creates a call, deriving its nullability from the function and the arguments. */
     public static Call of(Function function, SqlType type, List<Expr> arguments) {
         boolean nullable = switch (function.nullness()) {
             case NEVER -> false;

@@ -4,11 +4,11 @@ import java.util.List;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * {@code CASE WHEN ... THEN ... ELSE ... END}. Conditions and results are evaluated for the rows that reach them only.
- * Results are converted to the type.
+ * A searched CASE expression. Each condition and result is evaluated only for the rows that reach it. Results are cast
+ * to {@code type}.
  */
 public record Case(List<When> branches, Expr otherwise, SqlType type) implements Expr {
-    /** One branch; the condition is a BOOLEAN. */
+    /** A {@code WHEN condition THEN result} branch. */
     public record When(Expr condition, Expr result) {}
 
     public Case {

@@ -5,7 +5,6 @@ import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** CASE: conditions and results are evaluated for the rows that come to them. */
 final class CaseExpr extends CompiledExpr {
     private final List<CompiledExpr> conditions;
     private final List<CompiledExpr> results;
@@ -47,7 +46,7 @@ final class CaseExpr extends CompiledExpr {
         }
     }
 
-    /** The rows that were not chosen; both are in ascending order. */
+    /** Removes positions, listed in ascending order, from the selection of a batch. */
     private static Batch without(Batch rows, int[] chosen, int count) {
         int[] rest = new int[rows.size()];
         int kept = 0;

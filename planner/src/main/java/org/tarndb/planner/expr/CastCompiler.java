@@ -3,7 +3,6 @@ package org.tarndb.planner.expr;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** Chooses how to cast: not at all where every value of one type is one of the other as it is. */
 final class CastCompiler {
     private CastCompiler() {}
 
@@ -13,6 +12,7 @@ final class CastCompiler {
         return isIdentity(from, cast.type()) ? new RetypedExpr(cast, operand) : new CastEvaluation(cast, operand);
     }
 
+    /** Returns whether a cast leaves the internal representation of every value unchanged. */
     private static boolean isIdentity(SqlType from, SqlType to) {
         if (from.kind() == TypeKind.CHAR || from.kind() == TypeKind.BINARY) {
             return from.equals(to) || (from.kind() == TypeKind.CHAR && to.equals(SqlType.VARCHAR));

@@ -11,7 +11,7 @@ import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** A cast that has to look at each value. */
+/** A cast that converts or checks each value. */
 final class CastEvaluation extends CompiledExpr {
     private final CompiledExpr operand;
     private final SqlType from;

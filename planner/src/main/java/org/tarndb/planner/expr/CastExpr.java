@@ -2,7 +2,7 @@ package org.tarndb.planner.expr;
 
 import org.tarndb.storage.type.SqlType;
 
-/** {@code CAST(operand AS type)}, as {@link org.tarndb.storage.type.Casts#cast} does it. */
+/** {@code CAST(operand AS type)}, with the semantics of {@link org.tarndb.storage.type.Casts#cast}. */
 public record CastExpr(Expr operand, SqlType type) implements Expr {
     @Override
     public boolean nullable() {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.tarndb.storage.type.SqlType;
 
-/** The first operand that is not NULL, converted to the type; later ones are not evaluated. */
+/** COALESCE: the first non-NULL operand, cast to {@code type}. Later operands are not evaluated. */
 public record Coalesce(List<Expr> operands, SqlType type) implements Expr {
     public Coalesce {
         operands = List.copyOf(operands);

@@ -5,7 +5,6 @@ import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** COALESCE: an operand is evaluated for the rows for which all before it are NULL. */
 final class CoalesceExpr extends CompiledExpr {
     private final List<CompiledExpr> operands;
 
@@ -33,7 +32,7 @@ final class CoalesceExpr extends CompiledExpr {
         return result;
     }
 
-    /** Copies what is not NULL; gives the rows that are. */
+    /** Copies the non-NULL values to the result and returns the remaining rows. */
     private static Batch fill(Batch rows, ColumnVector values, ColumnVector result) {
         int[] missing = new int[rows.size()];
         int count = 0;

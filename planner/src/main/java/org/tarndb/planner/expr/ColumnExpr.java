@@ -4,7 +4,6 @@ import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** A column of the input, as it is. */
 final class ColumnExpr extends CompiledExpr {
     private final int index;
 

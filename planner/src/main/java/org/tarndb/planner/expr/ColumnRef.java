@@ -2,7 +2,7 @@ package org.tarndb.planner.expr;
 
 import org.tarndb.storage.type.SqlType;
 
-/** @param index of the input's column, from 0 */
+/** A reference to an input column by its zero-based index. */
 public record ColumnRef(int index, SqlType type, boolean nullable) implements Expr {
     @Override
     public String toString() {

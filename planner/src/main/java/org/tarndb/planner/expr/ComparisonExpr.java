@@ -10,7 +10,7 @@ import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.Values;
 
-/** {@code =}, {@code <>}, {@code <}, {@code <=}, {@code >}, {@code >=}. */
+/** The evaluator for {@code =}, {@code <>}, {@code <}, {@code <=}, {@code >} and {@code >=}. */
 final class ComparisonExpr extends CompiledExpr {
     private static final int LESS = 1;
     private static final int EQUAL = 2;
@@ -19,7 +19,7 @@ final class ComparisonExpr extends CompiledExpr {
     private final CommonForm form;
     private final CompiledExpr left;
     private final CompiledExpr right;
-    /** The outcomes of comparing for which the operator is TRUE. */
+    /** A bit mask of the comparison results (LESS, EQUAL, GREATER) for which the operator is TRUE. */
     private final int accepted;
 
     private ComparisonExpr(Call call, CommonForm form) {

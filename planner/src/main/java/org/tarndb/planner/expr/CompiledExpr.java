@@ -7,7 +7,7 @@ import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.Representation;
 
-/** An expression ready to be evaluated. Immutable, thread-safe. */
+/** An expression compiled for evaluation over batches. Immutable and thread-safe. */
 public abstract class CompiledExpr {
     private static final Batch ONE_ROW = Batch.of(new ColumnVector[0], 1);
 
@@ -17,28 +17,29 @@ public abstract class CompiledExpr {
         this.source = source;
     }
 
-    /** What this was compiled from. */
+    /** Returns the expression that was compiled. */
     public final Expr source() {
         return source;
     }
 
     /**
-     * The value for each selected row of a batch, at the row's position; other positions have no meaning.
+     * Evaluates the expression for the selected rows. Values at unselected positions of the result are undefined.
      *
-     * @return may be one of the batch's own vectors; must not be changed
-     * @throws org.tarndb.storage.error.TarnException any error of a row, of an arbitrary one if several have one
+     * @return a vector that the caller must not modify, because it may belong to the input
+     * @throws org.tarndb.storage.error.TarnException if evaluation fails. If several rows fail, any one of the errors
+     *     is thrown.
      */
     public abstract ColumnVector evaluate(Batch input, EvaluationContext context);
 
     /**
-     * Narrows a batch to the rows for which this condition is TRUE.
+     * Finds the rows for which this condition is TRUE.
      *
-     * @param chosen receives their positions; as long as the batch has positions
-     * @return the number of them
+     * @param chosen receives the matching positions; its length must be at least {@code input.positions()}
+     * @return the number of matching rows
      */
     public int select(Batch input, EvaluationContext context, int[] chosen) {
         if (!(evaluate(input, context) instanceof BooleanVector truth)) {
-            return 0; // a bare NULL
+            return 0; // The condition is an untyped NULL.
         }
         boolean[] values = truth.values();
         boolean[] nulls = truth.nulls();
@@ -52,17 +53,17 @@ public abstract class CompiledExpr {
         return count;
     }
 
-    /** The value of an expression without columns. */
+    /** Evaluates an expression that has no column references. */
     public final @Nullable Object value(EvaluationContext context) {
         return evaluate(ONE_ROW, context).get(0);
     }
 
-    /** The vector that {@link #evaluate} gives. */
+    /** Returns the representation of the vectors returned by {@link #evaluate}. */
     public Representation representation() {
         return source.type().representation();
     }
 
-    /** Whether it costs nothing to evaluate: the same value for all rows, at hand. */
+    /** Returns whether the value is the same for all rows and is available without computation. */
     boolean isConstant() {
         return false;
     }

@@ -6,7 +6,7 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.Representation;
 
-/** One value for all rows of all executions. */
+/** A literal or the result of constant folding. */
 final class ConstantExpr extends CompiledExpr {
     private final Representation representation;
     private final @Nullable Object value;

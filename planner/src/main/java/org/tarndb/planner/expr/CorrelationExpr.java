@@ -4,7 +4,6 @@ import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** A value of the row that a correlation variable is bound to. */
 final class CorrelationExpr extends CompiledExpr {
     private final CorrelationRef variable;
 

@@ -7,7 +7,7 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** {@code IS [NOT] DISTINCT FROM}: NULL equals NULL. */
+/** The evaluator for {@code IS [NOT] DISTINCT FROM}, which treats two NULLs as equal. */
 final class DistinctExpr extends CompiledExpr {
     private final CommonForm form;
     private final CompiledExpr left;

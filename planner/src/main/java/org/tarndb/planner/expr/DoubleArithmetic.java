@@ -7,10 +7,9 @@ import org.tarndb.planner.function.NumberFunctions;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
-import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 
-/** Arithmetic of doubles; a finite result that is too large is an error, and so is a division by zero. */
+/** Floating-point arithmetic. Overflow and division by zero are errors. */
 final class DoubleArithmetic extends CompiledExpr {
     private static final CommonForm FORM = new CommonForm(CommonForm.Kind.DOUBLE, SqlType.DOUBLE);
 
@@ -39,7 +38,7 @@ final class DoubleArithmetic extends CompiledExpr {
             double value = compute(x, y, !result.isNull(i));
             result.values()[i] = value;
             if (Double.isInfinite(value) && Double.isFinite(x) && Double.isFinite(y) && !result.isNull(i)) {
-                throw Numbers.outOfRange("of " + source(), source().type());
+                throw NumberFunctions.overflow(source().toString(), source().type());
             }
         }
         return result;

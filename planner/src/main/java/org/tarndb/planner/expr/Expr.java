@@ -7,6 +7,6 @@ public sealed interface Expr
         permits Literal, ColumnRef, ParameterRef, CorrelationRef, Call, CastExpr, Logical, Case, Coalesce, InSet {
     SqlType type();
 
-    /** Whether the value can be NULL; false is a promise. */
+    /** Returns false if the value is guaranteed not to be NULL. */
     boolean nullable();
 }

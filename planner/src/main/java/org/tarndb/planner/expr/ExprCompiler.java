@@ -12,9 +12,10 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
- * Compiles expressions to closures over vectors. What depends on no column is evaluated for one row of a batch and
- * repeated; what depends on literals alone is evaluated here, unless that fails: then it fails when, and only if, it is
- * evaluated for a row.
+ * The compiler from expressions to trees of vectorized evaluators. No bytecode is generated.
+ *
+ * <p>Subexpressions that are the same for all rows are evaluated once per batch, and constants are folded at compile
+ * time. If folding fails, as for {@code 1 / 0}, the error is deferred until a row needs the value.
  */
 public final class ExprCompiler {
     private static final Batch ONE_ROW = Batch.of(new ColumnVector[0], 1);
@@ -29,20 +30,20 @@ public final class ExprCompiler {
         return exprs.stream().map(ExprCompiler::compile).toList();
     }
 
-    /** Compiles an expression to give its values in a form in which they are compared. */
+    /** Compiles an expression and converts its result to a comparison type. */
     public static CompiledExpr compileInForm(Expr expr, CommonForm form) {
         return FormExpr.of(expr, form);
     }
 
-    /** Compiles an expression to give values of a type, by a cast where it has another. */
+    /** Compiles an expression, adding a cast if it does not have the specified type. */
     static CompiledExpr compileAs(Expr expr, SqlType type) {
         return compile(expr.type().equals(type) ? expr : new CastExpr(expr, type));
     }
 
     /**
-     * The node as it is when its expression depends on columns, else one that evaluates it once.
+     * Replaces a row-independent evaluator with a constant or with one that runs once per batch.
      *
-     * @param node computes the expression, or some form of it
+     * @param node the evaluator for {@code expr}, possibly including a conversion of its result
      */
     static CompiledExpr hoist(Expr expr, CompiledExpr node) {
         if (RowDependence.ofColumns(expr) || node.isConstant()) {
@@ -107,7 +108,7 @@ public final class ExprCompiler {
         };
     }
 
-    /** Whether an expression needs the columns of a row, or the execution it runs in. */
+    /** Checks for whether an expression varies between rows or between executions. */
     private static final class RowDependence {
         static boolean ofColumns(Expr expr) {
             return expr instanceof ColumnRef
@@ -127,7 +128,7 @@ public final class ExprCompiler {
             return expr instanceof Call call ? call.function().stability() : Function.Stability.FOREVER;
         }
 
-        /** The session's zone plays a part when times with zone are converted. */
+        /** Returns whether the expression may convert a timestamp using the session time zone. */
         private static boolean usesZone(Expr expr) {
             return expr.type().kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE
                     || Exprs.children(expr).stream()

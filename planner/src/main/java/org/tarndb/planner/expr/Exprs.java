@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 
-/** Walking and rewriting expressions. */
+/** Utilities for traversing and rewriting expressions. */
 public final class Exprs {
     private Exprs() {}
 
@@ -40,7 +40,7 @@ public final class Exprs {
         return List.of();
     }
 
-    /** The expression with each child replaced by what the operator gives for it. */
+    /** Returns a copy of an expression with a function applied to each direct child. */
     public static Expr mapChildren(Expr expr, UnaryOperator<Expr> operator) {
         if (expr instanceof Call call) {
             return new Call(call.function(), map(call.arguments(), operator), call.type(), call.nullable());
@@ -70,7 +70,7 @@ public final class Exprs {
         return exprs.stream().map(operator).toList();
     }
 
-    /** The expression with each column's index replaced by its entry in a table. */
+    /** Returns a copy of an expression with its column references renumbered. */
     public static Expr shiftColumns(Expr expr, IntUnaryOperator newIndex) {
         if (expr instanceof ColumnRef column) {
             return new ColumnRef(newIndex.applyAsInt(column.index()), column.type(), column.nullable());
@@ -86,7 +86,7 @@ public final class Exprs {
         children(expr).forEach(child -> collectColumns(child, into));
     }
 
-    /** Whether it reads no column: parameters and correlation variables are allowed. */
+    /** Returns whether an expression has no column references. Parameters and correlation variables are allowed. */
     public static boolean isRowIndependent(Expr expr) {
         BitSet columns = new BitSet();
         collectColumns(expr, columns);

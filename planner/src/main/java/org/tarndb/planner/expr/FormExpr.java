@@ -11,7 +11,7 @@ import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 
-/** An operand in the form in which it is compared with another. */
+/** An evaluator that converts an operand to a comparison type. */
 final class FormExpr extends CompiledExpr {
     private final CompiledExpr operand;
     private final CommonForm form;

@@ -5,8 +5,8 @@ import java.util.stream.Collectors;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * {@code operand IN (item, ...)} in three-valued logic: TRUE when an item equals, else NULL when the operand or an item is
- * NULL, else FALSE. Literal and parameter items are looked up in a hash set.
+ * {@code operand IN (item, ...)}. The result is TRUE if an item equals the operand. Otherwise it is NULL if the operand
+ * or any item is NULL, and FALSE if none is.
  */
 public record InSet(Expr operand, List<Expr> items) implements Expr {
     public InSet {

@@ -5,10 +5,10 @@ import org.tarndb.planner.function.CommonForm;
 import org.tarndb.planner.function.Function;
 import org.tarndb.storage.type.SqlType;
 
-/** Chooses between a set that is looked up in and a chain of comparisons. */
 final class InSetCompiler {
     private InSetCompiler() {}
 
+    /** Compiles to a hash lookup if all items are literals or parameters of one comparison type, otherwise to OR. */
     static CompiledExpr compile(InSet in) {
         SqlType type = in.operand().type();
         CommonForm form = CommonForm.of(type, in.items().get(0).type());

@@ -13,7 +13,7 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** IN over items that are literals or parameters, by a hash set. */
+/** An evaluator that looks up the operand in a hash set of the items. */
 final class InSetExpr extends CompiledExpr {
     private static final Batch ONE_ROW = Batch.of(new ColumnVector[0], 1);
 
@@ -21,7 +21,7 @@ final class InSetExpr extends CompiledExpr {
     private final CompiledExpr operand;
     private final List<Expr> items;
     private final List<CompiledExpr> compiledItems;
-    /** The set when all items are literals, else null: then it is made for each batch. */
+    /** The precomputed set, or null if it depends on the execution and is rebuilt for each batch. */
     private final @Nullable Items literals;
 
     private record Items(Set<Object> values, boolean hasNull) {}

@@ -4,7 +4,11 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.Values;
 
-/** @param value in internal form of the type, or null for NULL */
+/**
+ * A constant.
+ *
+ * @param value the value in the internal representation of the type, or null for SQL NULL
+ */
 public record Literal(SqlType type, @Nullable Object value) implements Expr {
     public static final Literal TRUE = new Literal(SqlType.BOOLEAN, true);
     public static final Literal FALSE = new Literal(SqlType.BOOLEAN, false);

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.tarndb.storage.type.SqlType;
 
-/** AND or OR in three-valued logic. An operand is evaluated for the rows that those before it leave open. */
+/** AND or OR with three-valued logic. Each operand is evaluated only for rows whose result is still undecided. */
 public record Logical(Kind kind, List<Expr> operands) implements Expr {
-    /** Which of the two. */
+    /** The logical operator. */
     public enum Kind {
         AND,
         OR
@@ -16,14 +16,14 @@ public record Logical(Kind kind, List<Expr> operands) implements Expr {
         operands = List.copyOf(operands);
     }
 
-    /** TRUE for no operands, the operand itself for one. */
+    /** Returns the conjunction of the operands, or TRUE if there are none. */
     public static Expr and(List<? extends Expr> operands) {
         return operands.isEmpty()
                 ? Literal.TRUE
                 : operands.size() == 1 ? operands.get(0) : new Logical(Kind.AND, List.copyOf(operands));
     }
 
-    /** FALSE for no operands, the operand itself for one. */
+    /** Returns the disjunction of the operands, or FALSE if there are none. */
     public static Expr or(List<? extends Expr> operands) {
         return operands.isEmpty()
                 ? Literal.FALSE

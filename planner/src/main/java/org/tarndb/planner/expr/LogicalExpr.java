@@ -6,10 +6,9 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** AND and OR: each operand is evaluated for the rows whose result the operands before it leave open. */
 final class LogicalExpr extends CompiledExpr {
     private final List<CompiledExpr> operands;
-    /** The operand that decides the result: FALSE for AND, TRUE for OR. */
+    /** The value that short-circuits evaluation: FALSE for AND, TRUE for OR. */
     private final boolean deciding;
 
     LogicalExpr(Logical logical) {

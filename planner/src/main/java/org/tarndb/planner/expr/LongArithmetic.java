@@ -9,7 +9,7 @@ import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.TypeKind;
 
-/** Integer arithmetic, checked at 64 bits and at the result's type. */
+/** Integer arithmetic with overflow checks for the result type. */
 final class LongArithmetic extends CompiledExpr {
     private final Function function;
     private final CompiledExpr left;
@@ -31,7 +31,7 @@ final class LongArithmetic extends CompiledExpr {
         try {
             compute(input, a.values(), b.values(), result);
         } catch (ArithmeticException e) {
-            throw Numbers.outOfRange("of " + source(), source().type());
+            throw NumberFunctions.overflow(source().toString(), source().type());
         }
         if (source().type().kind() != TypeKind.BIGINT) {
             checkRange(input, result);

@@ -11,9 +11,11 @@ import org.tarndb.planner.function.NoContext;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * One form for expressions that say the same in other words, so that {@code equals} finds them alike: {@code 5 < x} and
- * {@code x > 5}, {@code NOT (x = 5)} and {@code x <> 5}, operands of AND and OR in any order, casts of literals. Expressions
- * with one normal form have one value for each row. Whether NULL is possible is left out: it follows from the rest.
+ * Normalization of expressions, so that equivalent ones can be matched with {@code equals}.
+ *
+ * <p>For example, {@code x > 5} becomes {@code 5 < x}, and {@code NOT (x = 5)} becomes {@code x <> 5}. Operands of AND
+ * and OR are sorted, casts of literals are folded, and nullability flags are erased. Expressions with the same normal
+ * form have the same value for every row.
  */
 public final class NormalForm {
     private static final Comparator<Expr> ORDER = Comparator.comparing(Expr::toString);
@@ -92,7 +94,7 @@ public final class NormalForm {
         return sorted.size() == 1 ? sorted.get(0) : new Logical(logical.kind(), sorted);
     }
 
-    /** A literal of the type, where the cast needs neither a session nor luck. */
+    /** Removes a redundant cast, and folds the cast of a literal unless it fails or depends on the session. */
     private static Expr ofCast(CastExpr cast) {
         if (cast.operand().type().equals(cast.type())) {
             return cast.operand();
@@ -103,7 +105,7 @@ public final class NormalForm {
         try {
             return new Literal(cast.type(), ExprCompiler.compile(cast).value(NoContext.INSTANCE));
         } catch (TarnException e) {
-            return cast; // the error belongs to the execution, which meets it again
+            return cast; // Defer the error until the cast is executed.
         }
     }
 }

@@ -3,10 +3,10 @@ package org.tarndb.planner.expr;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** Carrying NULLs from operands to results. */
 final class Nulls {
     private Nulls() {}
 
+    /** Sets each selected row of {@code to} to NULL if it is NULL in {@code from}. */
     static void copy(Batch input, ColumnVector from, ColumnVector to) {
         if (!from.mayHaveNulls()) {
             return;
@@ -19,7 +19,7 @@ final class Nulls {
         }
     }
 
-    /** NULL where one of two operands is. */
+    /** Sets each selected row of {@code to} to NULL if either operand is NULL. */
     static void union(Batch input, ColumnVector a, ColumnVector b, ColumnVector to) {
         copy(input, a, to);
         copy(input, b, to);

@@ -5,7 +5,7 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.Representation;
 
-/** An expression without columns: evaluated for one row, repeated for the others; not evaluated when there is no row. */
+/** An evaluator that computes a row-independent expression once per non-empty batch. */
 final class OncePerBatch extends CompiledExpr {
     private static final Batch ONE_ROW = Batch.of(new ColumnVector[0], 1);
 

@@ -9,7 +9,6 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
-/** A parameter's value, cast when it was given with another type. */
 final class ParameterExpr extends CompiledExpr {
     private final int index;
     private final SqlType type;
@@ -33,7 +32,7 @@ final class ParameterExpr extends CompiledExpr {
     private @Nullable Object given(EvaluationContext context) {
         SqlType givenType = context.parameters().type(index);
         if (givenType == null) {
-            throw new TarnException(ErrorCode.PARAMETER_COUNT, "parameter " + (index + 1) + " has no value; set it");
+            throw new TarnException(ErrorCode.PARAMETER_COUNT, "no value specified for parameter " + (index + 1));
         }
         Object value = context.parameters().value(index);
         return value == null || givenType.equals(type)

@@ -3,9 +3,9 @@ package org.tarndb.planner.expr;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * A statement parameter, {@code ?}. A value given with another type is cast.
+ * A statement parameter ({@code ?}). A bound value of a different type is cast to {@code type}.
  *
- * @param index from 0
+ * @param index the zero-based parameter index
  */
 public record ParameterRef(int index, SqlType type) implements Expr {
     @Override

@@ -8,12 +8,12 @@ import org.tarndb.planner.function.TextPattern;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** A function with a pattern, which is compiled once for as long as it stays the same from row to row. */
+/** The evaluator for pattern-matching functions. Consecutive rows with the same pattern share its compiled form. */
 final class PatternExpr extends CompiledExpr {
     private final List<CompiledExpr> arguments;
     private final Function function;
 
-    /** A pattern made ready, with the texts it was made from. */
+    /** A compiled pattern and the strings that it was compiled from. */
     private record Ready(String pattern, @Nullable String option, TextPattern compiled) {}
 
     PatternExpr(Call call) {
@@ -39,17 +39,13 @@ final class PatternExpr extends CompiledExpr {
             }
             String pattern = text(vectors[1], i);
             String option = vectors.length > optionArgument ? text(vectors[optionArgument], i) : null;
-            if (ready == null || !ready.pattern.equals(pattern) || !same(option, ready.option)) {
+            if (ready == null || !ready.pattern.equals(pattern) || !java.util.Objects.equals(option, ready.option)) {
                 ready = new Ready(pattern, option, TextPattern.compile(function, pattern, option));
             }
             String replacement = function == Function.REGEXP_REPLACE ? text(vectors[2], i) : "";
             result.set(i, ready.compiled.apply(text(vectors[0], i), replacement));
         }
         return result;
-    }
-
-    private static boolean same(@Nullable String a, @Nullable String b) {
-        return a == null ? b == null : a.equals(b);
     }
 
     private static boolean hasNull(ColumnVector[] vectors, int position) {

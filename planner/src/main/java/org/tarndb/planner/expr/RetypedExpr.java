@@ -4,7 +4,7 @@ import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** A cast that changes no value. */
+/** A cast that changes only the declared type. */
 final class RetypedExpr extends CompiledExpr {
     private final CompiledExpr operand;
 

@@ -10,7 +10,7 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** A function evaluated value by value; NULL for a NULL argument where the function is strict. */
+/** An evaluator that calls a function once per row. A strict function is not called if an argument is NULL. */
 final class ScalarCall extends CompiledExpr {
     private final List<CompiledExpr> arguments;
     private final ScalarFunction function;
@@ -54,7 +54,7 @@ final class ScalarCall extends CompiledExpr {
         } catch (ArithmeticException e) {
             throw new TarnException(
                     ErrorCode.NUMERIC_OUT_OF_RANGE,
-                    "the result of " + ((Call) source()).function() + " is out of the range of " + source().type(),
+                    "result of " + ((Call) source()).function() + " is out of range for type " + source().type(),
                     e);
         }
     }

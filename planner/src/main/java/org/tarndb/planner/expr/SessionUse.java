@@ -4,11 +4,13 @@ import java.util.List;
 import org.tarndb.planner.function.Function;
 import org.tarndb.storage.type.TypeKind;
 
-/** Whether the value of an expression depends on more than its row: on the session, its time zone included, or on time. */
 public final class SessionUse {
     private SessionUse() {}
 
-    /** False is a promise; true may be said of an expression that always gives the same. */
+    /**
+     * Returns whether an expression may depend on anything other than its input row, such as a parameter, the clock or
+     * the session time zone. The check is conservative: false guarantees that it does not.
+     */
     public static boolean isPossible(Expr expr) {
         return ofItself(expr) || Exprs.children(expr).stream().anyMatch(SessionUse::isPossible);
     }
@@ -32,7 +34,7 @@ public final class SessionUse {
         return expr instanceof InSet && mixesZoned(Exprs.children(expr));
     }
 
-    /** Without the name of a field. */
+    /** Returns the arguments of a call, excluding a leading datetime field name. */
     private static List<Expr> arguments(Call call) {
         return switch (call.function()) {
             case EXTRACT, DATE_TRUNC, TIMESTAMP_ADD, TIMESTAMP_DIFF ->
@@ -41,7 +43,7 @@ public final class SessionUse {
         };
     }
 
-    /** Whether a zoned datetime meets one, or a text, that the session's time zone is needed for. */
+    /** Returns whether a timestamp with time zone is mixed with a value that is converted using the session zone. */
     private static boolean mixesZoned(List<Expr> exprs) {
         return exprs.stream().anyMatch(SessionUse::isZoned)
                 && exprs.stream().anyMatch(other -> switch (other.type().kind()) {

@@ -6,7 +6,7 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** NOT, IS [NOT] NULL, IS [NOT] TRUE, IS [NOT] FALSE. */
+/** The evaluator for NOT, IS [NOT] NULL, IS [NOT] TRUE and IS [NOT] FALSE. */
 final class TruthExpr extends CompiledExpr {
     private final Function function;
     private final CompiledExpr operand;

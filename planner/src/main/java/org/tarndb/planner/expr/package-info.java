@@ -1,10 +1,9 @@
 /**
- * Typed scalar expressions, the catalogue of functions with their semantics, and their compilation to closures over
- * vectors. Compiled expressions are immutable and may be used by many threads; what differs between executions comes in an
- * {@link org.tarndb.planner.function.EvaluationContext}.
+ * Typed scalar expressions and their vectorized evaluators. Compiled expressions are immutable and thread-safe.
+ * Per-execution state is passed in an {@link org.tarndb.planner.function.EvaluationContext}.
  *
- * <p>Errors follow SQL's evaluation order where it matters: AND, OR, CASE, COALESCE and NULLIF evaluate an operand for the
- * rows that need it only, and a constant is never evaluated for no row.
+ * <p>AND, OR, CASE and COALESCE evaluate an operand only for the rows that need it, so a guarded operand cannot raise
+ * an error. This also holds for constant operands.
  */
 @NullMarked
 package org.tarndb.planner.expr;

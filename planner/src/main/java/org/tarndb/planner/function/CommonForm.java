@@ -14,14 +14,15 @@ import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.Values;
 
 /**
- * The form in which values of two types are compared, hashed and grouped. Numbers are compared by value, as doubles when
- * one of them is approximate; a CHAR is compared as if the shorter text were padded with blanks; text is read as the
- * other type where that is not text.
+ * The common type in which values of two SQL types are compared, hashed and grouped.
  *
- * @param target the type that text is read as, and datetimes are converted to
+ * <p>Numbers are compared exactly, or as doubles if either is approximate. If either string is a CHAR, the shorter one
+ * is padded with spaces. A string compared with another type is parsed as that type.
+ *
+ * @param target the SQL type to which strings and datetimes are converted
  */
 public record CommonForm(Kind kind, SqlType target) {
-    /** The forms. */
+    /** The comparison methods. */
     public enum Kind {
         BOOLEAN(Representation.BOOLEAN),
         LONG(Representation.LONG),
@@ -32,7 +33,7 @@ public record CommonForm(Kind kind, SqlType target) {
         BINARY(Representation.OBJECT),
         ZONED(Representation.OBJECT),
         UUID(Representation.OBJECT),
-        /** At least one side is the bare NULL. */
+        /** At least one operand is an untyped NULL. */
         NULL(Representation.OBJECT);
 
         private final Representation representation;
@@ -46,7 +47,11 @@ public record CommonForm(Kind kind, SqlType target) {
         }
     }
 
-    /** @throws TarnException DATATYPE_MISMATCH when the types can't be compared */
+    /**
+     * Returns the comparison type for two SQL types.
+     *
+     * @throws TarnException DATATYPE_MISMATCH if the types are not comparable
+     */
     public static CommonForm of(SqlType left, SqlType right) {
         TypeKind a = left.kind();
         TypeKind b = right.kind();
@@ -91,9 +96,8 @@ public record CommonForm(Kind kind, SqlType target) {
             return new CommonForm(Kind.BINARY, SqlType.VARBINARY);
         }
         if (a != b) {
-            throw new TarnException(
-                    ErrorCode.DATATYPE_MISMATCH,
-                    "a value of " + left + " cannot be compared with one of " + right + "; cast one of them");
+            throw new TarnException(ErrorCode.DATATYPE_MISMATCH, "cannot compare types " + left + " and " + right)
+                    .withHint("Add an explicit type cast.");
         }
         return switch (a) {
             case BOOLEAN -> new CommonForm(Kind.BOOLEAN, left);
@@ -106,7 +110,7 @@ public record CommonForm(Kind kind, SqlType target) {
         return kind == TypeKind.DATE || kind == TypeKind.TIMESTAMP || kind == TypeKind.TIMESTAMP_WITH_TIME_ZONE;
     }
 
-    /** The type that text is read as when it meets a value of this type: without its limits. */
+    /** Returns the type used to parse a string that is compared with {@code type}, widened to avoid rounding. */
     private static SqlType readable(SqlType type) {
         return switch (type.kind()) {
             case TINYINT, SMALLINT, INTEGER, BIGINT, DECIMAL -> SqlType.decimal(SqlType.MAX_DECIMAL_PRECISION, 50);
@@ -121,7 +125,7 @@ public record CommonForm(Kind kind, SqlType target) {
         return kind.representation();
     }
 
-    /** Whether a value of the type is in this form already. */
+    /** Returns whether values of a SQL type can be compared without calling {@link #convert}. */
     public boolean isForm(SqlType from) {
         return switch (kind) {
             case LONG -> from.kind().isInteger() ? target.kind().isInteger() : from.kind() == target.kind();
@@ -134,7 +138,7 @@ public record CommonForm(Kind kind, SqlType target) {
         };
     }
 
-    /** A value in internal form of its type, in this form. */
+    /** Converts a value of type {@code from} to this comparison type. */
     public Object convert(Object value, SqlType from, ZoneId zone) {
         if (isForm(from)) {
             return value;
@@ -147,17 +151,19 @@ public record CommonForm(Kind kind, SqlType target) {
         }
         Object converted = Casts.cast(value, from, target, zone);
         if (converted == null) {
-            throw TarnException.internal("a value of " + from + " became NULL as " + target);
+            throw TarnException.internal("cast from " + from + " to " + target + " returned null");
         }
         return converted;
     }
 
-    /** Compares two values of this form, as {@code ORDER BY} and {@code <} do. */
+    /** Compares two converted values in SQL sort order. */
     public int compare(Object a, Object b) {
         return kind == Kind.PADDED_TEXT ? comparePadded((String) a, (String) b) : Values.compare(a, b);
     }
 
-    /** An object whose {@code equals} and {@code hashCode} agree with {@link #compare} for values of this form. */
+    /**
+     * Returns a hash key for a converted value. Its {@code equals} and {@code hashCode} agree with {@link #compare}.
+     */
     public Object hashable(Object value) {
         return switch (kind) {
             case DOUBLE -> (Double) value == 0 ? (Object) 0.0 : value;
@@ -167,14 +173,6 @@ public record CommonForm(Kind kind, SqlType target) {
             case ZONED -> ((OffsetDateTime) value).toInstant();
             default -> value;
         };
-    }
-
-    /** {@link #hashable(Object)} for values of one type, compared among themselves. */
-    public static Object hashable(SqlType type, Object value) {
-        if (value instanceof Long || value instanceof Boolean || value instanceof UUID) {
-            return value;
-        }
-        return of(type, type).hashable(value);
     }
 
     static int comparePadded(String a, String b) {

@@ -17,15 +17,18 @@ import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.Values;
 
 /**
- * Named fields of datetimes and intervals. Besides those of the standard: QUARTER, WEEK and ISOYEAR (ISO 8601), DOY, DOW (Sunday is 0) and ISODOW
- * (Monday is 1, Sunday 7), DAYOFWEEK (Sunday is 1), EPOCH, CENTURY, DECADE, MILLENNIUM, MILLISECOND and MICROSECOND (with the seconds).
+ * Extraction, truncation and arithmetic by datetime field name.
+ *
+ * <p>In addition to the standard SQL fields, this class supports QUARTER, WEEK and ISOYEAR (ISO 8601), DOY, DOW (Sunday
+ * is 0), ISODOW (Monday is 1), DAYOFWEEK (Sunday is 1), EPOCH, DECADE, CENTURY and MILLENNIUM. MILLISECOND and
+ * MICROSECOND include the whole seconds.
  */
 final class DateTimeFields {
     private static final long MICROS_PER_SECOND = DateTimes.MICROS_PER_SECOND;
 
     private DateTimeFields() {}
 
-    /** A Long, or a BigDecimal where there may be a fraction. */
+    /** Extracts a field as a Long, or as a BigDecimal if the field can have a fraction. */
     static Object extract(String field, Object value, SqlType type) {
         return switch (type.kind()) {
             case INTERVAL_YEAR_MONTH -> ofMonths(field, (Long) value);
@@ -117,7 +120,7 @@ final class DateTimeFields {
         };
     }
 
-    /** Cuts a datetime to a field: the result is of the given type. */
+    /** Truncates a datetime to the precision of a field and returns it as a value of {@code type}. */
     static Object truncate(String field, Object value, SqlType from, SqlType type) {
         if (value instanceof OffsetDateTime at) {
             LocalDateTime local = truncate(field, at.toLocalDateTime(), from);
@@ -200,14 +203,14 @@ final class DateTimeFields {
         };
     }
 
-    /** The local date and time; a TIME is on 1970-01-01. */
+    /** Converts a value to a local timestamp. A TIME is placed on 1970-01-01. */
     static LocalDateTime local(Object value, SqlType type) {
         return switch (type.kind()) {
             case DATE -> LocalDate.ofEpochDay((Long) value).atStartOfDay();
             case TIME -> LocalDate.EPOCH.atTime(LocalTime.ofNanoOfDay((Long) value));
             case TIMESTAMP -> Values.toLocalDateTime((Long) value);
             case TIMESTAMP_WITH_TIME_ZONE -> ((OffsetDateTime) value).toLocalDateTime();
-            default -> throw noField("any datetime", type);
+            default -> throw noField("datetime", type);
         };
     }
 
@@ -225,6 +228,7 @@ final class DateTimeFields {
     }
 
     private static TarnException noField(String field, SqlType type) {
-        return new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "a value of " + type + " has no field " + field);
+        return new TarnException(
+                ErrorCode.INVALID_PARAMETER_VALUE, "unit \"" + field + "\" not supported for type " + type);
     }
 }

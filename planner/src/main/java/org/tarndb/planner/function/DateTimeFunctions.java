@@ -24,7 +24,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.Values;
 
-/** The current time, fields and parts of datetimes, time zones. */
+/** The date and time functions. */
 final class DateTimeFunctions {
     private DateTimeFunctions() {}
 
@@ -73,7 +73,7 @@ final class DateTimeFunctions {
         return (String) argument(arguments, 0);
     }
 
-    /** A local time gets the zone; a time with zone becomes the local time there. */
+    /** Implements AT TIME ZONE, which converts between timestamps with and without a time zone. */
     private static Object atZone(Object value, Object zoneValue, SqlType zoneType) {
         ZoneId zone = zone(zoneValue, zoneType);
         if (value instanceof OffsetDateTime at) {
@@ -89,9 +89,10 @@ final class DateTimeFunctions {
                     : ZoneId.of(((String) value).strip());
         } catch (DateTimeException | ArithmeticException e) {
             throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    "'" + Values.print(type, value) + "' is not a time zone; write it as 'Europe/Berlin' or '+01:00'",
-                    e);
+                            ErrorCode.INVALID_PARAMETER_VALUE,
+                            "time zone \"" + Values.print(type, value) + "\" not recognized",
+                            e)
+                    .withHint("Use a name such as 'Europe/Berlin' or an offset such as '+01:00'.");
         }
     }
 
@@ -104,7 +105,7 @@ final class DateTimeFunctions {
         try {
             return maker.getAsLong();
         } catch (DateTimeException | ArithmeticException e) {
-            throw new TarnException(ErrorCode.DATETIME_OVERFLOW, "a field of the date or time is out of range", e);
+            throw new TarnException(ErrorCode.DATETIME_OVERFLOW, "date/time field value out of range", e);
         }
     }
 

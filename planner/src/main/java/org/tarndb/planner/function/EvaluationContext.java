@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.storage.env.Entropy;
 
-/** What an expression may ask about the execution it runs in. Used by one thread at a time. */
+/** The per-execution state available to expressions. Not thread-safe. */
 public interface EvaluationContext {
     Parameters parameters();
 
-    /** The same for the whole statement. */
+    /** Returns the current time, which is fixed for the duration of the statement. */
     Instant statementTime();
 
     SessionInfo session();
@@ -17,9 +17,9 @@ public interface EvaluationContext {
     Entropy entropy();
 
     /**
-     * The value of a bound correlation variable.
+     * Returns a column of the row bound to a correlation variable.
      *
-     * @throws org.tarndb.storage.error.TarnException INTERNAL_ERROR when nothing binds it
+     * @throws org.tarndb.storage.error.TarnException INTERNAL_ERROR if the variable is unbound
      */
     @Nullable
     Object correlation(int correlationId, int index);

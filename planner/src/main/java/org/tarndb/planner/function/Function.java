@@ -7,14 +7,14 @@ import static org.tarndb.planner.function.Function.Nullness.STRICT;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every scalar operator and function. Arguments need not have equal types: numbers are brought together by value, as
- * {@link Comparisons} and {@link Arithmetic} say; the result has the type that the call declares, checked (22003) or
- * rounded to it. A function that is given the name of a field (EXTRACT, DATE_TRUNC, TIMESTAMP_ADD, TIMESTAMP_DIFF) has it
- * as a VARCHAR literal in its first argument.
+ * The built-in scalar operators and functions.
+ *
+ * <p>Numeric arguments may have different types. The result is rounded to the declared type of the call, and overflow
+ * raises SQLSTATE 22003. EXTRACT, DATE_TRUNC, TIMESTAMP_ADD and TIMESTAMP_DIFF take a field name as a VARCHAR literal
+ * in their first argument.
  */
 public enum Function {
-    // Arithmetic; ADD and SUBTRACT also of datetimes and intervals, MULTIPLY and DIVIDE also of an interval and a
-    // number
+    // Arithmetic on numbers, datetimes and intervals
     ADD("+"),
     SUBTRACT("-"),
     MULTIPLY("*"),
@@ -42,25 +42,25 @@ public enum Function {
     IS_FALSE(1, 1, NEVER),
     IS_NOT_FALSE(1, 1, NEVER),
     NULLIF(2, 2, ALWAYS),
-    /** NULL when an argument is (ISO/IEC 9075-2:2023, subclause 6.35). */
+    /** Returns NULL if any argument is NULL (ISO/IEC 9075-2:2023, subclause 6.35). */
     GREATEST(1, Integer.MAX_VALUE),
     LEAST(1, Integer.MAX_VALUE),
 
-    // Patterns: (text, pattern [, escape]); the escape of LIKE and ILIKE is none when not given
+    // Pattern matching. The arguments are (text, pattern [, escape]), and there is no default escape character.
     LIKE(2, 3),
     ILIKE(2, 3),
     SIMILAR_TO(2, 3),
-    /** (text, regular expression [, flags]), found anywhere in the text. */
+    /** {@code REGEXP_LIKE(text, pattern [, flags])}: matches anywhere in the text. */
     REGEXP_LIKE(2, 3),
     REGEXP_REPLACE(3, 4),
-    /** NULL when nothing matches. */
+    /** Returns NULL if there is no match. */
     REGEXP_SUBSTR(2, 3, ALWAYS),
 
-    // Strings; positions and lengths in code points
+    // Strings. Positions and lengths are measured in code points.
     CONCAT("||"),
-    /** The function CONCAT: NULL arguments count as empty. */
+    /** {@code CONCAT(value, ...)}: ignores NULL arguments, unlike the {@code ||} operator. */
     CONCAT_SKIPPING_NULLS(0, Integer.MAX_VALUE, NEVER),
-    /** (separator, ...): NULL arguments after the separator are left out. */
+    /** {@code CONCAT_WS(separator, value, ...)}: ignores NULL values. */
     CONCAT_WS(1, Integer.MAX_VALUE, ALWAYS),
     UPPER(1, 1),
     LOWER(1, 1),
@@ -68,15 +68,15 @@ public enum Function {
     CHAR_LENGTH(1, 1),
     OCTET_LENGTH(1, 1),
     BIT_LENGTH(1, 1),
-    /** (text or binary, start [, length]). */
+    /** {@code SUBSTRING(string, start [, length])}, for character and binary strings. */
     SUBSTRING(2, 3),
-    /** (searched, text [, start]): 0 when not found. */
+    /** {@code POSITION(substring, string [, start])}: returns 0 if the substring is not found. */
     POSITION(2, 3),
-    /** (text, characters): trims any of the characters; blanks when not given. */
+    /** {@code TRIM(text [, characters])}: removes any of the characters, by default spaces. */
     TRIM_BOTH(1, 2),
     TRIM_LEADING(1, 2),
     TRIM_TRAILING(1, 2),
-    /** (text, replacement, start [, length]). */
+    /** {@code OVERLAY(string, replacement, start [, length])}. */
     OVERLAY(3, 4),
     REPLACE(3, 3),
     TRANSLATE(3, 3),
@@ -100,7 +100,7 @@ public enum Function {
     SIGN(1, 1),
     CEIL(1, 1),
     FLOOR(1, 1),
-    /** (x [, digits]): half away from zero. */
+    /** {@code ROUND(x [, digits])}: rounds ties away from zero. */
     ROUND(1, 2),
     TRUNCATE(1, 2),
     POWER(2, 2),
@@ -110,7 +110,7 @@ public enum Function {
     LN(1, 1),
     LOG10(1, 1),
     LOG2(1, 1),
-    /** (base, x). */
+    /** {@code LOG(base, x)}. */
     LOG(2, 2),
     SIN(1, 1),
     COS(1, 1),
@@ -142,42 +142,42 @@ public enum Function {
     CURRENT_TIMESTAMP(0, 0, NEVER, Stability.STATEMENT),
     EXTRACT(2, 2),
     DATE_TRUNC(2, 2),
-    /** (field, count, datetime). */
+    /** {@code TIMESTAMPADD(field, count, datetime)}. */
     TIMESTAMP_ADD(3, 3),
-    /** (field, from, to): whole units from {@code from} to {@code to}. */
+    /** {@code TIMESTAMPDIFF(field, start, end)}: returns the number of whole units between two datetimes. */
     TIMESTAMP_DIFF(3, 3),
-    /** (timestamp with or without zone, zone name or INTERVAL DAY TO SECOND). */
+    /** {@code timestamp AT TIME ZONE zone}, where the zone is a name or a day-time interval. */
     AT_TIME_ZONE(2, 2),
     LAST_DAY(1, 1),
     MAKE_DATE(3, 3),
     MAKE_TIME(3, 3),
     MAKE_TIMESTAMP(6, 6),
 
-    // Session and others
+    // Session information and miscellaneous functions
     CURRENT_USER(0, 0, NEVER, Stability.STATEMENT),
     CURRENT_SCHEMA(0, 0, NEVER, Stability.STATEMENT),
     CURRENT_CATALOG(0, 0, NEVER, Stability.STATEMENT),
     RANDOM_UUID(0, 0, NEVER, Stability.VOLATILE),
-    /** The id of the session's transaction; NULL outside one. */
+    /** Returns the ID of the current transaction, or NULL outside a transaction. */
     TARN_TRANSACTION_ID(0, 0, ALWAYS, Stability.STATEMENT),
-    /** (id): what became of a transaction. */
+    /** {@code TARN_TRANSACTION_STATUS(id)}: returns the outcome of a transaction. */
     TARN_TRANSACTION_STATUS(1, 1, STRICT, Stability.VOLATILE);
 
-    /** When a call is NULL. */
+    /** The conditions under which a function returns NULL. */
     public enum Nullness {
-        /** When an argument is NULL. */
+        /** Returns NULL if and only if an argument is NULL. */
         STRICT,
         NEVER,
-        /** Also for arguments that are not NULL. */
+        /** May return NULL for any arguments. The implementation handles NULL arguments itself. */
         ALWAYS
     }
 
-    /** How long a call with the same arguments has the same value. */
+    /** The function volatility categories, as in PostgreSQL. */
     public enum Stability {
         FOREVER,
-        /** As long as the statement runs. */
+        /** Returns the same result for the same arguments within one statement. */
         STATEMENT,
-        /** Each evaluation may differ. */
+        /** May return a different result on each call. */
         VOLATILE
     }
 
@@ -231,7 +231,7 @@ public enum Function {
         return stability;
     }
 
-    /** How SQL writes the infix operator; null for a function. */
+    /** Returns the symbol of an infix operator, or null for other functions. */
     public @Nullable String symbol() {
         return symbol;
     }

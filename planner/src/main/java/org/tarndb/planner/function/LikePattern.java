@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** A LIKE pattern (ISO/IEC 9075-2, subclause 8.5): {@code %} for any characters, {@code _} for one, an optional escape. */
+/** A LIKE pattern (ISO/IEC 9075-2, subclause 8.5). {@code %} matches any sequence and {@code _} any one character. */
 final class LikePattern {
     private static final int ANY_ONE = -1;
     private static final int ANY = -2;
 
     /** Code points, {@link #ANY_ONE} or {@link #ANY}. */
     private final int[] tokens;
-    /** When the pattern is plain text with at most a % at either end, that text; else null. */
+    /** The literal text if the only wildcards are a leading or trailing %, otherwise null. */
     private final @Nullable String plain;
 
     private final boolean openStart;
@@ -26,11 +26,11 @@ final class LikePattern {
         this.plain = plainText(tokens, openStart ? 1 : 0, tokens.length - (openEnd ? 1 : 0));
     }
 
-    /** @param escape one character that takes the meaning of a following %, _ or itself, or null for none */
+    /** Compiles a pattern. {@code escape} is a single character that escapes %, _ and itself, or null for none. */
     static LikePattern compile(String pattern, @Nullable String escape) {
         if (escape != null && TextFunctions.codePoints(escape) != 1) {
-            throw new TarnException(
-                    ErrorCode.INVALID_ESCAPE, "'" + escape + "' is not an escape; it must be one character");
+            throw new TarnException(ErrorCode.INVALID_ESCAPE, "invalid escape string \"" + escape + "\"")
+                    .withHint("The escape string must be one character.");
         }
         int escapeCharacter = escape == null ? ANY_ONE : escape.codePointAt(0);
         int[] source = pattern.codePoints().toArray();
@@ -52,8 +52,8 @@ final class LikePattern {
     private static int escaped(int[] source, int at, int escape, String pattern) {
         if (at >= source.length || (source[at] != '%' && source[at] != '_' && source[at] != escape)) {
             throw new TarnException(
-                    ErrorCode.INVALID_ESCAPE,
-                    "in the pattern '" + pattern + "' the escape character must be followed by %, _ or itself");
+                            ErrorCode.INVALID_ESCAPE, "invalid escape sequence in LIKE pattern \"" + pattern + "\"")
+                    .withHint("The escape character must be followed by %, _ or itself.");
         }
         return source[at];
     }
@@ -79,7 +79,7 @@ final class LikePattern {
         return openEnd ? text.startsWith(plain) : text.equals(plain);
     }
 
-    /** Greedy; after a mismatch goes back to the last % and lets it take one more character. */
+    /** Matches from left to right. On a mismatch, backtracks to the last % and lets it consume one more character. */
     private boolean matchesTokens(String text) {
         int at = 0;
         int token = 0;

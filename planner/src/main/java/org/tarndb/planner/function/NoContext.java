@@ -6,7 +6,7 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.TarnException;
 
-/** For expressions of literals, evaluated before any execution: nothing of an execution may be asked for. */
+/** The context for evaluating constants during planning. Every method throws an internal error. */
 public enum NoContext implements EvaluationContext {
     INSTANCE;
 
@@ -36,6 +36,6 @@ public enum NoContext implements EvaluationContext {
     }
 
     private static TarnException outside() {
-        return TarnException.internal("a constant expression asks for its execution");
+        return TarnException.internal("constant expression accessed the execution context");
     }
 }

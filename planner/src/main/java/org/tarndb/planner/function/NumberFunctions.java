@@ -12,7 +12,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** Functions of numbers of every kind, and of bits. An ArithmeticException means that the result is out of range. */
+/** Sign, rounding and bitwise functions. They signal overflow with an ArithmeticException. */
 public final class NumberFunctions {
     private NumberFunctions() {}
 
@@ -53,7 +53,7 @@ public final class NumberFunctions {
         return value instanceof Double number ? (Object) Math.abs(number) : ((BigDecimal) value).abs();
     }
 
-    /** -1, 0 or 1 as the result's type; NaN stays NaN. */
+    /** Returns -1, 0 or 1. NaN is preserved if the result type is approximate. */
     private static Object sign(Object value, SqlType type) {
         if (value instanceof Double number) {
             return type.kind().isApproximate() ? (Object) Math.signum(number) : (Object) (long) Math.signum(number);
@@ -65,7 +65,7 @@ public final class NumberFunctions {
         return arguments.length < 2 ? 0 : (int) Math.max(-400, Math.min(400, integer(arguments, 1)));
     }
 
-    /** Rounds to digits after the point; before it for a negative number of digits. */
+    /** Rounds to a number of decimal places. A negative number rounds to the left of the decimal point. */
     private static Object round(Object value, int digits, RoundingMode mode) {
         if (value instanceof Long number) {
             if (digits >= 0) {
@@ -97,7 +97,7 @@ public final class NumberFunctions {
         return type.kind() == TypeKind.BIGINT ? 64 : type.kind() == TypeKind.INTEGER ? 32 : 64;
     }
 
-    /** Shifts by any count, a negative one to the right with the sign; bits shifted out of the type's width are lost. */
+    /** Shifts left, discarding bits beyond {@code width}. A negative count performs an arithmetic right shift. */
     private static long shiftLeft(long value, long count, int width) {
         if (count < 0) {
             return value >> Math.min(-Math.max(count, -63), 63);
@@ -128,7 +128,13 @@ public final class NumberFunctions {
     }
 
     public static TarnException divisionByZero() {
+        return new TarnException(ErrorCode.DIVISION_BY_ZERO, "division by zero")
+                .withHint("Guard the divisor, as in x / NULLIF(y, 0).");
+    }
+
+    /** Creates the error for an operation whose result does not fit its type (SQLSTATE 22003). */
+    public static TarnException overflow(String operation, SqlType type) {
         return new TarnException(
-                ErrorCode.DIVISION_BY_ZERO, "division by zero; guard the divisor, as in x / NULLIF(y, 0)");
+                ErrorCode.NUMERIC_OUT_OF_RANGE, "result of " + operation + " is out of range for type " + type);
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
-/** NULLIF, GREATEST, LEAST, and what a session knows. */
+/** NULLIF, GREATEST, LEAST, RANDOM_UUID and the session information functions. */
 final class OtherFunctions {
     private OtherFunctions() {}
 
@@ -46,7 +46,7 @@ final class OtherFunctions {
         };
     }
 
-    /** The value that is greatest, or least, among the arguments converted to the result's type. */
+    /** Implements GREATEST (sign 1) or LEAST (sign -1). Arguments are cast to the result type before comparison. */
     private static ScalarFunction extreme(List<SqlType> types, SqlType type, int sign) {
         CommonForm form = CommonForm.of(type, type);
         return (arguments, context) -> {

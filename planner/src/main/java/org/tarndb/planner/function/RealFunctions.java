@@ -8,10 +8,9 @@ import java.util.function.DoubleUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 
-/** Functions of real numbers, computed as doubles. Arguments outside a function's domain are errors, as is overflow. */
+/** Mathematical functions computed in double precision. Overflow and arguments outside the domain are errors. */
 final class RealFunctions {
     private RealFunctions() {}
 
@@ -65,7 +64,7 @@ final class RealFunctions {
 
     private static double finite(Function function, double result, boolean expected) {
         if (expected && Double.isInfinite(result)) {
-            throw Numbers.outOfRange("of " + function, SqlType.DOUBLE);
+            throw NumberFunctions.overflow(function.name(), SqlType.DOUBLE);
         }
         return result;
     }
@@ -73,7 +72,7 @@ final class RealFunctions {
     private static double requireDomain(Function function, boolean inDomain, double result) {
         if (!inDomain) {
             throw new TarnException(
-                    ErrorCode.INVALID_ARGUMENT_FOR_FUNCTION, "the argument of " + function + " is outside its domain");
+                    ErrorCode.INVALID_ARGUMENT_FOR_FUNCTION, "input is out of range for function " + function);
         }
         return result;
     }
@@ -82,7 +81,7 @@ final class RealFunctions {
         return requireDomain(function, x > 0 || Double.isNaN(x), result);
     }
 
-    /** Exact for powers of two. */
+    /** Computes the base-2 logarithm, with an exact result for powers of two. */
     private static double log2(double x) {
         int exponent = Math.getExponent(x);
         return x == Math.scalb(1.0, exponent) ? exponent : Math.log(x) / Math.log(2);

@@ -5,24 +5,24 @@ import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A function of one row's values in internal form. Stateless. */
+/** A stateless implementation of a scalar function. Values are boxed and use their internal representation. */
 @FunctionalInterface
 public interface ScalarFunction {
-    /** @param arguments not null for a strict function */
+    /** Computes the result for one row. A strict function never receives null arguments. */
     @Nullable
     Object apply(@Nullable Object[] arguments, EvaluationContext context);
 
-    /** A strict function of one value. */
+    /** Adapts a strict unary function. */
     static ScalarFunction of(UnaryOperator<Object> function) {
         return (arguments, context) -> function.apply(argument(arguments, 0));
     }
 
-    /** A strict function of two values. */
+    /** Adapts a strict binary function. */
     static ScalarFunction of(BinaryOperator<Object> function) {
         return (arguments, context) -> function.apply(argument(arguments, 0), argument(arguments, 1));
     }
 
-    /** An argument of a strict function. */
+    /** Returns an argument that is known not to be null. */
     static Object argument(@Nullable Object[] arguments, int index) {
         return Objects.requireNonNull(arguments[index]);
     }

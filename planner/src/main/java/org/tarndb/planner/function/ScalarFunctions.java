@@ -7,10 +7,13 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 
-/** Finds the implementation of a function for the types of a call. */
+/** The lookup of scalar function implementations. */
 public final class ScalarFunctions {
     private ScalarFunctions() {}
 
+    /**
+     * Returns the implementation for the argument types. Its result is rounded and range-checked for the result type.
+     */
     public static ScalarFunction resolve(Function definition, List<SqlType> types, SqlType resultType) {
         ScalarFunction function = find(definition, types, resultType);
         if (function == null) {

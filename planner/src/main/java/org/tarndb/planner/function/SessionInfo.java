@@ -2,7 +2,7 @@ package org.tarndb.planner.function;
 
 import java.time.ZoneId;
 
-/** What a statement sees of its session. */
+/** The session state that SQL functions can read. */
 public record SessionInfo(String user, String schema, String catalog, ZoneId zone, TransactionQueries transactions) {
     public SessionInfo withSchema(String newSchema) {
         return new SessionInfo(user, newSchema, catalog, zone, transactions);

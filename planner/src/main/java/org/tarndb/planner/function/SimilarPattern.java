@@ -5,14 +5,14 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Turns a SIMILAR TO pattern (ISO/IEC 9075-2, subclause 8.6) into a regular expression of Java. */
+/** The translation of SIMILAR TO patterns (ISO/IEC 9075-2, subclause 8.6) to Java regular expressions. */
 final class SimilarPattern {
     private SimilarPattern() {}
 
     static String toRegex(String pattern, @Nullable String escape) {
         if (escape != null && escape.length() != 1) {
-            throw new TarnException(
-                    ErrorCode.INVALID_ESCAPE, "'" + escape + "' is not an escape; it must be one character");
+            throw new TarnException(ErrorCode.INVALID_ESCAPE, "invalid escape string \"" + escape + "\"")
+                    .withHint("The escape string must be one character.");
         }
         StringBuilder regex = new StringBuilder();
         boolean inBrackets = false;
@@ -21,7 +21,7 @@ final class SimilarPattern {
             if (escape != null && c == escape.charAt(0)) {
                 if (++i >= pattern.length()) {
                     throw new TarnException(
-                            ErrorCode.INVALID_ESCAPE, "the pattern '" + pattern + "' ends with its escape character");
+                            ErrorCode.INVALID_ESCAPE, "pattern \"" + pattern + "\" must not end with escape character");
                 }
                 regex.append(quoted(pattern.charAt(i)));
             } else if (inBrackets) {
@@ -47,7 +47,7 @@ final class SimilarPattern {
         };
     }
 
-    /** Within brackets; classes have the names of the standard. */
+    /** Translates an element of a bracket expression, including named classes such as {@code [:ALPHA:]}. */
     private static String bracketed(String pattern, int at) {
         if (pattern.startsWith("[:", at)) {
             int end = pattern.indexOf(":]", at);
@@ -62,7 +62,7 @@ final class SimilarPattern {
                 default ->
                     throw new TarnException(
                             ErrorCode.INVALID_REGULAR_EXPRESSION,
-                            "in the pattern '" + pattern + "' [:" + name + ":] is not a character class");
+                            "invalid character class [:" + name + ":] in pattern \"" + pattern + "\"");
             };
         }
         char c = pattern.charAt(at);

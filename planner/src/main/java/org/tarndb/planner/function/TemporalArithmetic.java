@@ -14,7 +14,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.Values;
 
-/** Arithmetic of datetimes and intervals (ISO/IEC 9075-2, subclauses 6.35 and 6.37). */
+/** Arithmetic on datetimes and intervals (ISO/IEC 9075-2, subclauses 6.35 and 6.37). */
 public final class TemporalArithmetic {
     private TemporalArithmetic() {}
 
@@ -42,7 +42,8 @@ public final class TemporalArithmetic {
             case DIVIDE -> ScalarFunction.of((a, b) -> scale(NumberFunctions.divide(decimal(a), decimal(b), 1)));
             default ->
                 throw new TarnException(
-                        ErrorCode.DATATYPE_MISMATCH, "there is no " + left + " " + function.symbol() + " " + right);
+                        ErrorCode.DATATYPE_MISMATCH,
+                        "operator does not exist: " + left + " " + function.symbol() + " " + right);
         };
     }
 
@@ -61,7 +62,7 @@ public final class TemporalArithmetic {
         });
     }
 
-    /** Adds calendar months; a day that the month does not have becomes its last one. */
+    /** Adds calendar months, clamping the day to the end of the resulting month. */
     static Object plusMonths(Object at, SqlType atType, long months) {
         return switch (atType.kind()) {
             case DATE ->
@@ -75,7 +76,7 @@ public final class TemporalArithmetic {
         };
     }
 
-    /** @param type the result's: adding to a DATE gives a DATE or a TIMESTAMP */
+    /** Adds microseconds. For a DATE operand, {@code type} determines whether the result is a DATE or a TIMESTAMP. */
     static Object plusMicros(Object at, SqlType atType, long micros, SqlType type) {
         return switch (atType.kind()) {
             case DATE -> {
@@ -122,13 +123,11 @@ public final class TemporalArithmetic {
         try {
             return computation.get();
         } catch (ArithmeticException | DateTimeException e) {
-            throw new TarnException(
-                    ErrorCode.DATETIME_OVERFLOW, "the result of datetime or interval arithmetic is out of range", e);
+            throw new TarnException(ErrorCode.DATETIME_OVERFLOW, "datetime or interval out of range", e);
         }
     }
 
     private static TarnException noIntervals(SqlType type) {
-        return new TarnException(
-                ErrorCode.DATATYPE_MISMATCH, "an interval cannot be added to, or counted from, a value of " + type);
+        return new TarnException(ErrorCode.DATATYPE_MISMATCH, "interval arithmetic is not defined for type " + type);
     }
 }

@@ -16,7 +16,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.Values;
 
-/** Functions that look into text and binary values, or take a part of them. Positions count code points from 1. */
+/** Functions on character and binary strings. Positions start at 1 and count code points or bytes. */
 final class TextFunctions {
     private TextFunctions() {}
 
@@ -88,7 +88,7 @@ final class TextFunctions {
         return text.codePointCount(0, text.length());
     }
 
-    /** ISO/IEC 9075-2, subclause 6.32: positions may lie outside the text; a negative length is an error. */
+    /** Implements SUBSTRING (ISO/IEC 9075-2, subclause 6.32). The range may extend outside the string. */
     private static Object substring(@Nullable Object[] arguments) {
         Object source = argument(arguments, 0);
         long start = integer(arguments, 1);
@@ -97,8 +97,7 @@ final class TextFunctions {
         if (arguments.length > 2) {
             long count = integer(arguments, 2);
             if (count < 0) {
-                throw new TarnException(
-                        ErrorCode.SUBSTRING_ERROR, "the length of SUBSTRING is " + count + "; it must not be negative");
+                throw new TarnException(ErrorCode.SUBSTRING_ERROR, "negative substring length not allowed");
             }
             end = start > 0 && count > Long.MAX_VALUE - start ? end : Math.min(end, start + count);
         }
@@ -106,7 +105,7 @@ final class TextFunctions {
         return from >= end ? part(source, 1, 1) : part(source, from, end);
     }
 
-    /** The part from one position up to, not including, another; both lie in the value. */
+    /** Returns the slice between two valid 1-based positions. The end is exclusive. */
     private static Object part(Object source, long from, long end) {
         if (source instanceof byte[] bytes) {
             return Arrays.copyOfRange(bytes, (int) from - 1, (int) end - 1);
@@ -141,17 +140,15 @@ final class TextFunctions {
         return 0;
     }
 
-    /** ISO/IEC 9075-2, subclause 6.32: the text before the start, the replacement, the text after the length. */
+    /** Implements OVERLAY (ISO/IEC 9075-2, subclause 6.32), which replaces a substring. */
     private static Object overlay(@Nullable Object[] arguments) {
         Object source = argument(arguments, 0);
         Object replacement = argument(arguments, 1);
         long start = integer(arguments, 2);
         long count = arguments.length > 3 ? integer(arguments, 3) : (Long) length(replacement);
         if (start < 1 || count < 0) {
-            throw new TarnException(
-                    ErrorCode.SUBSTRING_ERROR,
-                    "OVERLAY from " + start + " for " + count
-                            + ": the start must be positive, the length not negative");
+            throw new TarnException(ErrorCode.SUBSTRING_ERROR, "invalid OVERLAY range: FROM " + start + " FOR " + count)
+                    .withHint("The start must be positive and the length must not be negative.");
         }
         Object before = substring(new @Nullable Object[] {source, 1L, start - 1});
         Object after = count > Long.MAX_VALUE - start
@@ -160,14 +157,14 @@ final class TextFunctions {
         return concat(concat(before, replacement), after);
     }
 
-    /** The first characters; for a negative count all but the last ones. */
+    /** Returns the first {@code count} characters. A negative count removes characters from the end instead. */
     private static String left(String text, long count) {
         long length = codePoints(text);
         long end = count >= 0 ? Math.min(count, length) : Math.max(0, length + count);
         return text.substring(0, text.offsetByCodePoints(0, (int) end));
     }
 
-    /** The last characters; for a negative count all but the first ones. */
+    /** Returns the last {@code count} characters. A negative count removes characters from the start instead. */
     private static String right(String text, long count) {
         long length = codePoints(text);
         long begin = count >= 0 ? Math.max(0, length - count) : count < -length ? length : -count;
@@ -176,8 +173,7 @@ final class TextFunctions {
 
     private static String splitPart(String text, String separator, long number) {
         if (number == 0) {
-            throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE, "SPLIT_PART counts parts from 1, or from -1 at the end; not 0");
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "field position must not be zero");
         }
         String[] parts = separator.isEmpty() ? new String[] {text} : text.split(Pattern.quote(separator), -1);
         long index = number > 0 ? number - 1 : parts.length + number;
@@ -188,8 +184,7 @@ final class TextFunctions {
         try {
             return HexFormat.of().parseHex(text.strip());
         } catch (IllegalArgumentException e) {
-            throw new TarnException(
-                    ErrorCode.INVALID_CAST, "FROM_HEX takes pairs of hexadecimal digits, not '" + text + "'", e);
+            throw new TarnException(ErrorCode.INVALID_CAST, "invalid hexadecimal data: \"" + text + "\"", e);
         }
     }
 }

@@ -8,17 +8,17 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** A pattern ready to be applied to texts. */
+/** A compiled LIKE, SIMILAR TO or regular expression pattern. Thread-safe. */
 @FunctionalInterface
 public interface TextPattern {
-    /** @param replacement of REGEXP_REPLACE */
+    /** Returns the result of the pattern function for a string. Only REGEXP_REPLACE uses {@code replacement}. */
     @Nullable
     Object apply(String text, String replacement);
 
     /**
-     * Makes a pattern ready.
+     * Compiles a pattern for the specified function.
      *
-     * @param option the escape character of LIKE, ILIKE and SIMILAR TO, the flags of the others; null for none
+     * @param option the escape character for LIKE, ILIKE and SIMILAR TO, or the regular expression flags; may be null
      */
     static TextPattern compile(Function function, String pattern, @Nullable String option) {
         switch (function) {
@@ -58,7 +58,7 @@ public interface TextPattern {
             return regex.matcher(text).replaceAll(replacement.replaceAll("\\\\([0-9])", "\\$$1"));
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new TarnException(
-                    ErrorCode.INVALID_REGULAR_EXPRESSION, "'" + replacement + "' is not a replacement text", e);
+                    ErrorCode.INVALID_REGULAR_EXPRESSION, "invalid replacement string \"" + replacement + "\"", e);
         }
     }
 
@@ -77,8 +77,9 @@ public interface TextPattern {
                 case 'c', 'g' -> 0;
                 default ->
                     throw new TarnException(
-                            ErrorCode.INVALID_PARAMETER_VALUE,
-                            "'" + flag + "' is not a flag of a regular expression; the flags are c, g, i, m, n, s, x");
+                                    ErrorCode.INVALID_PARAMETER_VALUE,
+                                    "invalid regular expression option: \"" + flag + "\"")
+                            .withHint("Valid options are c, g, i, m, n, s and x.");
             };
         }
         return bits;
@@ -90,7 +91,7 @@ public interface TextPattern {
         } catch (PatternSyntaxException e) {
             throw new TarnException(
                     ErrorCode.INVALID_REGULAR_EXPRESSION,
-                    "'" + pattern + "' is not a valid pattern: " + e.getDescription(),
+                    "invalid regular expression \"" + pattern + "\": " + e.getDescription(),
                     e);
         }
     }

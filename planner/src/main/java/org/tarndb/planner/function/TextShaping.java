@@ -10,7 +10,6 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** Functions that make another text: trimming, padding, repeating, replacing. */
 final class TextShaping {
     private TextShaping() {}
 
@@ -77,7 +76,7 @@ final class TextShaping {
         return false;
     }
 
-    /** Each character of {@code from} becomes that at its place in {@code to}, or nothing where {@code to} is shorter. */
+    /** Replaces each character in {@code from} with its counterpart in {@code to}, or deletes it if there is none. */
     private static String translate(String text, String from, String to) {
         int[] replaced = from.codePoints().toArray();
         int[] replacements = to.codePoints().toArray();
@@ -124,9 +123,9 @@ final class TextShaping {
 
     private static void checkLength(long length) {
         if (length > SqlType.MAX_LENGTH) {
-            throw new TarnException(
-                    ErrorCode.LIMIT_EXCEEDED,
-                    "the text would have " + length + " characters; a text may have " + SqlType.MAX_LENGTH);
+            throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "requested length too large")
+                    .withDetail("The result would have " + length + " characters, but the maximum is "
+                            + SqlType.MAX_LENGTH + ".");
         }
     }
 
@@ -147,8 +146,7 @@ final class TextShaping {
                 && codePoint <= Character.MAX_CODE_POINT
                 && (codePoint < Character.MIN_SURROGATE || codePoint > Character.MAX_SURROGATE);
         if (!valid) {
-            throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE, codePoint + " is not the code of a Unicode character");
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "invalid Unicode code point: " + codePoint);
         }
         return Character.toString((int) codePoint);
     }

@@ -2,9 +2,9 @@ package org.tarndb.planner.function;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a statement may ask about transactions. For the session's thread. */
+/** The transaction information that SQL functions can read. Must be called on the session's thread. */
 public interface TransactionQueries {
-    /** For statements that run outside a database. */
+    /** An implementation for expressions that are evaluated without a database. */
     TransactionQueries NONE = new TransactionQueries() {
         @Override
         public @Nullable String currentId() {
@@ -17,14 +17,14 @@ public interface TransactionQueries {
         }
     };
 
-    /** The id of the transaction that the statement runs in; null for a query in auto-commit mode, which needs none. */
+    /** Returns the current transaction ID, or null for an auto-commit query, which runs without a transaction. */
     @Nullable
     String currentId();
 
     /**
-     * {@code committed}, {@code rolled back}, {@code in progress} or {@code unknown}.
+     * Returns {@code committed}, {@code rolled back}, {@code in progress} or {@code unknown}.
      *
-     * @throws org.tarndb.storage.error.TarnException INVALID_PARAMETER_VALUE when it is not the id of a transaction
+     * @throws org.tarndb.storage.error.TarnException INVALID_PARAMETER_VALUE if the ID is malformed
      */
     String status(String id);
 }

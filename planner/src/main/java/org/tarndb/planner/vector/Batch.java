@@ -3,11 +3,14 @@ package org.tarndb.planner.vector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some rows as columns. Positions run from 0 to {@code positions - 1}; a selection names those that count, in ascending
- * order. Valid until the next call of the operator that gave it.
+ * A group of rows stored as column vectors.
+ *
+ * <p>A <em>position</em> is an index into the vectors. An optional <em>selection</em> lists, in ascending order, the
+ * positions that hold the batch's rows, so a filter need not copy values. A batch is valid until the next call to the
+ * operator that returned it.
  */
 public final class Batch {
-    /** The number of positions that operators aim for. */
+    /** The target number of positions per batch. */
     public static final int CAPACITY = 1024;
 
     private final ColumnVector[] columns;
@@ -22,17 +25,17 @@ public final class Batch {
         this.size = size;
     }
 
-    /** A batch of all positions. */
+    /** Creates a batch in which every position is selected. */
     public static Batch of(ColumnVector[] columns, int positions) {
         return new Batch(columns, positions, null, positions);
     }
 
-    /** These columns in place of this batch's, with its selection. */
+    /** Returns a batch with the same selection and different columns. */
     public Batch withColumns(ColumnVector[] others) {
         return new Batch(others, positions, selection, size);
     }
 
-    /** The same columns with another selection: the first {@code count} entries, ascending positions. */
+    /** Returns a view that selects the first {@code count} positions in an ascending array. */
     public Batch select(int[] chosen, int count) {
         return new Batch(columns, positions, chosen, count);
     }
@@ -41,7 +44,7 @@ public final class Batch {
         return columns[index];
     }
 
-    /** All columns; must not be changed. */
+    /** Returns the column array, which the caller must not modify. */
     public ColumnVector[] columns() {
         return columns;
     }
@@ -50,27 +53,27 @@ public final class Batch {
         return columns.length;
     }
 
-    /** The length that vectors over this batch need. */
+    /** Returns the number of positions, selected or not. Result vectors for this batch need this capacity. */
     public int positions() {
         return positions;
     }
 
-    /** The number of rows: of selected positions. */
+    /** Returns the number of selected rows. */
     public int size() {
         return size;
     }
 
-    /** The selected positions (the first {@link #size()} entries), or null when all are. */
+    /** Returns an array whose first {@link #size()} entries are the selected positions, or null if all are selected. */
     public int @Nullable [] selection() {
         return selection;
     }
 
-    /** The position of the n-th row. */
+    /** Returns the vector position of a selected row. */
     public int position(int row) {
         return selection == null ? row : selection[row];
     }
 
-    /** The boxed values of the n-th row. */
+    /** Returns the boxed values of a selected row. */
     public @Nullable Object[] row(int row) {
         int position = position(row);
         @Nullable Object[] values = new @Nullable Object[columns.length];

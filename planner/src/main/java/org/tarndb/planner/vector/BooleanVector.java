@@ -12,7 +12,7 @@ public final class BooleanVector extends ColumnVector {
         this.values = new boolean[capacity];
     }
 
-    /** The values by position; filled by the vector's maker only. */
+    /** Returns the backing array. Only the producer of the vector may write to it. */
     public boolean[] values() {
         return values;
     }

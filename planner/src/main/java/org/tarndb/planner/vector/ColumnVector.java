@@ -5,12 +5,12 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.Representation;
 
 /**
- * The values of one column of a batch. Filled once by the operator or expression that makes it, then only read. A
- * position's value has no meaning where the position is NULL.
+ * The values of one column in a batch. The producer fills the vector, and consumers treat it as read-only. The array
+ * element at a NULL position is undefined. Not thread-safe.
  */
 public abstract sealed class ColumnVector permits BooleanVector, LongVector, DoubleVector, ObjectVector {
     private final int capacity;
-    /** Null while no position is NULL. */
+    /** The null flags, allocated when the first NULL is set. */
     private boolean @Nullable [] nulls;
 
     ColumnVector(int capacity) {
@@ -26,7 +26,7 @@ public abstract sealed class ColumnVector permits BooleanVector, LongVector, Dou
         };
     }
 
-    /** A vector with one value at every position. */
+    /** Creates a vector with the same value at every position. */
     public static ColumnVector constant(Representation representation, @Nullable Object value, int capacity) {
         ColumnVector vector = of(representation, capacity);
         if (value == null) {
@@ -43,12 +43,12 @@ public abstract sealed class ColumnVector permits BooleanVector, LongVector, Dou
 
     public abstract Representation representation();
 
-    /** Whether a position may be NULL; false means that no position is. */
+    /** Returns false if the vector is known to contain no NULLs. */
     public final boolean mayHaveNulls() {
         return nulls != null;
     }
 
-    /** Per position whether it is NULL; null when no position is. Must not be changed. */
+    /** Returns the null flags, or null if there are no NULLs. The caller must not modify the array. */
     public final boolean @Nullable [] nulls() {
         return nulls;
     }
@@ -69,12 +69,12 @@ public abstract sealed class ColumnVector permits BooleanVector, LongVector, Dou
         Arrays.fill(nulls, true);
     }
 
-    /** Boxes the value; null for NULL. */
+    /** Returns the boxed value, or null for SQL NULL. */
     public final @Nullable Object get(int position) {
         return isNull(position) ? null : box(position);
     }
 
-    /** Sets a value in internal form, or NULL. */
+    /** Sets an unwritten position to a value in its internal representation, or to NULL. */
     public final void set(int position, @Nullable Object value) {
         if (value == null) {
             setNull(position);
@@ -83,7 +83,7 @@ public abstract sealed class ColumnVector permits BooleanVector, LongVector, Dou
         }
     }
 
-    /** Copies one position of a vector of the same representation. */
+    /** Copies a value from a vector with the same representation to an unwritten position. */
     public final void copy(int position, ColumnVector source, int sourcePosition) {
         if (source.isNull(sourcePosition)) {
             setNull(position);
@@ -92,7 +92,7 @@ public abstract sealed class ColumnVector permits BooleanVector, LongVector, Dou
         }
     }
 
-    /** Like {@link #copy}, over a position that already has a value. */
+    /** Copies a value like {@link #copy}, but may overwrite a position that was already written. */
     public final void replace(int position, ColumnVector source, int sourcePosition) {
         if (nulls != null) {
             nulls[position] = false;

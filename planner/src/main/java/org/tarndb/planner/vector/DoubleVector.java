@@ -12,7 +12,7 @@ public final class DoubleVector extends ColumnVector {
         this.values = new double[capacity];
     }
 
-    /** The values by position; filled by the vector's maker only. */
+    /** Returns the backing array. Only the producer of the vector may write to it. */
     public double[] values() {
         return values;
     }

@@ -3,7 +3,7 @@ package org.tarndb.planner.vector;
 import java.util.Arrays;
 import org.tarndb.storage.type.Representation;
 
-/** A column of longs: integers, dates, times, timestamps, intervals. */
+/** A column of longs, used for integers, dates, times, timestamps and intervals. */
 public final class LongVector extends ColumnVector {
     private final long[] values;
 
@@ -12,7 +12,7 @@ public final class LongVector extends ColumnVector {
         this.values = new long[capacity];
     }
 
-    /** The values by position; filled by the vector's maker only. */
+    /** Returns the backing array. Only the producer of the vector may write to it. */
     public long[] values() {
         return values;
     }

@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.Representation;
 
-/** A column of objects in internal form; the entry of a NULL is null. */
+/** A column of objects, used for strings, decimals and other types without a primitive representation. */
 public final class ObjectVector extends ColumnVector {
     private final @Nullable Object[] values;
 
@@ -14,7 +14,7 @@ public final class ObjectVector extends ColumnVector {
         this.values = new @Nullable Object[capacity];
     }
 
-    /** The values by position; filled by the vector's maker only. */
+    /** Returns the backing array. Only the producer of the vector may write to it. */
     public @Nullable Object[] values() {
         return values;
     }

@@ -1,6 +1,6 @@
 /**
- * Rows as columns: batches of about a thousand rows, each column an array of its representation with null flags. A batch
- * may select a part of its rows; what stands at the other positions has no meaning and is never read.
+ * The columnar format that operators exchange. A batch holds about a thousand rows, with one array of values and
+ * optional null flags per column.
  */
 @NullMarked
 package org.tarndb.planner.vector;

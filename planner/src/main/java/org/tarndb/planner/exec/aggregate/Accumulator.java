@@ -3,11 +3,11 @@ package org.tarndb.planner.exec.aggregate;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** The state of one aggregate for all groups, numbered from 0. */
+/** The running state of one aggregate function for all groups. Groups are numbered from 0. Not thread-safe. */
 public abstract class Accumulator {
     private int capacity;
 
-    /** Makes room for groups. */
+    /** Ensures that the state can hold the specified number of groups. */
     public final void ensure(int groups) {
         if (groups > capacity) {
             capacity = Math.max(groups, Math.max(4, capacity * 2));
@@ -15,13 +15,13 @@ public abstract class Accumulator {
         }
     }
 
-    /** Enlarges the state, which keeps its values. */
+    /** Resizes the state arrays, preserving their contents. */
     abstract void grow(int groups);
 
-    /** Takes in the arguments at a position; NULLs are the accumulator's to skip. */
+    /** Adds the argument values at a vector position to a group. The implementation must handle NULL arguments. */
     public abstract void add(ColumnVector[] arguments, int position, int group);
 
-    /** Takes in the selected rows; groups are given by position. */
+    /** Adds the selected rows of a batch. {@code groups} maps each vector position to a group number. */
     void addAll(Batch rows, ColumnVector[] arguments, int[] groups) {
         for (int row = 0; row < rows.size(); row++) {
             int position = rows.position(row);
@@ -29,9 +29,9 @@ public abstract class Accumulator {
         }
     }
 
-    /** Writes a group's result. */
+    /** Writes the result for a group to a vector position. */
     public abstract void result(int group, ColumnVector into, int position);
 
-    /** Gives memory back that was taken from the budget. */
+    /** Releases any memory reserved from the budget. */
     public void release() {}
 }

@@ -6,11 +6,14 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 
-/** Chooses the accumulator of an aggregate. */
 public final class Accumulators {
     private Accumulators() {}
 
-    /** @param inputTypes of the columns that the call's arguments and order refer to */
+    /**
+     * Creates the accumulator for an aggregate call.
+     *
+     * @param inputTypes the types of all input columns
+     */
     public static Accumulator of(AggregateCall call, List<SqlType> inputTypes, MemoryBudget memory) {
         List<SqlType> types = call.arguments().stream().map(inputTypes::get).toList();
         return switch (call.function()) {

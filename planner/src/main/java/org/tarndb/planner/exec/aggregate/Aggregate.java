@@ -9,11 +9,12 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Groups and aggregates by hashing. Gives the group columns (NULL where not in the grouping set), then the aggregates.
+ * A hash aggregation. The output has the grouping columns followed by one column per aggregate call. A grouping column
+ * is NULL in rows whose grouping set does not include it.
  *
- * @param groupColumns of the input
- * @param groupingSets lists of positions in groupColumns; one empty set and no group columns for a total over all rows,
- *     which gives one row also for no input
+ * @param groupColumns the input columns to group by
+ * @param groupingSets lists of indexes into {@code groupColumns}. An empty set aggregates all rows and produces one row
+ *     even if the input is empty.
  */
 public record Aggregate(
         Plan input,
@@ -28,7 +29,7 @@ public record Aggregate(
         calls = List.copyOf(calls);
     }
 
-    /** Plain GROUP BY. */
+    /** Creates a plain GROUP BY, which has a single grouping set. */
     public static Aggregate of(
             Plan input, List<Integer> groupColumns, List<AggregateCall> calls, double estimatedRows) {
         List<Integer> all = IntStream.range(0, groupColumns.size()).boxed().toList();

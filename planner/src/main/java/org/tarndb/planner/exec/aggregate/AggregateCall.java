@@ -7,12 +7,12 @@ import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * One aggregate.
+ * A call of an aggregate function.
  *
- * @param arguments columns of the input
- * @param filter the BOOLEAN input column of FILTER (WHERE ...), or {@link #NO_FILTER}
- * @param order WITHIN GROUP, or the ORDER BY of the arguments
- * @param type of the result
+ * @param arguments the input columns that hold the arguments
+ * @param filter the BOOLEAN input column that holds the FILTER condition, or {@link #NO_FILTER}
+ * @param order the sort keys from WITHIN GROUP or from an ORDER BY inside the call
+ * @param type the result type
  */
 public record AggregateCall(
         AggregateFunction function,
@@ -32,13 +32,13 @@ public record AggregateCall(
         return new AggregateCall(function, List.of(arguments), false, NO_FILTER, List.of(), type);
     }
 
-    /** The input columns that DISTINCT compares: the separator of LISTAGG is none. */
+    /** Returns the input columns that DISTINCT compares. The separator of LISTAGG is not compared. */
     public int[] distinctColumns() {
         int count = function == AggregateFunction.LISTAGG ? 1 : arguments.size();
         return arguments.stream().limit(count).mapToInt(Integer::intValue).toArray();
     }
 
-    /** The input columns that the state is made of: the arguments and, for ordered aggregates, the sort keys. */
+    /** Returns the input columns passed to the accumulator: the arguments, then the sort keys if order matters. */
     public int[] stateColumns() {
         IntStream own = arguments.stream().mapToInt(Integer::intValue);
         boolean ordered = switch (function) {

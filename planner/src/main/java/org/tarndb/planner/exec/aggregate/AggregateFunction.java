@@ -1,12 +1,12 @@
 package org.tarndb.planner.exec.aggregate;
 
-/** Aggregate functions. All but COUNT_STAR, GROUPING and GROUP_ID skip NULLs. */
+/** The aggregate functions. All except COUNT_STAR, SINGLE_VALUE, GROUPING and GROUP_ID ignore NULL inputs. */
 public enum AggregateFunction {
     COUNT_STAR,
     COUNT,
-    /** As its result type: BIGINT and DECIMAL exact, else DOUBLE. */
+    /** The sum, which is exact for integer and DECIMAL inputs. */
     SUM,
-    /** SUM that is 0 for no rows. */
+    /** Like SUM, but 0 instead of NULL for an empty input. */
     SUM0,
     AVG,
     MIN,
@@ -15,7 +15,7 @@ public enum AggregateFunction {
     STDDEV_SAMP,
     VAR_POP,
     VAR_SAMP,
-    /** (y, x). */
+    /** Takes the arguments {@code (y, x)}, as do COVAR_SAMP, CORR and the REGR functions. */
     COVAR_POP,
     COVAR_SAMP,
     CORR,
@@ -27,18 +27,18 @@ public enum AggregateFunction {
     BIT_AND,
     BIT_OR,
     BIT_XOR,
-    /** (text [, separator]) in the call's order. */
+    /** {@code LISTAGG(text [, separator])}: concatenates the values in the sort order of the call. */
     LISTAGG,
-    /** The only value: MORE_THAN_ONE_ROW for a second row. For scalar sub-queries. */
+    /** The value of a scalar subquery. Fails with MORE_THAN_ONE_ROW if there is a second row. */
     SINGLE_VALUE,
     ANY_VALUE,
-    /** (fraction) ordered by the call's one sort key. */
+    /** {@code PERCENTILE_CONT(fraction)}: the interpolated percentile of the sort key. */
     PERCENTILE_CONT,
     PERCENTILE_DISC,
-    /** Ordered by the call's one sort key. */
+    /** The most frequent value of the sort key. */
     MODE,
-    /** Which of the arguments, all of them group columns, are not in the row's grouping set, as bits. */
+    /** A bit mask of the argument columns that are not in the row's grouping set. */
     GROUPING,
-    /** Tells repeated equal grouping sets apart. */
+    /** A number that distinguishes duplicate grouping sets. */
     GROUP_ID
 }

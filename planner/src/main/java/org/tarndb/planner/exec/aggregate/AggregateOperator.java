@@ -9,7 +9,7 @@ import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** Reads all rows into the group tables of all grouping sets at once, then gives the groups set by set. */
+/** An operator that aggregates all grouping sets in one pass over the input and then emits each set in turn. */
 final class AggregateOperator implements Operator {
     private final Aggregate plan;
     private final ExecutionContext context;
@@ -89,7 +89,7 @@ final class AggregateOperator implements Operator {
         return ((org.tarndb.planner.vector.LongVector) vector).values();
     }
 
-    /** One bit per argument, the last one lowest: 1 where the column is not in the set. */
+    /** Computes GROUPING: a bit is set if its column is not in the current set. The last argument is the lowest bit. */
     private long grouping(AggregateCall call) {
         List<Integer> set = plan.groupingSets().get(currentSet);
         long bits = 0;
@@ -100,7 +100,7 @@ final class AggregateOperator implements Operator {
         return bits;
     }
 
-    /** How often the current set occurred before. */
+    /** Computes GROUP_ID: the number of earlier grouping sets that equal the current one. */
     private long repetitions() {
         List<List<Integer>> sets = plan.groupingSets();
         return sets.subList(0, currentSet).stream()

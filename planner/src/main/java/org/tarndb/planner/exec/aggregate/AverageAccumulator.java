@@ -6,7 +6,7 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** AVG: exact sums are divided exactly, to the digits of the result; an integer result is cut, as a quotient is. */
+/** AVG. A DECIMAL result is rounded to its scale, and an integer result is truncated as in integer division. */
 final class AverageAccumulator extends Accumulator {
     private final SumState state;
     private final SqlType type;

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
 
-/** Counts rows in which no argument is NULL. */
+/** COUNT: the number of rows in which no argument is NULL. */
 final class CountAccumulator extends Accumulator {
     private long[] counts = new long[0];
 

@@ -4,13 +4,13 @@ import java.util.Arrays;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 
-/** Aggregates of pairs (y, x), over those without NULL (ISO/IEC 9075-2, subclause 10.9). */
+/** Covariance, correlation and regression over the non-NULL (y, x) pairs (ISO/IEC 9075-2, subclause 10.9). */
 final class CovarianceAccumulator extends Accumulator {
     private final AggregateFunction function;
     private final SqlType type;
     private final Moments ofY = new Moments();
     private final Moments ofX = new Moments();
-    /** Sums of products of the differences from the means. */
+    /** For each group, the sum of {@code (x - mean(x)) * (y - mean(y))}. */
     private double[] products = new double[0];
 
     private long[] counts = new long[0];

@@ -7,7 +7,7 @@ import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 
-/** Sums of doubles; a finite sum that grows too large is an error. */
+/** Floating-point sums. Overflow to infinity is an error. */
 final class DoubleSum extends SumState {
     private double[] sums = new double[0];
 
@@ -22,7 +22,7 @@ final class DoubleSum extends SumState {
         double value = ((DoubleVector) values).values()[position];
         double sum = sums[group] + value;
         if (Double.isInfinite(sum) && Double.isFinite(value) && Double.isFinite(sums[group])) {
-            throw Numbers.outOfRange("of a sum", SqlType.DOUBLE);
+            throw org.tarndb.planner.function.NumberFunctions.overflow("SUM", SqlType.DOUBLE);
         }
         sums[group] = sum;
     }

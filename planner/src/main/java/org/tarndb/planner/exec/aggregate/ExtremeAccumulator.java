@@ -6,13 +6,13 @@ import org.tarndb.planner.function.CommonForm;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 
-/** MIN and MAX of any values. */
+/** MIN and MAX for boxed values. */
 final class ExtremeAccumulator extends Accumulator {
     private final CommonForm form;
     private final int sign;
     private @Nullable Object[] values = new @Nullable Object[0];
 
-    /** @param sign 1 for the greatest, -1 for the least value */
+    /** Creates an accumulator for MAX if {@code sign} is 1, or for MIN if it is -1. */
     ExtremeAccumulator(SqlType type, int sign) {
         this.form = CommonForm.of(type, type);
         this.sign = sign;

@@ -6,7 +6,7 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** ANY_VALUE, which skips NULLs; and the value of a scalar sub-query, of which there must be one row at most. */
+/** ANY_VALUE, which keeps the first non-NULL value, and SINGLE_VALUE, which rejects a second row. */
 final class FirstValueAccumulator extends Accumulator {
     private final boolean onlyOne;
     private @Nullable Object[] values = new @Nullable Object[0];
@@ -26,8 +26,7 @@ final class FirstValueAccumulator extends Accumulator {
     public void add(ColumnVector[] arguments, int position, int group) {
         if (onlyOne && present[group]) {
             throw new TarnException(
-                    ErrorCode.MORE_THAN_ONE_ROW,
-                    "a sub-query that stands for one value gave more than one row; limit it or aggregate its rows");
+                    ErrorCode.MORE_THAN_ONE_ROW, "more than one row returned by a subquery used as an expression");
         }
         Object value = arguments[0].get(position);
         if (!present[group] && (value != null || onlyOne)) {

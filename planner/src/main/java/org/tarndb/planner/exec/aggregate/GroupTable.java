@@ -15,7 +15,7 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.SqlType;
 
-/** The groups of one grouping set and the states of their aggregates. */
+/** The hash table for one grouping set, with the aggregate state of each group. */
 final class GroupTable implements AutoCloseable {
     private static final String NAME = "Aggregate";
     private static final long STATE_BYTES = 32;
@@ -23,11 +23,11 @@ final class GroupTable implements AutoCloseable {
     private final Aggregate plan;
     private final List<SqlType> inputTypes;
     private final MemoryBudget memory;
-    /** Input columns of the set. */
+    /** The input columns in the grouping set. */
     private final int[] columns;
-    /** Null for the empty set, which is one group. */
+    /** Null for the empty grouping set, which has exactly one group. */
     private final @Nullable KeyTable keys;
-    /** The first row of each group: its columns of the set. */
+    /** The key values of each group, copied from its first row. */
     private final RowBuffer keyRows;
 
     private final @Nullable Accumulator[] accumulators;
@@ -35,7 +35,7 @@ final class GroupTable implements AutoCloseable {
     private int groups;
     private long reservedBytes;
 
-    /** @param set positions in the plan's group columns */
+    /** Creates the table for a grouping set, specified as indexes into the plan's grouping columns. */
     GroupTable(Aggregate plan, List<Integer> set, MemoryBudget memory) {
         this.plan = plan;
         this.inputTypes = plan.input().outputTypes();
@@ -87,7 +87,7 @@ final class GroupTable implements AutoCloseable {
         }
     }
 
-    /** The group of each selected row, by position. */
+    /** Finds or creates the group of each selected row. Returns the group numbers by vector position. */
     private int[] assign(Batch batch) {
         int[] groupOf = new int[batch.positions()];
         if (keys == null) {
@@ -142,7 +142,7 @@ final class GroupTable implements AutoCloseable {
         return batch.select(chosen, count);
     }
 
-    /** The rows whose arguments are not NULL and not known in their group. */
+    /** Selects the rows whose arguments are non-NULL and have not occurred in their group before. */
     private static Batch distinct(Batch rows, AggregateCall call, KeyTable seen, int[] groupOf) {
         int[] arguments = call.distinctColumns();
         ColumnVector[] key = new ColumnVector[arguments.length + 1];
@@ -173,14 +173,14 @@ final class GroupTable implements AutoCloseable {
         return false;
     }
 
-    /** Writes some groups' column of the set. */
+    /** Copies one key column for a range of groups. */
     void keyColumn(int columnOfSet, int from, int count, ColumnVector into) {
         for (int i = 0; i < count; i++) {
             into.copy(i, keyRows.vector(from + i, columnOfSet), RowBuffer.position(from + i));
         }
     }
 
-    /** Writes some groups' results of a call that has a state. */
+    /** Writes the results of an aggregate call for a range of groups. The call must have an accumulator. */
     void results(int call, int from, int count, ColumnVector into) {
         Accumulator accumulator = Objects.requireNonNull(accumulators[call]);
         for (int i = 0; i < count; i++) {

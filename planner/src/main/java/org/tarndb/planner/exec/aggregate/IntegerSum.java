@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
 
-/** Exact sums of integers: in 64 bits, with what does not fit carried over to a BigInteger. */
+/** Exact integer sums. Each sum is kept in a long and carried into a BigInteger when it would overflow. */
 final class IntegerSum extends SumState {
     private long[] sums = new long[0];
     private @Nullable BigInteger[] carried = new @Nullable BigInteger[0];

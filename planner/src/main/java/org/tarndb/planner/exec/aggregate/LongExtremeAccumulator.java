@@ -4,13 +4,13 @@ import java.util.Arrays;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
 
-/** MIN and MAX of longs. */
+/** MIN and MAX for values represented as longs, without boxing. */
 final class LongExtremeAccumulator extends Accumulator {
     private final int sign;
     private long[] values = new long[0];
     private boolean[] present = new boolean[0];
 
-    /** @param sign 1 for the greatest, -1 for the least value */
+    /** Creates an accumulator for MAX if {@code sign} is 1, or for MIN if it is -1. */
     LongExtremeAccumulator(int sign) {
         this.sign = sign;
     }

@@ -5,8 +5,8 @@ import java.util.Objects;
 import org.tarndb.planner.vector.ColumnVector;
 
 /**
- * Per group the number of values, their mean and the sum of squared differences from it, updated value by value (B. P.
- * Welford, "Note on a method for calculating corrected sums of squares and products", Technometrics 4, 1962).
+ * The running mean and sum of squared deviations of each group (B. P. Welford, "Note on a method for calculating
+ * corrected sums of squares and products", Technometrics 4, 1962).
  */
 final class Moments {
     private double[] means = new double[0];
@@ -17,7 +17,7 @@ final class Moments {
         squares = Arrays.copyOf(squares, groups);
     }
 
-    /** @param count of the values with this one; returns the difference from the mean before */
+    /** Adds a value and returns its deviation from the previous mean. {@code count} includes the new value. */
     double add(double value, long count, int group) {
         double before = value - means[group];
         means[group] += before / count;

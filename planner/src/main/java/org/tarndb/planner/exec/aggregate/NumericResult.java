@@ -6,7 +6,7 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 
-/** Writes computed numbers as values of a result type. */
+/** The conversion of computed numbers to the result type of an aggregate. */
 final class NumericResult {
     private NumericResult() {}
 

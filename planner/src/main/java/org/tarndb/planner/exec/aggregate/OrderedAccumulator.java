@@ -17,8 +17,8 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.Values;
 
 /**
- * LISTAGG, PERCENTILE_CONT, PERCENTILE_DISC, MODE: keeps a group's values until all are known. The vectors given to {@link #add} are the
- * arguments, followed by the sort keys.
+ * The accumulator for LISTAGG, PERCENTILE_CONT, PERCENTILE_DISC and MODE, which must buffer and sort all values of a
+ * group. {@link #add} receives the argument vectors followed by the sort key vectors.
  */
 final class OrderedAccumulator extends Accumulator {
     private static final String NAME = "Aggregate";
@@ -139,7 +139,7 @@ final class OrderedAccumulator extends Accumulator {
         return text.toString();
     }
 
-    /** The most frequent value; of several the first in the order. */
+    /** Returns the most frequent value. Ties go to the value that sorts first. */
     private @Nullable Object mode(List<Entry> entries) {
         int best = 0;
         int bestCount = 0;
@@ -161,8 +161,7 @@ final class OrderedAccumulator extends Accumulator {
         double fraction = given instanceof Number number ? number.doubleValue() : Double.NaN;
         if (!(fraction >= 0 && fraction <= 1)) {
             throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    "the fraction of " + call.function() + " is " + given + "; it must be from 0 to 1");
+                    ErrorCode.INVALID_PARAMETER_VALUE, "percentile value " + given + " is not between 0 and 1");
         }
         return fraction;
     }
@@ -172,7 +171,7 @@ final class OrderedAccumulator extends Accumulator {
         return entries.get(Math.max(0, index)).keys[0];
     }
 
-    /** Interpolates between the two values around the place that the fraction says. */
+    /** Computes a percentile by linear interpolation between the two nearest values. */
     private Object continuousPercentile(List<Entry> entries) {
         double place = fraction(entries) * (entries.size() - 1);
         double low = keyNumber(entries.get((int) Math.floor(place)));

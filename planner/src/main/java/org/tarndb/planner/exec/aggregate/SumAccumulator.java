@@ -3,7 +3,7 @@ package org.tarndb.planner.exec.aggregate;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 
-/** SUM: NULL, or 0 where asked for, when no value was added. */
+/** SUM and SUM0, which return NULL and 0 respectively for an empty group. */
 final class SumAccumulator extends Accumulator {
     private final SumState state;
     private final SqlType type;

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.Arrays;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** Sums per group, and how many values went into each. */
+/** The running sum and value count of each group. */
 abstract class SumState {
     private long[] counts = new long[0];
 
@@ -24,10 +24,10 @@ abstract class SumState {
 
     abstract void addValue(ColumnVector values, int position, int group);
 
-    /** The sum as a Long, Double or BigDecimal. */
+    /** Returns the sum as a Long, Double or BigDecimal. */
     abstract Number sum(int group);
 
-    /** The sum, exact where the values are. */
+    /** Returns the sum as a BigDecimal. */
     abstract BigDecimal exactSum(int group);
 
     abstract double doubleSum(int group);

@@ -8,7 +8,7 @@ import org.tarndb.planner.vector.ColumnVector;
 final class TruthAccumulator extends Accumulator {
     private final boolean every;
     private boolean[] present = new boolean[0];
-    /** Whether a value was met that decides: FALSE for EVERY, TRUE for ANY. */
+    /** Whether the group contains a value that determines the result: FALSE for EVERY, TRUE for ANY. */
     private boolean[] decided = new boolean[0];
 
     TruthAccumulator(boolean every) {

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 
-/** VAR_POP, VAR_SAMP, STDDEV_POP, STDDEV_SAMP: the sample ones are NULL for a single value. */
+/** VAR_POP, VAR_SAMP, STDDEV_POP and STDDEV_SAMP. The sample variants return NULL for a single value. */
 final class VarianceAccumulator extends Accumulator {
     private final AggregateFunction function;
     private final SqlType type;

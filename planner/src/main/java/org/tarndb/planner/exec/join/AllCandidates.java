@@ -3,7 +3,7 @@ package org.tarndb.planner.exec.join;
 import org.tarndb.planner.exec.RowBuffer;
 import org.tarndb.planner.vector.Batch;
 
-/** Every right row may match. */
+/** The candidates of a nested loop join: every right row. */
 final class AllCandidates implements CandidateRows {
     private int rightRows;
 

@@ -3,20 +3,20 @@ package org.tarndb.planner.exec.join;
 import org.tarndb.planner.exec.RowBuffer;
 import org.tarndb.planner.vector.Batch;
 
-/** The right rows that may match a left row, as a chain of row numbers. */
+/** A strategy for finding the right rows that may match a left row. Right rows are identified by row number. */
 interface CandidateRows extends AutoCloseable {
     int NONE = -1;
 
-    /** Takes in all right rows, once. */
+    /** Indexes the right rows. Called once, before any probe. */
     void build(RowBuffer right);
 
-    /** Prepares for the rows of a left batch. */
+    /** Prepares to probe with the rows of a left batch. */
     void start(Batch left);
 
-    /** The first candidate for the left row at a position of the batch, or {@link #NONE}. */
+    /** Returns the first candidate for the left row at a batch position, or {@link #NONE}. */
     int first(int leftPosition);
 
-    /** The candidate after another one, or {@link #NONE}. */
+    /** Returns the candidate that follows {@code candidate}, or {@link #NONE}. */
     int after(int leftPosition, int candidate);
 
     @Override

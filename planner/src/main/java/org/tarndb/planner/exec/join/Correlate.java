@@ -7,14 +7,15 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Runs the right input anew for each left row, with the row bound to a correlation variable.
+ * A correlated join. It binds each left row to a correlation variable and reruns the right input. Used for correlated
+ * subqueries, LATERAL and index nested loop joins.
  *
  * @param kind INNER, LEFT, SEMI or ANTI
  */
 public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId, double estimatedRows) implements Plan {
     public Correlate {
         if (kind != JoinKind.INNER && kind != JoinKind.LEFT && kind != JoinKind.SEMI && kind != JoinKind.ANTI) {
-            throw new IllegalArgumentException("a correlate of kind " + kind);
+            throw new IllegalArgumentException("unsupported correlated join type: " + kind);
         }
     }
 

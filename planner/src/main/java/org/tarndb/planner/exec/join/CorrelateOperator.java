@@ -6,7 +6,6 @@ import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.vector.Batch;
 
-/** Opens the right input for one left row after the other and collects what it gives. */
 final class CorrelateOperator implements Operator {
     private final Correlate plan;
     private final ExecutionContext context;
@@ -40,7 +39,7 @@ final class CorrelateOperator implements Operator {
         return output.isEmpty() ? null : output.take();
     }
 
-    /** Binds the next left row and opens the right input for it; false at the end. */
+    /** Binds the next left row and opens the right input. Returns false if the left input is exhausted. */
     private boolean startRow() {
         while (leftBatch == null || leftRow >= leftBatch.size()) {
             leftBatch = left.next();
@@ -56,7 +55,7 @@ final class CorrelateOperator implements Operator {
         return true;
     }
 
-    /** Takes right rows for the current left row until the output is full or the row is finished. */
+    /** Reads matches for the current left row until there are no more or the output batch is full. */
     private void advance() {
         while (!output.isFull()) {
             if (rightBatch == null || rightRow >= rightBatch.size()) {

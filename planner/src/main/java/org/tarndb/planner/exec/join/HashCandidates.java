@@ -11,8 +11,8 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
 /**
- * Right rows by hash of their keys. A row with a NULL in a key that NULL does not match is a candidate for nothing, or, where the
- * join is null-aware, for everything, as everything is for such a left row.
+ * A hash table over the right rows. A row with a NULL in an equality key normally matches nothing. In a null-aware anti
+ * join, it is a candidate for every row of the other input.
  */
 final class HashCandidates implements CandidateRows {
     private static final String NAME = "HashJoin";
@@ -23,13 +23,13 @@ final class HashCandidates implements CandidateRows {
     private final boolean nullAware;
     private final ExecutionContext context;
     private final KeyTable table;
-    /** By key number: the first right row. */
+    /** The first right row for each key number. */
     private int[] heads = new int[16];
-    /** By right row: the next one with the same key, or NONE. */
+    /** For each right row, the next row with the same key, or NONE. */
     private int[] nexts = new int[0];
 
     private int rightRows;
-    /** The first of the right rows with a NULL key, chained by {@link #nexts}; used by a null-aware join. */
+    /** The head of the chain of right rows that have a NULL key. Used by null-aware anti joins. */
     private int nullRows = NONE;
 
     private ColumnVector[] leftVectors = new ColumnVector[0];
@@ -70,7 +70,7 @@ final class HashCandidates implements CandidateRows {
         }
     }
 
-    /** A left row without NULLs meets the rows with its key, then those with a NULL key. */
+    /** Appends the rows with a NULL key to every chain, so that every probe visits them. */
     private void linkToNullRows() {
         BitSet withNull = new BitSet();
         for (int row = nullRows; row != NONE; row = nexts[row]) {

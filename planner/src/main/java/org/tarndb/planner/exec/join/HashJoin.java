@@ -11,12 +11,13 @@ import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Joins by equal keys. The right input is read into a hash table, so it should be the smaller one. Where no
- * row without a match is added (INNER, SEMI and the ANTI joins) left rows come in their order; in the others those without
- * a match follow the rest of their batch, and right ones come last.
+ * An equijoin that builds a hash table from the right input, which should be the smaller one.
  *
- * @param keys pairs of columns that must be equal
- * @param condition over the left columns followed by the right ones, or null; pairs for which it is not TRUE do not match
+ * <p>Inner, semi and anti joins preserve the order of the left input. Outer joins do not: unmatched left rows follow
+ * the matches of their batch, and unmatched right rows come last.
+ *
+ * @param keys the pairs of columns that must be equal
+ * @param condition an additional condition over the left columns followed by the right columns, or null
  */
 public record HashJoin(
         Plan left,
@@ -27,9 +28,9 @@ public record HashJoin(
         double estimatedRows)
         implements Plan {
     /**
-     * A pair of columns; their types may differ where {@code =} allows it.
+     * A pair of join columns. Their types may differ but must be comparable.
      *
-     * @param nullsMatch whether NULL matches NULL, as IS NOT DISTINCT FROM says
+     * @param nullsMatch whether NULL equals NULL, as in IS NOT DISTINCT FROM
      */
     public record Key(int left, int right, boolean nullsMatch) {
         @Override

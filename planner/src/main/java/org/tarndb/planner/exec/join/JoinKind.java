@@ -1,6 +1,6 @@
 package org.tarndb.planner.exec.join;
 
-/** Which rows a join gives. SEMI and the ANTI kinds give the left columns only. */
+/** The join types. Semi and anti joins output only the left columns. */
 public enum JoinKind {
     INNER,
     LEFT,
@@ -10,7 +10,7 @@ public enum JoinKind {
     SEMI,
     /** Left rows without a match: NOT EXISTS. */
     ANTI,
-    /** Left rows for which the condition is FALSE for every right row: NOT IN. */
+    /** Left rows for which the condition is FALSE, rather than NULL or TRUE, for every right row: NOT IN. */
     NULL_AWARE_ANTI;
 
     public boolean givesRight() {

@@ -17,7 +17,6 @@ import org.tarndb.planner.function.CommonForm;
 import org.tarndb.planner.function.Function;
 import org.tarndb.storage.type.SqlType;
 
-/** Sets the operators of joins up. */
 final class JoinOpening {
     private JoinOpening() {}
 
@@ -74,7 +73,7 @@ final class JoinOpening {
         }
     }
 
-    /** NOT IN keeps a left row when its condition is FALSE for all right rows: a pair matches unless it is FALSE. */
+    /** Builds the match condition for NOT IN: a right row eliminates a left row unless the comparison is FALSE. */
     private static CompiledExpr notFalse(HashJoin join) {
         List<SqlType> types = JoinTypes.both(join.left(), join.right());
         int leftColumns = join.left().outputTypes().size();

@@ -13,8 +13,8 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Joins: holds the right rows, and for each left batch goes through its candidate pairs, a batch of them at a time. The
- * columns that the condition uses are put together first, the others for the pairs that pass it.
+ * The operator for hash joins and nested loop joins. It buffers the right input and streams the left input, testing
+ * candidate pairs one batch at a time. Columns that the join condition does not use are copied only for matching pairs.
  */
 final class JoinOperator implements Operator {
     private final Operator left;
@@ -39,7 +39,7 @@ final class JoinOperator implements Operator {
     private int leftRow;
     private boolean rowStarted;
     private int candidate;
-    /** The next right row to look at when those without a match are given. */
+    /** The next right row to check when emitting unmatched right rows. */
     private int unmatchedRight;
 
     JoinOperator(
@@ -108,7 +108,7 @@ final class JoinOperator implements Operator {
         return leftBatch;
     }
 
-    /** Collects pairs until there are as many as a batch holds, or the left batch is through. */
+    /** Collects candidate pairs until they fill a batch or the left batch is exhausted. */
     private void collectPairs(Batch batch) {
         pairs = 0;
         while (leftRow < batch.size() && pairs < Batch.CAPACITY) {
@@ -132,7 +132,7 @@ final class JoinOperator implements Operator {
         }
     }
 
-    /** One match is enough for a left row of a semi or anti join. */
+    /** Skips the remaining candidates of a matched left row. Semi and anti joins need only one match. */
     private void skipWhereDecided(int position) {
         if (condition == null && candidate != CandidateRows.NONE) {
             leftMatched[position] = true;
@@ -142,7 +142,10 @@ final class JoinOperator implements Operator {
         }
     }
 
-    /** The pairs that match, as a batch; nothing for semi and anti joins, whose left rows are given at the end. */
+    /**
+     * Records and returns the matching pairs. Returns null for semi and anti joins, whose rows are emitted by
+     * {@link #finish}.
+     */
     private @Nullable Batch matchPairs(Batch current) {
         ColumnVector[] columns = new ColumnVector[leftTypes.size() + rightTypes.size()];
         Batch all = Batch.of(columns, pairs);
@@ -195,7 +198,10 @@ final class JoinOperator implements Operator {
         return vector;
     }
 
-    /** The left rows of a batch that are given once all their pairs are known, if any. */
+    /**
+     * Returns the rows that can be emitted only after a whole left batch is probed: the results of semi and anti joins,
+     * and the unmatched rows of outer joins. Returns null for other join types.
+     */
     private @Nullable Batch finish(Batch current) {
         leftBatch = null;
         return switch (kind) {

@@ -5,7 +5,6 @@ import java.util.List;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.storage.type.SqlType;
 
-/** Output types of joins. */
 final class JoinTypes {
     private JoinTypes() {}
 

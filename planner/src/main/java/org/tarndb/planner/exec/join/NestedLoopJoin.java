@@ -11,9 +11,10 @@ import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Joins by any condition. The right input is read once and held. Keeps the order of the left input as {@link HashJoin} does.
+ * A join that tests every pair of rows. It buffers the right input and preserves the left order in the same cases as
+ * {@link HashJoin}.
  *
- * @param condition over the left columns followed by the right ones, or null for all pairs
+ * @param condition a condition over the left columns followed by the right columns, or null for a cross join
  */
 public record NestedLoopJoin(
         Plan left, Plan right, JoinKind kind, @Nullable CompiledExpr condition, double estimatedRows) implements Plan {

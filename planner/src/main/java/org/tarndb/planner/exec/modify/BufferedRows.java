@@ -15,7 +15,7 @@ import org.tarndb.planner.vector.ObjectVector;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** A result that is held as a whole. */
+/** A fully materialized query result. */
 final class BufferedRows implements Rows {
     private final List<ResultColumn> columns;
     private final RowBuffer rows;
@@ -23,10 +23,10 @@ final class BufferedRows implements Rows {
 
     BufferedRows(List<ResultColumn> columns, List<SqlType> types, ExecutionContext context) {
         this.columns = columns;
-        this.rows = new RowBuffer(types, context.memory(), "a result of locked rows");
+        this.rows = new RowBuffer(types, context.memory(), "LockRows");
     }
 
-    /** Copies the first columns of a row to the end. */
+    /** Appends a row, dropping any columns beyond the result columns. */
     void add(Batch batch, int position) {
         rows.append(batch, position);
     }
@@ -46,7 +46,7 @@ final class BufferedRows implements Rows {
 
     private ColumnVector vector(int column) {
         if (current < 0 || current >= rows.size()) {
-            throw TarnException.internal("a result is read that is not on a row");
+            throw TarnException.internal("result is not positioned on a row");
         }
         return rows.vector(current, column);
     }
@@ -79,7 +79,7 @@ final class BufferedRows implements Rows {
     public Object getObject(int column) {
         Object value = ((ObjectVector) vector(column)).values()[position()];
         if (value == null) {
-            throw TarnException.internal("column " + column + " is NULL and was read as a value");
+            throw TarnException.internal("column " + column + " is unexpectedly null");
         }
         return value;
     }

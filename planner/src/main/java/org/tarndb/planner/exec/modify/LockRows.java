@@ -18,15 +18,17 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * The rows of a query, each locked before the next one is looked at. OFFSET and FETCH count rows that are locked: they
- * belong to this node, so that no row is locked that is not wanted. It is the topmost node, and runs to its end at once.
+ * The root node of a locking read, which locks result rows one at a time.
  *
- * @param input the columns of the result, then the row's key and the row's bytes of each locked table, both NULL where an
- *     outer join has no row
- * @param visible how many columns the result has
- * @param tables that are locked, and how, in words
- * @param offset as for {@link Limit}
- * @param fetch as for {@link Limit}
+ * <p>This node applies OFFSET and FETCH itself. Only successfully locked rows count toward them, and rows past the
+ * limit are not locked. It is executed by {@link #run}, which materializes the result, and cannot be opened.
+ *
+ * @param input a plan that outputs the result columns, then the encoded key and row of each locked table. Both are NULL
+ *     if an outer join found no row.
+ * @param visible the number of result columns
+ * @param tables a description of each locked table and its lock mode, for EXPLAIN
+ * @param offset see {@link Limit}
+ * @param fetch see {@link Limit}
  */
 public record LockRows(
         Plan input,
@@ -38,7 +40,7 @@ public record LockRows(
         tables = List.copyOf(tables);
     }
 
-    /** Locks the rows of a plan; its limit becomes that of locked rows. */
+    /** Adds locking on top of a plan, moving the plan's OFFSET and FETCH into the new node. */
     public static LockRows above(Plan plan, int visible, List<String> tables) {
         if (plan instanceof Limit limit) {
             return new LockRows(limit.input(), visible, tables, limit.offset(), limit.fetch());
@@ -77,14 +79,14 @@ public record LockRows(
 
     @Override
     public Operator open(ExecutionContext context) {
-        throw TarnException.internal("rows are locked by a statement, not by a query");
+        throw TarnException.internal("LockRows must be executed with run()");
     }
 
     /**
-     * Locks the rows and gives those that were locked.
+     * Runs the input and returns the rows that were locked.
      *
-     * @param columns one per visible column
-     * @throws TarnException any error of a row or a lock; OUT_OF_MEMORY when they are too many to hold
+     * @param columns the metadata of the result columns
+     * @throws TarnException if evaluation or locking fails; OUT_OF_MEMORY if the result exceeds the memory budget
      */
     public Rows run(RowLocker locker, List<ResultColumn> columns, ExecutionContext context) {
         long toSkip = RowCount.offset(offset, context);

@@ -1,13 +1,13 @@
 package org.tarndb.planner.exec.modify;
 
-/** Locks rows for {@link LockRows}. */
+/** A callback that acquires row locks. */
 @FunctionalInterface
 public interface RowLocker {
     /**
-     * Locks a row as it was read.
+     * Locks a row that the query has read.
      *
-     * @param table by its place among the locked tables
-     * @return false when the row is to be left out
+     * @param table an index into the list of locked tables
+     * @return false if the row must be skipped
      */
     boolean lock(int table, byte[] key, byte[] row);
 }

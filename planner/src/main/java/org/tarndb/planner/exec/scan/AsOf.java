@@ -9,11 +9,11 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Reads a table as it was at a point in time, without the transaction's own changes.
+ * A node that runs its input against an earlier database version. The transaction's own writes are not visible.
  *
- * @param input reads the table
- * @param catalog of the version that the input was planned for; the statement is planned again when the point in time
- *     has another one
+ * @param input the table access
+ * @param catalog the catalog that the input was planned against. The statement is replanned if the point in time
+ *     resolves to a different catalog.
  */
 public record AsOf(Plan input, PointInTime point, Catalog catalog) implements Plan {
     @Override

@@ -11,14 +11,10 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.Values;
 
-/**
- * Moves a bound of one type to the values of a key part's type, so that it selects the values that the comparison
- * would: {@code i > 5.5} of an INTEGER is {@code i >= 6}, {@code i < 3e9} is all of them, {@code i = 5.5} none.
- */
 final class BoundValues {
     private BoundValues() {}
 
-    /** The one value of the part's type that equals the given one; null when there is none. */
+    /** Converts a value of type {@code from} to the equal value of the key part's type. Returns null if none exists. */
     static @Nullable Object equal(SqlType part, SqlType from, Object value) {
         Bound lower = lower(part, from, value, true);
         Bound upper = upper(part, from, value, true);
@@ -31,7 +27,7 @@ final class BoundValues {
         return one ? low : null;
     }
 
-    /** {@code part >= value}, or {@code part > value}. */
+    /** Returns the bound for {@code key >= value} or {@code key > value}. */
     static Bound lower(SqlType part, SqlType from, Object value, boolean inclusive) {
         if (isExact(part)) {
             return fromUnits(part, first(part, from, value, inclusive), true);
@@ -42,7 +38,7 @@ final class BoundValues {
         return Bound.at(converted(part, value), inclusive);
     }
 
-    /** {@code part <= value}, or {@code part < value}. */
+    /** Returns the bound for {@code key <= value} or {@code key < value}. */
     static Bound upper(SqlType part, SqlType from, Object value, boolean inclusive) {
         if (isExact(part)) {
             BigInteger firstAbove = first(part, from, value, !inclusive);
@@ -61,10 +57,13 @@ final class BoundValues {
                 || part.kind() == TypeKind.TIMESTAMP;
     }
 
-    /** The least count of the part's units (its last digit, days, microseconds) that is at least, or above, the value. */
+    /**
+     * Returns the smallest key value that satisfies a lower bound. The result is a count of the key type's smallest
+     * unit: its last decimal digit, a day or a microsecond.
+     */
     private static BigInteger first(SqlType part, SqlType from, Object value, boolean inclusive) {
         if (value instanceof Double number && !Double.isFinite(number)) {
-            // NaN is above all other numbers.
+            // NaN sorts above all other numbers.
             return number < 0
                     ? minUnits(part).subtract(BigInteger.ONE)
                     : maxUnits(part).add(BigInteger.ONE);
@@ -81,7 +80,7 @@ final class BoundValues {
                 : value instanceof Double real ? new BigDecimal(real) : (BigDecimal) value;
         if (part.kind() == TypeKind.DATE && from.kind() == TypeKind.TIMESTAMP) {
             BigInteger[] days = number.toBigInteger().divideAndRemainder(BigInteger.valueOf(DateTimes.MICROS_PER_DAY));
-            // Only whether it is a whole day, and on which side of it, matters.
+            // The caller rounds to whole days, so only the sign of the remainder matters.
             return new BigDecimal(days[0])
                     .add(new BigDecimal(BigInteger.valueOf(days[1].signum()), 0).movePointLeft(1));
         }
@@ -121,7 +120,10 @@ final class BoundValues {
         return part.kind().isApproximate() ? (Object) ((Number) value).doubleValue() : value;
     }
 
-    /** A CHAR(n) compares as if it went on with blanks for ever, so a longer bound is decided by its first n characters. */
+    /**
+     * Returns a bound for a CHAR(n) key. CHAR values compare as if padded with spaces, so a longer value is truncated
+     * to n characters, and the truncated part determines whether the bound is inclusive.
+     */
     private static Bound ofPadded(int length, String value, boolean inclusive, boolean lower) {
         int given = value.codePointCount(0, value.length());
         if (given <= length) {

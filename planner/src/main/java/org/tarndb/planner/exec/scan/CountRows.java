@@ -10,7 +10,7 @@ import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
-/** {@code count(*)} of a whole table, from the sizes that its tree keeps: one row, one BIGINT. */
+/** A node that computes {@code count(*)} for a whole table from the entry counts in its B+tree, without a scan. */
 public record CountRows(TableDef table) implements Plan {
     @Override
     public double estimatedRows() {

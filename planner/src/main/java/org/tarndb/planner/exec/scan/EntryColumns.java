@@ -5,9 +5,9 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyReader;
 
-/** Which columns of a table the entries of an index give, without a look at the row. */
+/** Utilities for locating table columns in index entries, for index-only scans. */
 public final class EntryColumns {
-    /** Where in an entry a column is. */
+    /** The sections of an index entry. */
     enum Place {
         INDEX_KEY,
         INCLUDED,
@@ -15,15 +15,15 @@ public final class EntryColumns {
     }
 
     /**
-     * A column in an entry.
+     * The location of a column in an index entry.
      *
-     * @param position the part of the key, or the column's place among the included ones
+     * @param position the column's ordinal within its section
      */
     record Source(Place place, int position) {}
 
     private EntryColumns() {}
 
-    /** Whether each entry has the column's value just as the row has it. */
+    /** Returns whether the exact value of a column can be read from the index without fetching the row. */
     public static boolean contain(TableDef table, IndexDef index, int column) {
         return source(table, index, column) != null;
     }

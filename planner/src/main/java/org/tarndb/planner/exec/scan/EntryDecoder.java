@@ -13,23 +13,26 @@ import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Representation;
 
-/** Reads columns out of the entries of an index. The keys of a block are its entries, the rows their values. */
+/**
+ * A decoder for index entries. The {@code keys} of a block hold the index key followed by the row key, and its
+ * {@code rows} hold the INCLUDE columns.
+ */
 final class EntryDecoder implements ScanDecoder {
     private final KeyReader indexKey;
     private final KeyReader rowKey;
     private final int indexParts;
-    /** How many parts of an entry, the row key's following the index key's, are walked over for the last that is read. */
+    /** The number of leading key parts that must be parsed to reach the last requested column. */
     private final int parts;
 
-    /** Of the values; null when the index includes no columns. */
+    /** The decoder for INCLUDE columns, or null if the index has none. */
     private final @Nullable RowDecoder included;
 
     private final @Nullable Source[] sources;
     private final Representation[] representations;
-    /** Where the parts of the block's entries start: those of one entry after those of another. */
+    /** The byte offset of each key part in the current block, indexed by {@code entry * parts + part}. */
     private int[] starts = {};
 
-    /** @param columns of the table that {@link EntryColumns} has, or {@link TableColumns#UNUSED} */
+    /** Creates a decoder. Each column must be covered by the index or be {@link TableColumns#UNUSED}. */
     EntryDecoder(TableDef table, IndexDef index, List<Integer> columns) {
         this.indexKey = new KeyReader(table.indexCodec(index));
         this.rowKey = new KeyReader(table.keyCodec());
@@ -42,7 +45,7 @@ final class EntryDecoder implements ScanDecoder {
             int column = columns.get(i);
             Source source = column == TableColumns.UNUSED ? null : EntryColumns.source(table, index, column);
             if (source == null && column != TableColumns.UNUSED) {
-                throw TarnException.internal("index " + index.name() + " does not have column " + column);
+                throw TarnException.internal("index \"" + index.name() + "\" does not cover column " + column);
             }
             sources[i] = source;
             places[i] = source == null ? TableColumns.UNUSED : source.position();
@@ -54,7 +57,7 @@ final class EntryDecoder implements ScanDecoder {
         this.included = layout == null ? null : new RowDecoder(layout, places, representations);
     }
 
-    /** The number of a part in the whole entry; -1 for none. */
+    /** Returns the part number of a column in the combined index and row key, or -1 for an INCLUDE column. */
     private int partOf(Source source) {
         return switch (source.place()) {
             case INDEX_KEY -> source.position();

@@ -15,11 +15,11 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.TableView;
 
 /**
- * Columns of a table out of the entries of one of its indexes, in its order; no row is fetched.
+ * A scan that reads columns directly from index entries, in index order, without fetching table rows.
  *
- * @param columns of the output, each one that {@link EntryColumns} has or {@link TableColumns#UNUSED}
- * @param bounds on the index's columns
- * @param filter over the output columns, or null
+ * @param columns the output columns; each is covered by the index or is {@link TableColumns#UNUSED}
+ * @param bounds the index key ranges to read
+ * @param filter a condition over the output columns, or null
  */
 public record IndexOnlyScan(
         TableDef table,

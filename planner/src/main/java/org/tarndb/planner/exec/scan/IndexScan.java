@@ -17,11 +17,11 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.TableView;
 
 /**
- * Rows of a table in the order of one of its indexes.
+ * A scan that reads an index in order and fetches the table row for each entry.
  *
- * @param columns of the output, as {@link TableColumns} numbers them
- * @param bounds on the index's columns
- * @param filter over the output columns, or null
+ * @param columns the output columns, numbered as in {@link TableColumns}
+ * @param bounds the index key ranges to read
+ * @param filter a condition over the output columns, or null
  */
 public record IndexScan(
         TableDef table,
@@ -69,7 +69,7 @@ public record IndexScan(
         return "IndexScan " + describe(table, index, columns, bounds, descending, filter);
     }
 
-    /** What a scan of an index reads, for EXPLAIN. */
+    /** Formats the EXPLAIN details shared by index scans and index-only scans. */
     static String describe(
             TableDef table,
             IndexDef index,
@@ -85,7 +85,7 @@ public record IndexScan(
                 + (filter == null ? "" : " where " + filter);
     }
 
-    /** The parts of a key that has expressions among them. */
+    /** Formats the key of an expression index. Returns an empty string for other indexes. */
     private static String expressions(TableDef table, IndexDef index) {
         if (index.columns().stream().noneMatch(IndexColumn::isExpression)) {
             return "";

@@ -9,21 +9,23 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
- * Which keys of a primary key or an index to read: for each of the leading parts the values it may have, and then,
- * optionally, intervals of the part that follows. Expressions may use parameters and correlation variables, no columns; they
- * need not have the parts' types ({@link #usable} tells which may be given), and a bound that no value of the part's
- * type can have is moved to the next one that selects the same rows. A NULL bound selects nothing.
+ * The keys that a scan reads from a primary key or index: a list of values for each leading key part, optionally
+ * followed by intervals for the next part.
  *
- * @param points per leading part the alternatives, at least one each
- * @param intervals of the part after the points, any of which a key may be in; empty for no restriction
+ * <p>Bounds may refer to parameters and correlation variables, but not to columns. They may have any type that
+ * {@link #usable} accepts and are converted to the key type at run time. A bound that evaluates to NULL selects
+ * nothing, unless it is a point that matches NULL.
+ *
+ * @param points the allowed values of each leading key part; no inner list is empty
+ * @param intervals the allowed intervals of the next key part, or an empty list if it is unrestricted
  */
 public record KeyBounds(List<List<Point>> points, List<Interval> intervals) {
     private static final KeyBounds ALL = new KeyBounds(List.of(), List.of());
 
     /**
-     * One value of a part.
+     * An equality bound on a key part.
      *
-     * @param matchesNull whether NULL selects NULLs, as IS NOT DISTINCT FROM and IS NULL do, or nothing, as = does
+     * @param matchesNull whether a NULL value selects NULL keys, as in IS NULL and IS NOT DISTINCT FROM
      */
     public record Point(CompiledExpr value, boolean matchesNull) {
         public static Point of(Expr value) {
@@ -36,7 +38,7 @@ public record KeyBounds(List<List<Point>> points, List<Interval> intervals) {
         }
     }
 
-    /** An interval without NULLs; a bound that is null is open, so that both null say IS NOT NULL. */
+    /** An interval of non-NULL values. A null end is unbounded, so an interval with no ends means IS NOT NULL. */
     public record Interval(
             @Nullable CompiledExpr lower,
             boolean lowerInclusive,
@@ -70,17 +72,17 @@ public record KeyBounds(List<List<Point>> points, List<Interval> intervals) {
         return ALL;
     }
 
-    /** Each leading part equal to one value. */
+    /** Returns bounds that fix each leading key part to a single value. */
     public static KeyBounds equalTo(List<? extends Expr> values) {
         return new KeyBounds(
                 values.stream().map(value -> List.of(Point.of(value))).toList(), List.of());
     }
 
-    /** Whether an index part of one type can be searched for values of another with the result that a comparison gives. */
+    /** Returns whether searching a key part for a value of the specified type is equivalent to the SQL comparison. */
     public static boolean usable(SqlType part, SqlType value) {
         TypeKind from = value.kind();
         return switch (part.kind()) {
-            // An exact number is compared with an approximate one as doubles, so not in the order of exact keys.
+            // Exact and approximate numbers are compared as doubles, which can make distinct exact keys equal.
             case TINYINT, SMALLINT, INTEGER, BIGINT, DECIMAL -> from.isNumeric() && !from.isApproximate();
             case REAL, DOUBLE_PRECISION -> from.isNumeric();
             case CHAR -> from.isCharacter();

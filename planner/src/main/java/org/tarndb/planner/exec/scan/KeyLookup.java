@@ -11,10 +11,10 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * At most one row: that with a primary key.
+ * A lookup of at most one row by primary key.
  *
- * @param key one value per key column, of any type that {@link KeyBounds#usable} allows; no columns in it
- * @param columns of the output, as {@link TableColumns} numbers them
+ * @param key one expression per key column, with no column references and a type that {@link KeyBounds#usable} accepts
+ * @param columns the output columns, numbered as in {@link TableColumns}
  */
 public record KeyLookup(TableDef table, List<CompiledExpr> key, List<Integer> columns) implements Plan {
     public KeyLookup {

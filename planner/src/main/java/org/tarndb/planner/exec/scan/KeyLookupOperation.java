@@ -10,7 +10,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.txn.view.TableView;
 
-/** Finds a row by its primary key. */
 final class KeyLookupOperation {
     private KeyLookupOperation() {}
 
@@ -34,7 +33,7 @@ final class KeyLookupOperation {
         return batch;
     }
 
-    /** The encoded key; null when no row can have it. */
+    /** Evaluates and encodes the key. Returns null if no row can match. */
     private static byte @Nullable [] key(KeyCodec codec, List<CompiledExpr> exprs, ExecutionContext context) {
         @Nullable Object[] values = new @Nullable Object[exprs.size()];
         for (int i = 0; i < values.length; i++) {

@@ -12,9 +12,11 @@ import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.tree.KeyRange;
 
-/** Evaluates {@link KeyBounds} to ranges of encoded keys that do not overlap, in key order. */
+/** The conversion of {@link KeyBounds} to sorted, disjoint ranges of encoded keys. */
 public final class KeyRanges {
+    /** The marker byte that precedes a non-NULL value in a nullable key part. NULL markers sort around it. */
     private static final byte FIRST_VALUE = 1;
+
     private static final byte AFTER_VALUES = 2;
 
     private final KeyCodec codec;
@@ -25,7 +27,7 @@ public final class KeyRanges {
         this.context = context;
     }
 
-    /** Of bounds that are literals; before any execution. */
+    /** Converts bounds that contain only literals. Used during planning, when no execution context exists. */
     public static List<KeyRange> ofLiterals(KeyBounds bounds, KeyCodec codec) {
         return of(bounds, codec, NoContext.INSTANCE);
     }
@@ -48,7 +50,7 @@ public final class KeyRanges {
         return merge(result);
     }
 
-    /** The encoded starts of keys that the points allow: all combinations of their alternatives. */
+    /** Returns an encoded key prefix for every combination of the point values. */
     private List<byte[]> prefixes(KeyBounds bounds) {
         int count = bounds.points().size();
         List<@Nullable Object[]> combinations = new ArrayList<>();
@@ -108,7 +110,7 @@ public final class KeyRanges {
                 : BoundValues.upper(part.type(), expr.source().type(), value, inclusive);
     }
 
-    /** The first key of an interval that starts with this bound; null when no key is that large. */
+    /** Returns the inclusive start key for a bound, or null if the bound is above all possible keys. */
     private byte @Nullable [] start(byte[] prefix, KeyPart part, Bound bound) {
         if (bound.value() == null) {
             return part.nullable() ? append(prefix, FIRST_VALUE) : prefix;
@@ -117,7 +119,7 @@ public final class KeyRanges {
         return bound.inclusive() ? key : KeyRange.successorOfPrefix(key);
     }
 
-    /** The first key after an interval that ends with this bound; null when there is none. */
+    /** Returns the exclusive end key for a bound, or null if the range is unbounded. */
     private byte @Nullable [] end(byte[] prefix, KeyPart part, Bound bound) {
         if (bound.value() == null) {
             return part.nullable() ? append(prefix, AFTER_VALUES) : KeyRange.successorOfPrefix(prefix);
@@ -142,7 +144,7 @@ public final class KeyRanges {
         return both;
     }
 
-    /** Sorts ranges whose lower ends are inclusive and upper ends exclusive, and joins those that overlap. */
+    /** Sorts half-open ranges and merges those that overlap or touch. */
     private static List<KeyRange> merge(List<KeyRange> ranges) {
         if (ranges.size() < 2) {
             return ranges;

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.vector.Batch;
 
-/** Gives at most one batch. */
+/** An operator that lazily produces at most one batch. */
 final class OnceOperator implements Operator {
     private final Supplier<@Nullable Batch> batch;
     private boolean done;

@@ -13,16 +13,16 @@ import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowReader;
 import org.tarndb.storage.type.Representation;
 
-/** Reads columns out of encoded rows into vectors. Not thread-safe. */
+/** A decoder for table rows. Not thread-safe. */
 final class RowDecoder implements ScanDecoder {
     private final RowLayout layout;
-    /** What reads the rows at hand. */
+    /** The reader for the current block. */
     private RowReader reader;
 
     private final int[] columns;
     private final Representation[] representations;
 
-    /** @param columns as {@link TableColumns} numbers them */
+    /** Creates a decoder for table columns, numbered as in {@link TableColumns}. */
     RowDecoder(TableDef table, List<Integer> columns) {
         this(
                 table.layout(),
@@ -32,12 +32,7 @@ final class RowDecoder implements ScanDecoder {
                         .toArray(Representation[]::new));
     }
 
-    /**
-     * A decoder of rows of any layout.
-     *
-     * @param columns of the layout
-     * @param representations one for each column
-     */
+    /** Creates a decoder for columns of an arbitrary row layout. The two arrays are parallel. */
     RowDecoder(RowLayout layout, int[] columns, Representation[] representations) {
         this.layout = layout;
         this.reader = layout;
@@ -45,7 +40,7 @@ final class RowDecoder implements ScanDecoder {
         this.representations = representations;
     }
 
-    /** Most often all rows are of the table's current schema, and are read without a look at each row's. */
+    /** Chooses a reader. If all rows use the current schema version, the reader skips the per-row version check. */
     @Override
     public void begin(byte[][] keys, byte[][] rows, int count) {
         reader = layout.reader(rows, count);

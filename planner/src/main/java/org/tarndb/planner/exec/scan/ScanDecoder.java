@@ -3,19 +3,19 @@ package org.tarndb.planner.exec.scan;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** Reads columns out of blocks of encoded rows, or entries of an index, into vectors. Not thread-safe. */
+/** A decoder that converts blocks of encoded rows or index entries to column vectors. Not thread-safe. */
 interface ScanDecoder {
-    /** Whether the keys are read; else there may be none. */
+    /** Returns whether the decoder reads keys. If not, the caller may pass an empty key array. */
     boolean needsKeys();
 
-    /** Looks at a block that is about to be decoded. */
+    /** Prepares to decode a new block. */
     void begin(byte[][] keys, byte[][] rows, int count);
 
     int columnCount();
 
-    /** A vector for an output column, of which {@link #decode} fills the selected positions. */
+    /** Allocates a vector for an output column. */
     ColumnVector empty(int output, int positions);
 
-    /** Reads the output column's values for the rows that a batch selects. */
+    /** Decodes an output column for the selected rows only. */
     void decode(int output, Batch selected, byte[][] keys, byte[][] rows, ColumnVector into);
 }

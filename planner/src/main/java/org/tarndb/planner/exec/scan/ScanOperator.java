@@ -15,8 +15,11 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.view.RowCursor;
 
 /**
- * Reads ranges of rows block by block. The columns that the filter uses are decoded first, the others for the rows that pass
- * it. Blocks start small, so that a query for a few rows reads few; where reads are noted, with as many rows as are wanted.
+ * The operator for table and index scans. It reads key ranges in blocks, decodes the columns that the filter needs, and
+ * decodes the other columns only for rows that pass.
+ *
+ * <p>Blocks start small and grow, so a query with a small LIMIT reads little. When reads are tracked for SERIALIZABLE,
+ * the first block is no larger than the limit, because reading ahead would cause false conflicts.
  */
 final class ScanOperator implements Operator {
     private static final int FIRST_BLOCK = 32;
@@ -30,7 +33,7 @@ final class ScanOperator implements Operator {
     private final BitSet filterColumns = new BitSet();
     private final int growth;
     private final boolean needsKeys;
-    /** Empty if they are not needed. */
+    /** Empty if the decoder does not need keys. */
     private byte[][] keys;
 
     private byte[][] rows;
@@ -74,7 +77,7 @@ final class ScanOperator implements Operator {
         }
     }
 
-    /** Reads a block, over the ends of ranges; 0 at the end of all. */
+    /** Reads the next block, advancing to the next range if necessary. Returns the row count, or 0 at the end. */
     private int read() {
         while (true) {
             if (cursor == null) {

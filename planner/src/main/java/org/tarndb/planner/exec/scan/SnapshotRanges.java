@@ -12,14 +12,14 @@ import org.tarndb.txn.snapshot.ColumnRange;
 import org.tarndb.txn.snapshot.SnapshotColumn;
 
 /**
- * One interval of a column's values that holds all that bounds allow: where these are several points or intervals, their
- * hull. Evaluates bounds as {@link KeyRanges} does.
+ * The conversion of column bounds to ranges for pruning a table snapshot scan. Multiple points and intervals on a
+ * column are widened to the smallest single range that contains them all.
  */
 final class SnapshotRanges {
     private final SqlType type;
     private final EvaluationContext context;
     private boolean allowsNull;
-    /** Null while no value is allowed, as is {@code upper}. */
+    /** Both bounds are null while the range is empty. */
     private @Nullable Bound lower;
 
     private @Nullable Bound upper;
@@ -30,7 +30,7 @@ final class SnapshotRanges {
     }
 
     /**
-     * The ranges of the columns that have one; null when no row can be in all of them.
+     * Returns a range for each restricted column, or null if no row can match.
      *
      * @param table all columns of the table
      */
@@ -112,7 +112,7 @@ final class SnapshotRanges {
         return order > 0 || (order == 0 && !(low.inclusive() && high.inclusive()));
     }
 
-    /** @param side -1 for lower bounds, 1 for upper ones */
+    /** Returns the less restrictive bound. {@code side} is -1 for lower bounds and 1 for upper bounds. */
     private static Bound outer(Bound a, Bound b, int side) {
         if (a.value() == null || b.value() == null) {
             return Bound.OPEN;

@@ -15,14 +15,13 @@ import org.tarndb.txn.snapshot.SnapshotColumn;
 import org.tarndb.txn.snapshot.SnapshotTable;
 
 /**
- * Rows of a published table, in no order. The plan is for one version: an execution that would read another one plans
- * again.
+ * An unordered scan of a published table snapshot. The statement must be replanned to read a different version.
  *
- * @param uri where the table is, in full
- * @param version the one it is for
+ * @param uri the full location of the table
+ * @param version the snapshot version used for planning
  * @param table all columns of that version
- * @param columns numbers of those in the output
- * @param bounds that rows must be within; others may be left out, and need not be
+ * @param columns the ordinals of the output columns
+ * @param bounds pruning hints; the scan may still return rows outside them
  */
 public record SnapshotScan(
         SnapshotSource source,
@@ -34,9 +33,9 @@ public record SnapshotScan(
         double estimatedRows)
         implements Plan {
     /**
-     * Which values of a column are wanted.
+     * A restriction on the values of one column.
      *
-     * @param bounds of a key that is the column alone
+     * @param bounds the allowed values, expressed as bounds on a single-column key
      */
     public record ColumnBounds(int column, KeyBounds bounds) {}
 
@@ -46,7 +45,10 @@ public record SnapshotScan(
         bounds = List.copyOf(bounds);
     }
 
-    /** Whether the plan is for what has been opened; a table that was dropped and made anew begins with version 1 again. */
+    /**
+     * Returns whether this plan is valid for an opened snapshot. The columns are compared too, because version numbers
+     * restart at 1 when a table is dropped and recreated.
+     */
     public boolean isFor(SnapshotTable opened) {
         return opened.version() == version && opened.columns().equals(table);
     }
@@ -75,15 +77,15 @@ public record SnapshotScan(
         return table.get(column).name();
     }
 
-    /** Evaluates the bounds now, while what they depend on is bound; reads nothing before the first batch. */
+    /** Evaluates the bounds while correlation variables are still bound. Rows are not read until first requested. */
     @Override
     public Operator open(ExecutionContext context) {
         SnapshotTable opened = context.published(source);
         if (!isFor(opened)) {
             throw new TarnException(
-                    ErrorCode.SCHEMA_CHANGED,
-                    "the table at " + uri
-                            + " was published again since the statement was planned; run the statement again");
+                            ErrorCode.SCHEMA_CHANGED,
+                            "table snapshot \"" + uri + "\" changed after the statement was planned")
+                    .withHint("Run the statement again.");
         }
         @Nullable List<ColumnRange> ranges = SnapshotRanges.of(bounds, table, context);
         return new SnapshotScanOperator(

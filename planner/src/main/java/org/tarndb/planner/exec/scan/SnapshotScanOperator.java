@@ -15,26 +15,26 @@ import org.tarndb.txn.snapshot.SnapshotColumn;
 import org.tarndb.txn.snapshot.SnapshotScan;
 
 /**
- * Puts the rows of a published table into batches. The batch at hand counts against the memory budget, row by row: what
- * others have written may be of any size. Batches start small, so that a query for a few rows reads few.
+ * The operator for table snapshot scans. Each row is charged to the memory budget as it is read, because external files
+ * can contain values of any size. Batches start small and grow, so a query with a small LIMIT reads little.
  */
 final class SnapshotScanOperator implements Operator {
     private static final int FIRST_BATCH = 32;
     private static final int GROWTH = 4;
-    /** A batch of this size is not made larger. */
+    /** A batch ends early when it reaches this size. */
     private static final long BATCH_BYTES = 1 << 20;
 
     private final List<SnapshotColumn> columns;
     private final String uri;
     private final ExecutionContext context;
-    /** Null once it was used, and when there is nothing to read. */
+    /** Null after the scan has started, or if no row can match. */
     private @Nullable Supplier<SnapshotScan> opener;
 
     private @Nullable SnapshotScan scan;
     private int capacity = FIRST_BATCH;
     private long reservedBytes;
 
-    /** @param opener starts reading; null for no rows at all */
+    /** Creates an operator that calls {@code opener} on first use. A null opener produces no rows. */
     SnapshotScanOperator(
             @Nullable Supplier<SnapshotScan> opener,
             List<SnapshotColumn> columns,
@@ -79,21 +79,22 @@ final class SnapshotScanOperator implements Operator {
         return size == 0 ? null : Batch.of(vectors, size);
     }
 
-    /** Puts a value into its place; gives its size in bytes. */
+    /** Stores a value in a vector and returns its estimated size in bytes. */
     private long take(@Nullable Object value, int column, ColumnVector into, int position) {
         if (value == null && !columns.get(column).isNullable()) {
-            // The planner has relied on it.
+            // The plan may have been optimized on the assumption that the column has no NULLs.
             throw new TarnException(
-                    ErrorCode.SNAPSHOT_CORRUPTED,
-                    "the table published at " + uri + " has a NULL in its column "
-                            + columns.get(column).name() + ", which it says has none; publish it again");
+                            ErrorCode.SNAPSHOT_CORRUPTED,
+                            "table snapshot \"" + uri + "\" contains a null value in NOT NULL column \""
+                                    + columns.get(column).name() + "\"")
+                    .withHint("Publish the table again.");
         }
         into.set(position, value);
         return into.representation() == Representation.OBJECT ? Footprint.of(value) : Long.BYTES;
     }
 
     private void reserve(long bytes) {
-        context.memory().reserve(bytes, "a scan of a published table");
+        context.memory().reserve(bytes, "SnapshotScan");
         reservedBytes += bytes;
     }
 

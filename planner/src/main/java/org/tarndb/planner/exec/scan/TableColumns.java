@@ -5,14 +5,14 @@ import java.util.stream.Collectors;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
-/** The columns that a scan gives: ordinals of the table, and two columns that no table has. */
+/** The numbering of scan output columns. Table columns use their ordinals, and pseudocolumns are negative. */
 public final class TableColumns {
-    /** The row's key, the array of the tree itself; VARBINARY. */
+    /** The encoded row key as VARBINARY. The array is shared with the B+tree. */
     public static final int KEY = -1;
-    /** The row's bytes, the array of the tree itself, whose reference tells whether the row has changed; VARBINARY. */
+    /** The encoded row as VARBINARY. The array is shared with the B+tree, so comparing references detects an update. */
     public static final int ROW = -2;
 
-    /** A column that nothing above the scan reads, kept for the places of the others; its values have no meaning. */
+    /** A placeholder that keeps the other columns at their indexes. Its values are undefined. */
     public static final int UNUSED = -3;
 
     private TableColumns() {}

@@ -14,10 +14,10 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.TableView;
 
 /**
- * Rows of a table in key order.
+ * A scan of a table in primary key order.
  *
- * @param columns of the output, as {@link TableColumns} numbers them
- * @param filter over the output columns, or null; the columns it does not use are decoded for the rows it keeps only
+ * @param columns the output columns, numbered as in {@link TableColumns}
+ * @param filter a condition over the output columns, or null
  */
 public record TableScan(
         TableDef table,

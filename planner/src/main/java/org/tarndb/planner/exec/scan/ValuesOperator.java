@@ -10,7 +10,6 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
-/** Evaluates rows of expressions. */
 final class ValuesOperator implements Operator {
     private final List<List<CompiledExpr>> rows;
     private final List<SqlType> types;

@@ -9,7 +9,10 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.storage.type.SqlType;
 
-/** Rows of expressions without columns: VALUES, and the one row of a SELECT without FROM. Values are cast to the output types. */
+/**
+ * A VALUES list, or the single row of a SELECT without FROM. The expressions cannot refer to columns, and their values
+ * are cast to the output types.
+ */
 public record ValuesRows(List<List<CompiledExpr>> rows, List<SqlType> outputTypes) implements Plan {
     public ValuesRows {
         rows = rows.stream().map(List::copyOf).toList();

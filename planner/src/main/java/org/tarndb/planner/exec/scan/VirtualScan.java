@@ -7,13 +7,13 @@ import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.storage.type.SqlType;
 
-/** Rows that are made when they are asked for, as those of INFORMATION_SCHEMA. */
+/** A scan of rows that are computed on demand, such as those of a system view. */
 public record VirtualScan(String name, List<SqlType> outputTypes, VirtualScan.Source source, double estimatedRows)
         implements Plan {
-    /** Where the rows come from. Must not hold a transaction or session: what it needs is in the context. */
+    /** A supplier of rows. Plans are shared, so implementations must not capture a transaction or session. */
     @FunctionalInterface
     public interface Source {
-        /** Rows of values in internal form of the output types. */
+        /** Returns the rows, with values in the internal representation of the output types. */
         Iterable<@Nullable Object[]> rows(ExecutionContext context);
     }
 

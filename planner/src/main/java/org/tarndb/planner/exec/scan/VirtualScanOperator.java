@@ -9,7 +9,6 @@ import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
-/** Puts rows of boxed values into batches. */
 final class VirtualScanOperator implements Operator {
     private final Iterator<@Nullable Object[]> rows;
     private final List<SqlType> types;

@@ -5,7 +5,7 @@ import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.RowBuffer;
 import org.tarndb.planner.vector.Batch;
 
-/** The rows of a buffer that another operator owns. */
+/** An operator that reads a buffer without taking ownership of it. */
 final class BufferOperator implements Operator {
     private final RowBuffer rows;
     private int nextChunk;

@@ -8,7 +8,7 @@ import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
-/** Lets each row through once. */
+/** An operator that removes duplicate rows. */
 final class DistinctOperator implements Operator {
     private final Operator input;
     private final KeyTable seen;

@@ -7,10 +7,10 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * WITH RECURSIVE: the seed's rows, then those that the step gives when it reads the rows of the round before through a
- * {@link WorkTableScan}, until a round is empty.
+ * A node that evaluates WITH RECURSIVE. It emits the rows of the seed and then runs the step until an iteration
+ * produces no rows. The step reads the previous iteration's rows through a {@link WorkTableScan}.
  *
- * @param distinct whether a row is given, and passed to the next round, only once: UNION instead of UNION ALL
+ * @param distinct true for UNION, which discards rows that were already produced; false for UNION ALL
  */
 public record RecursiveUnion(Plan seed, Plan step, int workTableId, boolean distinct, double estimatedRows)
         implements Plan {

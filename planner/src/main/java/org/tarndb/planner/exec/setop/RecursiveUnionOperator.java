@@ -7,7 +7,6 @@ import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.RowBuffer;
 import org.tarndb.planner.vector.Batch;
 
-/** Runs the seed, then the step over the rows of the round before, until a round gives nothing new. */
 final class RecursiveUnionOperator implements Operator {
     private static final String NAME = "RecursiveUnion";
 

@@ -1,6 +1,6 @@
 package org.tarndb.planner.exec.setop;
 
-/** Set operations. */
+/** The set operators. */
 public enum SetKind {
     UNION,
     INTERSECT,

@@ -7,16 +7,16 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * UNION DISTINCT, INTERSECT and EXCEPT by hashing; several inputs are taken from left to right. NULLs are not distinct. The
- * inputs have equal types.
+ * A hash-based UNION, INTERSECT or EXCEPT. The inputs must have the same column types and are combined from left to
+ * right. NULLs compare as equal.
  *
- * @param all whether a row is given as often as the multiplicities say, instead of once
+ * @param all whether to preserve duplicates, as in INTERSECT ALL
  */
 public record SetOperation(SetKind kind, boolean all, List<Plan> inputs, double estimatedRows) implements Plan {
     public SetOperation {
         inputs = List.copyOf(inputs);
         if (inputs.size() < 2) {
-            throw new IllegalArgumentException("a set operation of " + inputs.size() + " inputs");
+            throw new IllegalArgumentException("set operation requires at least two inputs");
         }
     }
 

@@ -10,9 +10,7 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
-/**
- * INTERSECT and EXCEPT: counts the rows of all inputs but the first, then lets rows of the first through as the counts say.
- */
+/** The operator for INTERSECT and EXCEPT. It filters the first input using row counts from the other inputs. */
 final class SetOperator implements Operator {
     private final boolean intersect;
     private final boolean all;
@@ -20,9 +18,9 @@ final class SetOperator implements Operator {
     private final Operator first;
     private final KeyTable keys;
     private final ExecutionContext context;
-    /** By row number of {@link #keys}: how many rows INTERSECT may still give, or EXCEPT has still to leave out. */
+    /** For each key number, how many more copies INTERSECT may emit or EXCEPT must drop. */
     private int[] counts = new int[16];
-    /** Rows of the first input that were given, where each is given once. */
+    /** The rows emitted so far, for duplicate elimination. */
     private final KeyTable given;
 
     private boolean counted;

@@ -6,12 +6,12 @@ import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.storage.type.SqlType;
 
-/** The rows of all inputs, one input after the other. The inputs have equal types. */
+/** A node that concatenates its inputs, which must have the same column types. */
 public record UnionAll(List<Plan> inputs) implements Plan {
     public UnionAll {
         inputs = List.copyOf(inputs);
         if (inputs.isEmpty()) {
-            throw new IllegalArgumentException("a union of nothing");
+            throw new IllegalArgumentException("UNION ALL requires at least one input");
         }
     }
 

@@ -8,7 +8,7 @@ import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.vector.Batch;
 
-/** One input after the other; each is opened when it is reached. */
+/** An operator that opens each input only after the previous one is exhausted. */
 final class UnionAllOperator implements Operator {
     private final Iterator<Plan> inputs;
     private final ExecutionContext context;

@@ -6,7 +6,7 @@ import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.storage.type.SqlType;
 
-/** The rows of the last round of an enclosing {@link RecursiveUnion}. */
+/** A scan of the rows produced by the previous iteration of an enclosing {@link RecursiveUnion}. */
 public record WorkTableScan(int workTableId, List<SqlType> outputTypes, double estimatedRows) implements Plan {
 
     @Override

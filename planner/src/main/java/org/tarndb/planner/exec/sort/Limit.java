@@ -11,10 +11,10 @@ import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * The rows after an offset, at most so many.
+ * A node that applies OFFSET and LIMIT. Neither expression may refer to columns.
  *
- * @param offset a number of rows without columns in it, or null for 0; NULL is 0
- * @param fetch likewise, or null for no limit; NULL is no limit
+ * @param offset the number of rows to skip; absent or NULL means 0
+ * @param fetch the maximum number of rows to return; absent or NULL means no limit
  */
 public record Limit(
         Plan input, @Nullable CompiledExpr offset, @Nullable CompiledExpr fetch, double estimatedRows) implements Plan {

@@ -4,7 +4,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.vector.Batch;
 
-/** Skips rows, then gives rows until the limit is reached. */
 final class LimitOperator implements Operator {
     private final Operator input;
     private long toSkip;

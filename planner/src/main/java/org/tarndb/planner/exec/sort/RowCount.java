@@ -10,7 +10,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
-/** The values of LIMIT, FETCH and OFFSET. */
+/** The evaluation of LIMIT, FETCH and OFFSET expressions. */
 public final class RowCount {
     private RowCount() {}
 
@@ -34,13 +34,12 @@ public final class RowCount {
                 ? Long.MAX_VALUE
                 : (Long) Objects.requireNonNull(Casts.cast(value, type, SqlType.BIGINT));
         if (count < 0) {
-            throw new TarnException(
-                    ErrorCode.INVALID_LIMIT, clause + " is " + count + "; a number of rows must not be negative");
+            throw new TarnException(ErrorCode.INVALID_LIMIT, clause + " must not be negative");
         }
         return count;
     }
 
-    /** The sum, or the largest long. */
+    /** Adds two non-negative counts, saturating at {@code Long.MAX_VALUE}. */
     public static long add(long a, long b) {
         return a > Long.MAX_VALUE - b ? Long.MAX_VALUE : a + b;
     }

@@ -10,7 +10,7 @@ import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.Values;
 
-/** Compares rows by sort keys. */
+/** A comparator of rows by a list of sort keys. */
 public final class RowOrder {
     private final SortKey[] keys;
     private final CommonForm[] forms;
@@ -54,7 +54,7 @@ public final class RowOrder {
         }
         Object left = Objects.requireNonNull(a.get(positionA));
         Object right = Objects.requireNonNull(b.get(positionB));
-        // Compares as -1, 0, 1, so that a descending key can negate it.
+        // Normalize to -1, 0 or 1 so that the caller can negate the result safely.
         return Integer.signum(forms[key].compare(left, right));
     }
 

@@ -5,15 +5,15 @@ import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.RowBuffer;
 import org.tarndb.storage.type.SqlType;
 
-/** Sorts row numbers of a buffer, stable, by merging. Most comparisons are decided by a {@link SortPrefix}. */
+/** A stable merge sort of the row numbers of a buffer. Most comparisons need only a 64-bit prefix of the first key. */
 public final class RowSorter {
     private static final int SMALL = 16;
     private static final int CHECK_INTERVAL = 1 << 14;
 
-    /** The row's number, which stays after sorting. */
+    /** Bytes per row for the sorted row numbers, which outlive the sort. */
     private static final long RESULT_BYTES = Integer.BYTES;
 
-    /** A prefix and a place for merging. */
+    /** Bytes per row for the key prefixes and the merge buffer. */
     private static final long SORTING_BYTES = Long.BYTES + Integer.BYTES;
 
     private final RowBuffer rows;
@@ -22,7 +22,7 @@ public final class RowSorter {
     private final long[] prefixes;
     private int merged;
 
-    /** Takes the memory for sorting from the rows' budget. */
+    /** Creates a sorter and charges its working memory to the buffer. */
     public RowSorter(RowBuffer rows, List<SortKey> keys, List<SqlType> types, ExecutionContext context) {
         this.rows = rows;
         this.order = new RowOrder(keys, types);
@@ -37,7 +37,7 @@ public final class RowSorter {
         return byPrefix != 0 ? byPrefix : order.compare(rows, a, b);
     }
 
-    /** The numbers of all rows in order; once. */
+    /** Returns the row numbers in sorted order. May be called only once. */
     public int[] sort() {
         int[] numbers = new int[rows.size()];
         for (int i = 0; i < numbers.length; i++) {

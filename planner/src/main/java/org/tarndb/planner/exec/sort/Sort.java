@@ -6,7 +6,7 @@ import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.storage.type.SqlType;
 
-/** All input rows in order; rows with equal keys stay in the input's order. */
+/** A stable in-memory sort. */
 public record Sort(Plan input, List<SortKey> keys) implements Plan {
     public Sort {
         keys = List.copyOf(keys);

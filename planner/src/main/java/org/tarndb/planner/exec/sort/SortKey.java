@@ -1,9 +1,9 @@
 package org.tarndb.planner.exec.sort;
 
 /**
- * One column of an ORDER BY.
+ * An ORDER BY item.
  *
- * @param column of the input
+ * @param column the index of the input column
  */
 public record SortKey(int column, boolean descending, boolean nullsFirst) {
     @Override

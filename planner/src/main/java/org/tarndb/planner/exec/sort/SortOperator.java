@@ -8,7 +8,6 @@ import org.tarndb.planner.exec.RowBuffer;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
-/** Reads all rows, sorts their numbers, gives them in order. */
 final class SortOperator implements Operator {
     private static final String NAME = "Sort";
 

@@ -12,8 +12,8 @@ import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.Values;
 
 /**
- * A long per row that orders as the first sort key does, as far as 64 bits tell: of two rows with different prefixes the one with
- * the smaller comes first; equal prefixes decide nothing.
+ * Order-preserving 64-bit prefixes of a sort key. The row with the smaller prefix sorts first. Rows with equal prefixes
+ * need a full comparison.
  */
 final class SortPrefix {
     private static final int CHARS = 4;
@@ -62,7 +62,7 @@ final class SortPrefix {
         return Boolean.TRUE.equals(value) ? 1 : 0;
     }
 
-    /** -0.0 is 0.0, NaN comes last. */
+    /** Encodes a double so that -0.0 equals 0.0 and NaN sorts last. */
     private static long ofDouble(double value) {
         long bits = Double.doubleToLongBits(value == 0 ? 0.0 : value);
         return bits < 0 ? bits ^ Long.MAX_VALUE : bits;
@@ -76,7 +76,7 @@ final class SortPrefix {
         return prefix ^ Long.MIN_VALUE;
     }
 
-    /** Surrogates stand for the greatest code points and so come after all other chars. */
+    /** Maps a UTF-16 unit to code point order, in which surrogates sort after all other characters. */
     private static int codePointOrder(char c) {
         return c < Character.MIN_SURROGATE ? c : Character.isSurrogate(c) ? c + 0x2000 : c - 0x800;
     }

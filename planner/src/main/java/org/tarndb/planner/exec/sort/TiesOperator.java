@@ -7,7 +7,7 @@ import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
-/** A limit on sorted rows that lets the rows follow which equal the last one in the order. */
+/** The operator for FETCH ... WITH TIES. Its input must be sorted. */
 final class TiesOperator implements Operator {
     private final Operator input;
     private final List<SqlType> types;

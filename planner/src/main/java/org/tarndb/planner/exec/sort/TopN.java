@@ -11,11 +11,11 @@ import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * The first rows in an order, without sorting the others.
+ * A node that combines ORDER BY and LIMIT, using a bounded heap instead of a full sort where possible.
  *
- * @param offset as for {@link Limit}
- * @param fetch as for {@link Limit}
- * @param withTies whether rows equal to the last one in the order follow it
+ * @param offset see {@link Limit}
+ * @param fetch see {@link Limit}
+ * @param withTies whether to also return rows that tie with the last row
  */
 public record TopN(
         Plan input,
@@ -25,7 +25,7 @@ public record TopN(
         boolean withTies,
         double estimatedRows)
         implements Plan {
-    /** More rows than this are better sorted. */
+    /** Larger limits use a full sort. */
     private static final int MAX_HEAP_ROWS = 100_000;
 
     public TopN {

@@ -12,16 +12,16 @@ import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Keeps the first rows of an order in a heap whose top is the last of them. Places in the vectors of kept rows are used
- * again, so memory does not grow with the input; all of it is taken from the execution's budget.
+ * An operator that keeps the first N rows in a max-heap. A new row reuses the slot of the row that it evicts, so memory
+ * use does not grow with the input.
  */
 final class TopNOperator implements Operator {
     private static final String NAME = "TopN";
 
-    /** In a vector, with its flag for NULL. */
+    /** Bytes per vector element, including the null flag. */
     private static final int VALUE_BYTES = 9;
 
-    /** A row's place in the heap, when it came, and its objects' size. */
+    /** Bytes per row for the heap entry, arrival number and object size. */
     private static final int ROW_BYTES = Integer.BYTES + 2 * Long.BYTES;
 
     private final Operator input;
@@ -31,10 +31,10 @@ final class TopNOperator implements Operator {
     private final int capacity;
     private final ExecutionContext context;
     private final ColumnVector[] kept;
-    /** When each kept row came: of equal rows the earlier one is first. */
+    /** The input sequence number of the row in each slot. It breaks ties to keep the sort stable. */
     private final long[] arrivals;
 
-    /** Of each kept row the size of its objects. */
+    /** The estimated size of the object values in each slot. */
     private final long[] objectBytes;
 
     private final int[] heap;
@@ -105,7 +105,7 @@ final class TopNOperator implements Operator {
         }
     }
 
-    /** Equal rows came earlier, so only a smaller one goes in. */
+    /** Returns whether a row sorts strictly before the top of the heap. On a tie, the earlier row stays. */
     private boolean comesBeforeLast(Batch batch, int position) {
         for (int key = 0; key < order.keyCount(); key++) {
             int column = order.column(key);
@@ -130,7 +130,7 @@ final class TopNOperator implements Operator {
         arrivals[place] = arrived++;
     }
 
-    /** Gives back when negative. */
+    /** Reserves memory, or releases it if {@code bytes} is negative. */
     private void reserve(long bytes) {
         context.memory().reserve(bytes, NAME);
         reservedBytes += bytes;

@@ -13,7 +13,10 @@ import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 
-/** An aggregate over the frames of a partition. A frame that only grows goes on from the one before. */
+/**
+ * An evaluator for an aggregate over the window frames of one partition. If a frame extends the previous frame, only
+ * the new rows are added. Otherwise the aggregate is recomputed.
+ */
 final class FrameAggregate {
     private static final String NAME = "Window";
 
@@ -27,7 +30,7 @@ final class FrameAggregate {
     private Accumulator accumulator;
     private @Nullable KeyTable seen;
     private int start;
-    /** The place after the last one that the accumulator holds. */
+    /** The exclusive end of the rows added to the accumulator. */
     private int end;
 
     FrameAggregate(
@@ -57,7 +60,7 @@ final class FrameAggregate {
         return fresh;
     }
 
-    /** Writes the aggregate over the frame of a place. */
+    /** Writes the aggregate over a row's frame to a vector position. */
     void evaluate(int place, ColumnVector into, int position) {
         int from = frames.start(place);
         int to = Math.max(from, frames.end(place));

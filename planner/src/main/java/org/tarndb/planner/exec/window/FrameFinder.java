@@ -8,11 +8,14 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
-/** Finds the frame of each row of a partition: places from a start up to, not including, an end, without the excluded ones. */
+/**
+ * The window frame boundaries for the rows of one partition. A frame consists of the rows from {@link #start}
+ * (inclusive) to {@link #end} (exclusive), minus those removed by an EXCLUDE clause.
+ */
 final class FrameFinder {
     private final WindowFrame frame;
     private final WindowPartition partition;
-    /** Distances of the bounds in rows or peer groups. */
+    /** The offset in rows or peer groups. Unused for RANGE frames. */
     private final long startOffset;
 
     private final long endOffset;
@@ -43,9 +46,7 @@ final class FrameFinder {
 
     static TarnException negative(@Nullable Object value) {
         return new TarnException(
-                ErrorCode.INVALID_PARAMETER_VALUE,
-                "a window frame starts or ends at a distance of " + value
-                        + "; it must be a value that is not negative");
+                ErrorCode.INVALID_PARAMETER_VALUE, "frame offset must not be " + (value == null ? "null" : "negative"));
     }
 
     int start(int place) {
@@ -67,7 +68,7 @@ final class FrameFinder {
         };
     }
 
-    /** The place after the last one. */
+    /** Returns the exclusive end of a row's frame. */
     int end(int place) {
         int group = partition.group(place);
         return switch (frame.end().kind()) {
@@ -88,7 +89,7 @@ final class FrameFinder {
         };
     }
 
-    /** Within what sums of places can hold. */
+    /** Limits an offset so that adding a row number to it cannot overflow. */
     private static long bounded(long offset) {
         return Math.max(-Integer.MAX_VALUE, Math.min(Integer.MAX_VALUE, offset));
     }
@@ -97,7 +98,7 @@ final class FrameFinder {
         return (int) Math.max(0, Math.min(size, place));
     }
 
-    /** Whether the frame of a place leaves another one out although it lies between start and end. */
+    /** Returns whether the EXCLUDE clause removes {@code other} from the frame of {@code place}. */
     boolean excludes(int place, int other) {
         return switch (frame.exclusion()) {
             case NO_OTHERS -> false;

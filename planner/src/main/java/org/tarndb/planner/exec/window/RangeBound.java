@@ -18,15 +18,18 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
- * A bound of a RANGE frame at a distance from the current row's sort key. The distance is added to the key, and the place is
- * found by search. A row whose key is NULL has its peers between such bounds. A sum that is out of range lies beyond all keys.
+ * An {@code offset PRECEDING} or {@code offset FOLLOWING} bound of a RANGE frame.
+ *
+ * <p>The offset is applied to the current row's sort key, and the boundary is found by binary search. If the sort key
+ * is NULL, the boundary is the edge of the row's peer group. If the arithmetic overflows, the boundary lies beyond all
+ * non-NULL keys.
  */
 final class RangeBound {
     private final SortKey key;
     private final SqlType keyType;
     private final CompiledExpr target;
     private final CommonForm form;
-    /** Whether the bound lies after the current row in the order. */
+    /** True for FOLLOWING, false for PRECEDING. */
     private final boolean following;
 
     private final ExecutionContext context;
@@ -40,7 +43,7 @@ final class RangeBound {
         this.context = context;
     }
 
-    /** Null when the bound has no distance. */
+    /** Creates the bound, or returns null if it has no offset. */
     static @Nullable RangeBound of(WindowFrame.Bound bound, Window plan, ExecutionContext context) {
         CompiledExpr offset = bound.offset();
         if (offset == null) {
@@ -48,7 +51,8 @@ final class RangeBound {
         }
         if (plan.order().size() != 1) {
             throw new TarnException(
-                    ErrorCode.INVALID_QUERY, "RANGE with a distance needs an ORDER BY of exactly one expression");
+                    ErrorCode.INVALID_QUERY,
+                    "RANGE with offset PRECEDING/FOLLOWING requires exactly one ORDER BY column");
         }
         Object value = offset.value(context);
         if (value == null || isNegative(value)) {
@@ -82,14 +86,14 @@ final class RangeBound {
         return key;
     }
 
-    /** The first place that is not before the bound. */
+    /** Returns the first row at or after the bound. */
     int start(WindowPartition partition, int place) {
         return partition.isNull(place, key.column())
                 ? partition.groupStart(partition.group(place))
                 : search(partition, place, false);
     }
 
-    /** The first place after the bound. */
+    /** Returns the first row after the bound. */
     int end(WindowPartition partition, int place) {
         return partition.isNull(place, key.column())
                 ? partition.groupEnd(partition.group(place))
@@ -115,7 +119,7 @@ final class RangeBound {
         return low;
     }
 
-    /** The key plus or minus the distance, in the common form; null when it is out of range. */
+    /** Returns the sort key plus or minus the offset, converted for comparison, or null on overflow. */
     private @Nullable Object target(WindowPartition partition, int place) {
         ColumnVector one = ColumnVector.of(keyType.representation(), 1);
         one.copy(0, partition.vector(place, key.column()), partition.position(place));
@@ -134,7 +138,7 @@ final class RangeBound {
         }
     }
 
-    /** Where the rows with keys begin, or end. */
+    /** Returns the start or the exclusive end of the rows whose sort key is not NULL. */
     private int firstOfValues(WindowPartition partition, boolean end) {
         boolean nullsHere = end != key.nullsFirst();
         if (!nullsHere) {

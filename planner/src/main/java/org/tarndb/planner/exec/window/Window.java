@@ -9,7 +9,8 @@ import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Window functions over one PARTITION BY and ORDER BY: the input's columns, then one column per call. Sorts its input.
+ * A node that evaluates window functions with a common PARTITION BY and ORDER BY. It sorts its input and appends one
+ * column per call.
  */
 public record Window(Plan input, List<Integer> partition, List<SortKey> order, List<WindowCall> calls) implements Plan {
     public Window {

@@ -6,11 +6,11 @@ import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * One window function.
+ * A call of a window function.
  *
- * @param arguments columns of the input; for an aggregate those of its call
- * @param aggregate for {@link WindowFunction#AGGREGATE}, else null
- * @param ignoreNulls IGNORE NULLS of LAG, LEAD, FIRST_VALUE, LAST_VALUE, NTH_VALUE
+ * @param arguments the input columns that hold the arguments
+ * @param aggregate the aggregate call for {@link WindowFunction#AGGREGATE}, otherwise null
+ * @param ignoreNulls whether IGNORE NULLS was specified for LAG, LEAD, FIRST_VALUE, LAST_VALUE or NTH_VALUE
  */
 public record WindowCall(
         WindowFunction function,

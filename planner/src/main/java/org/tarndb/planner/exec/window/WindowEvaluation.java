@@ -6,7 +6,7 @@ import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Evaluates one window function for the rows of one partition (ISO/IEC 9075-2, subclause 6.11). */
+/** An evaluator for a non-aggregate window function over one partition (ISO/IEC 9075-2, subclause 6.11). */
 final class WindowEvaluation {
     private static final int NOWHERE = -1;
 
@@ -20,7 +20,7 @@ final class WindowEvaluation {
         this.frames = frames;
     }
 
-    /** Writes the result for a place. */
+    /** Writes the result for a row to a vector position. */
     void evaluate(int place, ColumnVector into, int position) {
         switch (call.function()) {
             case ROW_NUMBER -> setLong(into, position, place + 1L);
@@ -36,7 +36,7 @@ final class WindowEvaluation {
             case FIRST_VALUE -> setValue(nth(place, 1), into, position);
             case LAST_VALUE -> setValue(last(place), into, position);
             case NTH_VALUE -> nthValue(place, into, position);
-            case AGGREGATE -> throw TarnException.internal("an aggregate is no ranking function");
+            case AGGREGATE -> throw TarnException.internal("unexpected aggregate window function");
         }
     }
 
@@ -64,7 +64,7 @@ final class WindowEvaluation {
         return call.arguments().get(index);
     }
 
-    /** The first {@code size % buckets} buckets have one row more. */
+    /** Computes NTILE. The first {@code size % buckets} buckets get one extra row. */
     private void tile(int place, ColumnVector into, int position) {
         Object given = partition.value(place, argument(0));
         if (given == null) {
@@ -82,13 +82,12 @@ final class WindowEvaluation {
         long count = ((Number) value).longValue();
         if (count <= 0) {
             throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    "the number given to " + call.function() + " is " + count + "; it must be positive");
+                    ErrorCode.INVALID_PARAMETER_VALUE, "argument of " + call.function() + " must be greater than zero");
         }
         return count;
     }
 
-    /** LAG and LEAD: a row at a distance, or the default where there is none. */
+    /** Computes LAG (direction -1) or LEAD (direction 1), using the default if the offset leaves the partition. */
     private void neighbour(int place, int direction, ColumnVector into, int position) {
         long distance = 1;
         if (call.arguments().size() > 1) {
@@ -136,7 +135,7 @@ final class WindowEvaluation {
         }
     }
 
-    /** The place of the n-th row of the frame that counts. */
+    /** Returns the nth row of the frame, skipping rows removed by EXCLUDE or IGNORE NULLS. */
     private int nth(int place, long n) {
         long missing = n;
         for (int at = frames.start(place), end = frames.end(place); at < end; at++) {

@@ -3,23 +3,23 @@ package org.tarndb.planner.exec.window;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.CompiledExpr;
 
-/** The rows around the current one that a window function sees. */
+/** A window frame clause, which defines the rows that a window function reads for each current row. */
 public record WindowFrame(Unit unit, Bound start, Bound end, Exclusion exclusion) {
-    /** {@code RANGE BETWEEN UNBOUNDED PRECEDING AND CURRENT ROW}: the default with an ORDER BY; without one, all rows. */
+    /** {@code RANGE BETWEEN UNBOUNDED PRECEDING AND CURRENT ROW}. Without ORDER BY, this is the whole partition. */
     public static final WindowFrame DEFAULT = new WindowFrame(
             Unit.RANGE,
             new Bound(BoundKind.UNBOUNDED_PRECEDING, null),
             new Bound(BoundKind.CURRENT_ROW, null),
             Exclusion.NO_OTHERS);
 
-    /** What a frame counts in. */
+    /** The unit of frame offsets. */
     public enum Unit {
         ROWS,
         RANGE,
         GROUPS
     }
 
-    /** Where a frame starts or ends. */
+    /** The kinds of frame boundary. */
     public enum BoundKind {
         UNBOUNDED_PRECEDING,
         PRECEDING,
@@ -28,7 +28,7 @@ public record WindowFrame(Unit unit, Bound start, Bound end, Exclusion exclusion
         UNBOUNDED_FOLLOWING
     }
 
-    /** What is taken out of a frame. */
+    /** The options of the EXCLUDE clause. */
     public enum Exclusion {
         NO_OTHERS,
         CURRENT_ROW,
@@ -36,6 +36,10 @@ public record WindowFrame(Unit unit, Bound start, Bound end, Exclusion exclusion
         TIES
     }
 
-    /** @param offset of PRECEDING and FOLLOWING, without columns in it; else null */
+    /**
+     * The start or end of a frame.
+     *
+     * @param offset an expression without column references for PRECEDING and FOLLOWING, otherwise null
+     */
     public record Bound(BoundKind kind, @Nullable CompiledExpr offset) {}
 }

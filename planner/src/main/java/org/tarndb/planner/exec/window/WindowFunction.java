@@ -1,22 +1,21 @@
 package org.tarndb.planner.exec.window;
 
-/** Functions that are window functions only; aggregates over a frame are {@link WindowCall}s of an aggregate. */
+/** The window functions. */
 public enum WindowFunction {
     ROW_NUMBER,
     RANK,
     DENSE_RANK,
     PERCENT_RANK,
     CUME_DIST,
-    /** (buckets). */
+    /** {@code NTILE(buckets)}. */
     NTILE,
-    /** (value [, offset [, default]]). */
+    /** {@code LAG(value [, offset [, default]])}. LEAD takes the same arguments. */
     LAG,
     LEAD,
-    /** (value), of the frame. */
     FIRST_VALUE,
     LAST_VALUE,
-    /** (value, n), of the frame. */
+    /** {@code NTH_VALUE(value, n)}. */
     NTH_VALUE,
-    /** The call's aggregate over the frame. */
+    /** An aggregate function applied to the frame. See {@link WindowCall#aggregate}. */
     AGGREGATE
 }

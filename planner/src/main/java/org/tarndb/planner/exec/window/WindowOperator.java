@@ -12,7 +12,7 @@ import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** Reads and sorts all rows, evaluates the calls partition by partition, gives the rows in window order. */
+/** An operator that buffers and sorts its input, evaluates each partition, and emits the rows in sorted order. */
 final class WindowOperator implements Operator {
     private static final String NAME = "Window";
 
@@ -21,7 +21,7 @@ final class WindowOperator implements Operator {
     private final Operator input;
     private final RowBuffer rows;
     private int @Nullable [] sorted;
-    /** Per call the results, by index in the sorted rows. */
+    /** One result vector per call, in sorted row order. */
     private final ColumnVector[] results;
 
     private int given;

@@ -5,18 +5,18 @@ import org.tarndb.planner.exec.RowBuffer;
 import org.tarndb.planner.exec.sort.RowOrder;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** The rows of one partition in window order, by place from 0, and which of them are peers (equal in the order). */
+/** The sorted rows of one window partition, numbered from 0. Rows with equal sort keys form a peer group. */
 final class WindowPartition {
     private final RowBuffer rows;
     private final int[] sorted;
     private final int from;
     private final int size;
-    /** By place: the number of its peer group. */
+    /** The peer group number of each row. */
     private final int[] groupOf;
-    /** By peer group: its first place; one more entry for the end. */
+    /** The first row of each peer group, followed by the partition size. */
     private final int[] groupStarts;
 
-    /** @param from the partition's first entry in the sorted row numbers */
+    /** Creates the partition for the entries of {@code sorted} between {@code from} (inclusive) and {@code to}. */
     WindowPartition(RowBuffer rows, int[] sorted, int from, int to, RowOrder order) {
         this.rows = rows;
         this.sorted = sorted;
@@ -41,7 +41,7 @@ final class WindowPartition {
         return size;
     }
 
-    /** The place among all sorted rows. */
+    /** Converts a row number within the partition to an index into the whole sorted input. */
     int sortedIndex(int place) {
         return from + place;
     }
@@ -75,7 +75,7 @@ final class WindowPartition {
         return groupStarts.length - 1;
     }
 
-    /** The first place of a peer group; the size for the one after the last. */
+    /** Returns the first row of a peer group, or the partition size if {@code group} equals the group count. */
     int groupStart(int group) {
         return groupStarts[group];
     }
