@@ -9,7 +9,7 @@
   </parent>
   <artifactId>tarn-planner</artifactId>
   <name>Tarn planner</name>
-  <description>Planning and running SQL</description>
+  <description>SQL sessions, query planning and execution</description>
   <dependencies>
     <dependency>
       <groupId>org.tarndb</groupId>
@@ -53,7 +53,7 @@
       <groupId>org.apache.calcite</groupId>
       <artifactId>calcite-core</artifactId>
       <version>${calcite.version}</version>
-      <!-- What we never reach: generated code, remote Avatica, lattices, spatial functions, YAML models. -->
+      <!-- Exclude unused features: code generation, remote Avatica, lattices, spatial functions, YAML models. -->
       <exclusions>
         <exclusion>
           <groupId>org.codehaus.janino</groupId>
@@ -167,7 +167,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Apart from the test classes, which other modules have on their class paths beside another provider. -->
+          <!-- Keeps the test SnapshotProvider out of the test jar, whose users have a real provider. -->
           <additionalClasspathElements>
             <additionalClasspathElement>${project.basedir}/src/test/services</additionalClasspathElement>
           </additionalClasspathElements>

@@ -1,4 +1,4 @@
--- One query a line. Each is run by Tarn and by H2; where there is no ORDER BY rows are compared as a bag.
+-- One query per line, run on both Tarn and H2. Row order is ignored unless the query has an ORDER BY.
 -- Scans and conditions
 SELECT * FROM emp
 SELECT id, name FROM emp WHERE id = 7
@@ -102,7 +102,7 @@ SELECT sum(weight), avg(weight) FROM task
 SELECT every(active), any_value(1) FROM emp
 SELECT d.name, count(e.id) FROM dept d LEFT JOIN emp e ON e.dept_id = d.id GROUP BY d.name ORDER BY 2 DESC, 1
 SELECT kind, listagg(emp_id, ',') WITHIN GROUP (ORDER BY emp_id, seq) FROM task WHERE hours > 4 GROUP BY kind
--- Sub-queries
+-- Subqueries
 SELECT id FROM emp WHERE dept_id IN (SELECT id FROM dept WHERE budget > 300)
 SELECT id FROM emp WHERE dept_id NOT IN (SELECT id FROM dept WHERE budget > 300)
 SELECT id FROM emp WHERE dept_id NOT IN (SELECT boss FROM dept)
@@ -200,7 +200,7 @@ SELECT dept_id, sum(salary), sum(sum(salary)) OVER (ORDER BY dept_id), rank() OV
 SELECT dept_id, count(*) FILTER (WHERE sum(salary) > 50) OVER () FROM emp GROUP BY dept_id
 SELECT id, dept_id FROM emp QUALIFY row_number() OVER (PARTITION BY dept_id ORDER BY salary DESC, id) <= 2
 SELECT d.name, e.r FROM dept d JOIN (SELECT dept_id, id, rank() OVER (PARTITION BY dept_id ORDER BY id) AS r FROM emp) e ON e.dept_id = d.id WHERE e.r < 3
--- nothing but the number of an index's entries is wanted
+-- Index-only scans that count entries without reading any column
 SELECT count(*) FROM emp WHERE dept_id = 3
 SELECT 1 FROM emp WHERE dept_id IN (2, 3)
 SELECT count(*) FROM dept JOIN emp ON emp.dept_id = dept.id WHERE dept.name = 'dept3'

@@ -9,8 +9,8 @@ import org.apache.calcite.sql.validate.SqlValidator;
 import org.apache.calcite.sql.validate.implicit.TypeCoercionImpl;
 
 /**
- * Implicit casts where types differ. Numbers are compared by value and dates with timestamps as they are, without a cast,
- * so that a column stays a column by which rows can be found.
+ * Implicit cast rules that leave comparisons within one type family unchanged. The executor compares such values
+ * directly, and a cast around a column would prevent the use of an index.
  */
 final class Coercion extends TypeCoercionImpl {
     Coercion(RelDataTypeFactory factory, SqlValidator validator) {
@@ -24,7 +24,7 @@ final class Coercion extends TypeCoercionImpl {
         return !(compares && (sameFamily(binding) || comparesRows(binding))) && super.binaryComparisonCoercion(binding);
     }
 
-    /** Rows are compared value by value. */
+    /** Returns whether both operands are rows. Row comparisons are later expanded field by field. */
     private static boolean comparesRows(SqlCallBinding binding) {
         return binding.getOperandType(0).isStruct() && binding.getOperandType(1).isStruct();
     }

@@ -16,13 +16,14 @@ import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.planner.calcite.operator.CoalesceOperator;
 
 /**
- * The columns that USING and NATURAL make one of two tables (ISO/IEC 9075-2, subclause 7.10). Calcite knows them in the
- * select list only; here a bare name stands for the column of the table that keeps its rows, or for COALESCE of both in a
- * full join.
+ * The resolution of columns merged by USING and NATURAL joins (ISO/IEC 9075-2, subclause 7.10).
+ *
+ * <p>Calcite resolves these columns only in the select list. This class rewrites an unqualified name to the column of
+ * the preserved side of the join, or to a COALESCE of both sides for a full join.
  */
 final class CommonColumns {
     private final Function<TableReference, @Nullable List<String>> columnNames;
-    private final Map<String, List<String>> owners = new LinkedHashMap<>();
+    private final Map<String, List<String>> tablesByColumn = new LinkedHashMap<>();
 
     private CommonColumns(Function<TableReference, @Nullable List<String>> columnNames) {
         this.columnNames = columnNames;
@@ -34,10 +35,10 @@ final class CommonColumns {
         return columns;
     }
 
-    /** What the name stands for, or null when it is not a common column. */
+    /** Returns the expression for a merged column, or null if the name does not refer to one. */
     @Nullable
     SqlNode reference(Identifier name) {
-        List<String> tables = owners.get(name.text());
+        List<String> tables = tablesByColumn.get(name.text());
         if (tables == null) {
             return null;
         }
@@ -53,20 +54,20 @@ final class CommonColumns {
         }
         collect(join.left());
         collect(join.right());
-        for (String column : join.natural() ? sharedBySides(join) : names(join.using())) {
-            List<String> left = ownersIn(join.left(), column);
-            List<String> right = ownersIn(join.right(), column);
+        for (String column : join.natural() ? naturalJoinColumns(join) : names(join.using())) {
+            List<String> left = tablesWithColumn(join.left(), column);
+            List<String> right = tablesWithColumn(join.right(), column);
             if (left.isEmpty() || right.isEmpty()) {
                 continue;
             }
             switch (join.type()) {
-                case RIGHT -> owners.put(column, right);
+                case RIGHT -> tablesByColumn.put(column, right);
                 case FULL -> {
                     List<String> both = new ArrayList<>(left);
                     both.addAll(right);
-                    owners.put(column, both);
+                    tablesByColumn.put(column, both);
                 }
-                default -> owners.put(column, left);
+                default -> tablesByColumn.put(column, left);
             }
         }
     }
@@ -75,27 +76,27 @@ final class CommonColumns {
         return identifiers.stream().map(Identifier::text).toList();
     }
 
-    /** The tables whose column of this name the side shows; empty when it is not known. */
-    private List<String> ownersIn(TableReference side, String column) {
+    /** Returns the tables that supply a column on one side of a join, or an empty list if they cannot be determined. */
+    private List<String> tablesWithColumn(TableReference side, String column) {
         if (side instanceof Join) {
-            List<String> known = owners.get(column);
-            if (known != null) {
-                return known;
+            List<String> merged = tablesByColumn.get(column);
+            if (merged != null) {
+                return merged;
             }
         }
         List<String> found = new ArrayList<>();
         for (TableReference leaf : leaves(side, new ArrayList<>())) {
             String name = nameOf(leaf);
             List<String> columns = columnsOf(leaf);
-            boolean only = !(side instanceof Join) && columns == null;
-            if (name != null && (only || (columns != null && columns.contains(column)))) {
+            boolean soleTable = !(side instanceof Join) && columns == null;
+            if (name != null && (soleTable || (columns != null && columns.contains(column)))) {
                 found.add(name);
             }
         }
         return found.size() == 1 ? found : List.of();
     }
 
-    private List<String> sharedBySides(Join join) {
+    private List<String> naturalJoinColumns(Join join) {
         List<String> shared = new ArrayList<>();
         for (TableReference left : leaves(join.left(), new ArrayList<>())) {
             List<String> columns = columnsOf(left);
@@ -131,7 +132,7 @@ final class CommonColumns {
         return name == null ? null : name.text();
     }
 
-    /** Null when they are not known without resolving a query. */
+    /** Returns the column names of a FROM item, or null if they are not known before validation. */
     private @Nullable List<String> columnsOf(TableReference leaf) {
         TableAlias alias = FromLeaves.alias(leaf);
         return alias != null && !alias.columns().isEmpty() ? names(alias.columns()) : columnNames.apply(leaf);

@@ -33,9 +33,8 @@ import org.tarndb.planner.calcite.schema.CatalogTable;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 
-/** INSERT, UPDATE and DELETE as queries for the rows that they change. */
+/** The translation of INSERT, UPDATE and DELETE to Calcite queries that select the affected rows and new values. */
 final class DmlToSql {
     private final QueryToSql queries;
     private final Planning planning;
@@ -48,7 +47,7 @@ final class DmlToSql {
     }
 
     static SqlNode insert(Insert insert, Planning planning) {
-        refuse("RETURNING", insert.returning());
+        rejectIfPresent("RETURNING", insert.returning());
         if (insert.onConflict() != null) {
             throw Unsupported.feature("ON CONFLICT", insert.onConflict());
         }
@@ -67,7 +66,7 @@ final class DmlToSql {
         return new DmlToSql(table, planning).source(source, targets);
     }
 
-    private static void refuse(String feature, List<? extends Node> nodes) {
+    private static void rejectIfPresent(String feature, List<? extends Node> nodes) {
         if (!nodes.isEmpty()) {
             throw Unsupported.feature(feature, nodes.get(0));
         }
@@ -90,16 +89,19 @@ final class DmlToSql {
         return SqlStdOperatorTable.VALUES.createCall(SqlPositions.of(values), rows);
     }
 
-    private static void checkWidth(int values, int columns, Node where) {
+    private static void checkWidth(int values, int columns, Node node) {
         if (values != columns) {
-            throw new TarnException(
+            throw ValidationErrors.error(
                     ErrorCode.SYNTAX_ERROR,
-                    "there are " + columns + " columns to be given values, and " + values + " values"
-                            + Targets.at(where));
+                    "number of columns (" + columns + ") does not match number of values (" + values + ")",
+                    node);
         }
     }
 
-    /** A parameter that is assigned to a column is of the column's type without its limits: what does not fit is an error, not cut. */
+    /**
+     * Assigns each parameter the type of its target column, without length or precision limits. An oversized value then
+     * fails on assignment instead of being truncated by a cast.
+     */
     private void typeParameters(Query source, List<ColumnDef> targets) {
         if (source instanceof Values values) {
             values.rows().forEach(row -> typeParameters(row.values(), targets));
@@ -132,24 +134,24 @@ final class DmlToSql {
         return queries.expressions().expression(value instanceof DefaultValue ? defaultOf(target, value) : value);
     }
 
-    private static Expression defaultOf(ColumnDef column, Expression where) {
+    private static Expression defaultOf(ColumnDef column, Expression keyword) {
         return column.defaultSql() == null
-                ? new Literal.NullLiteral(where.position())
+                ? new Literal.NullLiteral(keyword.position())
                 : new SqlParser().parseExpression(column.defaultSql());
     }
 
     static SqlNode update(Update update, Planning planning) {
-        refuse("RETURNING", update.returning());
+        rejectIfPresent("RETURNING", update.returning());
         TableDef table = planning.target(update.table());
-        return new DmlToSql(table, planning).updated(update);
+        return new DmlToSql(table, planning).translateUpdate(update);
     }
 
-    private SqlNode updated(Update update) {
+    private SqlNode translateUpdate(Update update) {
         SqlParserPos pos = SqlPositions.of(update);
         Identifier name = update.alias() == null ? update.table().last() : update.alias();
         List<SqlNode> items = rowColumns(name, pos);
         for (Assignment assignment : update.assignments()) {
-            items.addAll(assigned(assignment));
+            items.addAll(assignedValues(assignment));
         }
         SqlNode from = target(update.alias(), name, pos);
         for (TableReference other : update.from()) {
@@ -158,7 +160,7 @@ final class DmlToSql {
         return select(items, from, queries.expressions().orNull(update.where()), pos);
     }
 
-    private List<SqlNode> assigned(Assignment assignment) {
+    private List<SqlNode> assignedValues(Assignment assignment) {
         List<ColumnDef> targets = new ArrayList<>();
         for (Identifier name : assignment.columns()) {
             targets.add(table.columns().get(Targets.column(table, name)));
@@ -184,10 +186,10 @@ final class DmlToSql {
             }
             return values;
         }
-        throw Unsupported.feature("This value for several columns", assignment);
+        throw Unsupported.feature("a multiple-column assignment from anything but a row or a subquery", assignment);
     }
 
-    /** The sub-query for one of its columns. */
+    /** Builds a scalar subquery for one column of a multicolumn subquery. The NUL prefix avoids name collisions. */
     private SqlNode columnOf(ScalarSubquery query, int column, int columns) {
         SqlParserPos pos = SqlPositions.of(query);
         List<SqlNode> operands = new ArrayList<>();
@@ -197,25 +199,25 @@ final class DmlToSql {
             operands.add(new SqlIdentifier("\u0000" + i, pos));
         }
         SqlNode from = SqlStdOperatorTable.AS.createCall(pos, operands);
-        SqlNode chosen = new SqlIdentifier(List.of("\u0000q", "\u0000" + column), pos);
-        return SqlStdOperatorTable.SCALAR_QUERY.createCall(pos, select(List.of(chosen), from, null, pos));
+        SqlNode selectedColumn = new SqlIdentifier(List.of("\u0000q", "\u0000" + column), pos);
+        return SqlStdOperatorTable.SCALAR_QUERY.createCall(pos, select(List.of(selectedColumn), from, null, pos));
     }
 
     static SqlNode delete(Delete delete, Planning planning) {
-        refuse("RETURNING", delete.returning());
+        rejectIfPresent("RETURNING", delete.returning());
         TableDef table = planning.target(delete.table());
-        return new DmlToSql(table, planning).deleted(delete);
+        return new DmlToSql(table, planning).translateDelete(delete);
     }
 
-    /** With USING, a row goes when there is a row of the other tables for which the condition holds. */
-    private SqlNode deleted(Delete delete) {
+    /** Builds the query for DELETE. A USING clause becomes EXISTS, so each target row is selected at most once. */
+    private SqlNode translateDelete(Delete delete) {
         SqlParserPos pos = SqlPositions.of(delete);
         Identifier name = delete.alias() == null ? delete.table().last() : delete.alias();
         SqlNode where = queries.expressions().orNull(delete.where());
         SqlNode using = queries.from(delete.using());
         if (using != null) {
-            SqlNode one = org.apache.calcite.sql.SqlLiteral.createExactNumeric("1", pos);
-            where = SqlStdOperatorTable.EXISTS.createCall(pos, select(List.of(one), using, where, pos));
+            SqlNode dummyColumn = org.apache.calcite.sql.SqlLiteral.createExactNumeric("1", pos);
+            where = SqlStdOperatorTable.EXISTS.createCall(pos, select(List.of(dummyColumn), using, where, pos));
         }
         return select(rowColumns(name, pos), target(delete.alias(), name, pos), where, pos);
     }

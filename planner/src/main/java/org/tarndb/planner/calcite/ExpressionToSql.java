@@ -52,7 +52,7 @@ import org.tarndb.planner.calcite.operator.InListOperator;
 import org.tarndb.planner.calcite.operator.MinusOperator;
 import org.tarndb.planner.calcite.operator.Operators;
 
-/** Expressions of the syntax tree as Calcite's. */
+/** The translation of expressions from Tarn's syntax tree to Calcite's. */
 final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
     private final QueryToSql queries;
     private final FunctionToSql functions = new FunctionToSql(this);
@@ -106,7 +106,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
         return call(operator, node, node.operand(), node.low(), node.high());
     }
 
-    /** A long chain nests to the left, so the left spine is walked with a loop. */
+    /** Translates a left-associative chain iteratively, to avoid a stack overflow on long expressions. */
     @Override
     public SqlNode visitBinaryExpression(BinaryExpression node) {
         List<BinaryExpression> chain = new ArrayList<>();
@@ -180,7 +180,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
 
     @Override
     public SqlNode visitDefaultValue(DefaultValue node) {
-        throw Unsupported.feature("DEFAULT at this place", node);
+        throw Unsupported.feature("DEFAULT in this context", node);
     }
 
     @Override
@@ -269,7 +269,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
         return balanced(operator, all(node.operands()), SqlPositions.of(node));
     }
 
-    /** The depth of Calcite's binary tree is the logarithm of the number of operands: it is walked by recursion. */
+    /** Combines operands into a balanced binary tree, which limits the depth of Calcite's recursive traversals. */
     private static SqlNode balanced(SqlOperator operator, List<SqlNode> operands, SqlParserPos pos) {
         if (operands.size() == 1) {
             return operands.get(0);

@@ -18,32 +18,27 @@ import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.planner.analyzer.locking.LockClauses;
 
-/** The columns that FROM gives, in the order of {@code *} (ISO/IEC 9075-2, subclauses 7.10 and 7.16). */
+/** The expansion of {@code *} to the columns of a FROM clause (ISO/IEC 9075-2, subclauses 7.10 and 7.16). */
 final class FromColumns {
     private final QueryExpression query;
     private final Function<TableReference, @Nullable List<String>> columnNames;
 
     /**
-     * A column, or all columns of a table where these are not known without resolving a query.
+     * One column, or a wildcard for a table whose columns are not known before validation.
      *
-     * @param table the name of its table; null for one that USING or NATURAL make of two
-     * @param name null for all columns
+     * @param table the table name, or null for a column merged by USING or NATURAL
+     * @param name the column name, or null for a wildcard
      */
     private record Column(
             @Nullable Identifier table, @Nullable Identifier name) {}
 
-    /**
-     * Of one query.
-     *
-     * @param query for messages
-     * @param columnNames of what stands in FROM; null where they are not known
-     */
+    /** Creates an expander for a query. {@code columnNames} returns the columns of a FROM item, or null if unknown. */
     FromColumns(QueryExpression query, Function<TableReference, @Nullable List<String>> columnNames) {
         this.query = query;
         this.columnNames = columnNames;
     }
 
-    /** What a {@code *} stands for. */
+    /** Returns the select items that replace {@code *} or {@code table.*}. */
     List<SelectItem> expand(SelectItem.AllColumns all, List<TableReference> from) {
         List<SelectItem> items = new ArrayList<>();
         for (Column column : all.qualifier() == null ? of(from) : ofTable(all.qualifier(), from)) {
@@ -52,10 +47,12 @@ final class FromColumns {
         return items;
     }
 
-    private static SelectItem item(Column column, SelectItem.AllColumns written) {
-        Position position = written.position();
+    private static SelectItem item(Column column, SelectItem.AllColumns original) {
+        Position position = original.position();
         if (column.name == null) {
-            return column.table == null ? written : new SelectItem.AllColumns(QualifiedName.of(column.table), position);
+            return column.table == null
+                    ? original
+                    : new SelectItem.AllColumns(QualifiedName.of(column.table), position);
         }
         QualifiedName name = column.table == null
                 ? QualifiedName.of(column.name)
@@ -80,7 +77,7 @@ final class FromColumns {
                 return found;
             }
         }
-        return List.of(new Column(qualifier.last(), null)); // unknown: the error names it
+        return List.of(new Column(qualifier.last(), null)); // The validator reports the unknown table.
     }
 
     private List<Column> of(TableReference reference) {
@@ -89,7 +86,7 @@ final class FromColumns {
         }
         Identifier table = FromLeaves.name(reference);
         if (table == null) {
-            throw LockClauses.refused(query, "* and a sub-query in FROM that has no name");
+            throw LockClauses.refused(query, "* and an unaliased subquery in FROM");
         }
         List<Identifier> names = names(reference);
         return names == null
@@ -111,7 +108,7 @@ final class FromColumns {
         columns.addAll(right);
         if (!merged.isEmpty()) {
             if (columns.stream().anyMatch(column -> column.name == null)) {
-                throw LockClauses.refused(query, "* and USING with a sub-query in FROM");
+                throw LockClauses.refused(query, "* and USING with a subquery in FROM");
             }
             int first = merged.size();
             List<Column> rest = columns.subList(first, columns.size());
@@ -120,7 +117,7 @@ final class FromColumns {
         return columns;
     }
 
-    /** The columns that a NATURAL join compares. */
+    /** Returns the columns that a NATURAL join compares. */
     List<Identifier> shared(Join join) {
         return shared(of(join.left()), of(join.right()));
     }
@@ -130,7 +127,7 @@ final class FromColumns {
         for (Column column : left) {
             for (Column other : right) {
                 if (column.name == null || other.name == null) {
-                    throw LockClauses.refused(query, "NATURAL and a sub-query in FROM");
+                    throw LockClauses.refused(query, "NATURAL and a subquery in FROM");
                 }
                 if (column.name.sameName(other.name)) {
                     shared.add(column.name);
@@ -140,7 +137,7 @@ final class FromColumns {
         return shared;
     }
 
-    /** Null when they are not known. */
+    /** Returns the column names of a FROM item, or null if they are not known before validation. */
     private @Nullable List<Identifier> names(TableReference leaf) {
         TableAlias alias = FromLeaves.alias(leaf);
         if (alias != null && !alias.columns().isEmpty()) {

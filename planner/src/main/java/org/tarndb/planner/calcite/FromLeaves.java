@@ -8,7 +8,6 @@ import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
 
-/** The names of what stands in FROM and is no join. */
 final class FromLeaves {
     private FromLeaves() {}
 
@@ -22,7 +21,7 @@ final class FromLeaves {
         return leaf instanceof DerivedTable derived ? derived.alias() : null;
     }
 
-    /** What qualifies its columns; null when nothing does. */
+    /** Returns the name that qualifies the columns of a FROM item, or null for an unaliased subquery. */
     static @Nullable Identifier name(TableReference leaf) {
         TableAlias alias = alias(leaf);
         if (alias != null) {

@@ -11,7 +11,7 @@ import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
-/** The names in all FROM clauses of a statement: of tables, and the aliases given to them. */
+/** A visitor that collects the table names and aliases in all FROM clauses of a statement. */
 final class FromNames extends SqlBasicVisitor<Void> {
     private final List<List<String>> names = new ArrayList<>();
 

@@ -34,15 +34,14 @@ import org.tarndb.planner.analyzer.Unsupported;
 import org.tarndb.planner.calcite.operator.Operators;
 import org.tarndb.planner.calcite.operator.TypedLiteral;
 import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 
-/** Function calls, aggregates and windows as Calcite's. Names are resolved by the validator. */
+/** The translation of function calls and window clauses to Calcite's syntax tree. Names are resolved later. */
 final class FunctionToSql {
-    /** Functions whose first argument is the name of a field and may be written as a bare word. */
+    /** Functions whose first argument is a datetime field name that may be written without quotes. */
     private static final Set<String> FIELD_FIRST =
             Set.of("timestampadd", "timestampdiff", "dateadd", "datediff", "date_trunc", "date_part");
 
-    /** Functions of a window that are no aggregates. */
+    /** Window functions that are not aggregates. */
     private static final Set<String> WINDOW_ONLY = Set.of(
             "row_number",
             "rank",
@@ -94,15 +93,15 @@ final class FunctionToSql {
     }
 
     /**
-     * Calcite knows no FILTER of a window's aggregate. Aggregates skip NULLs, so a row that the filter leaves out may as
-     * well give NULL.
+     * Rewrites {@code agg(x) FILTER (WHERE c)} as {@code agg(CASE WHEN c THEN x END)}, because Calcite does not support
+     * FILTER on window aggregates. The two are equivalent because aggregates ignore NULLs.
      */
     private List<SqlNode> filtered(FunctionCall node, SqlParserPos pos) {
         if (WINDOW_ONLY.contains(node.name().last().text())) {
-            throw new TarnException(
+            throw ValidationErrors.error(
                     ErrorCode.SYNTAX_ERROR,
-                    "only an aggregate can have a FILTER, and " + node.name() + " is none (at " + node.position()
-                            + ")");
+                    "FILTER specified, but " + node.name() + " is not an aggregate function",
+                    node);
         }
         List<SqlNode> arguments = node.star() ? List.of(SqlLiteral.createExactNumeric("1", pos)) : arguments(node, pos);
         List<SqlNode> filtered = new ArrayList<>(arguments);
@@ -133,8 +132,8 @@ final class FunctionToSql {
         return arguments;
     }
 
-    private static SqlNode fieldName(Expression written, SqlNode translated) {
-        return written instanceof ColumnReference word && word.name().isSimple()
+    private static SqlNode fieldName(Expression original, SqlNode translated) {
+        return original instanceof ColumnReference word && word.name().isSimple()
                 ? field(word.name().last().text(), SqlPositions.of(word))
                 : translated;
     }
@@ -188,7 +187,7 @@ final class FunctionToSql {
                 : window((WindowSpecification) window, null);
     }
 
-    /** @param name of a window in the WINDOW clause, or null */
+    /** Translates a window specification. {@code name} is null unless it is defined in a WINDOW clause. */
     SqlWindow window(WindowSpecification window, @Nullable SqlIdentifier name) {
         SqlParserPos pos = SqlPositions.of(window);
         WindowFrame frame = window.frame();
@@ -236,7 +235,7 @@ final class FunctionToSql {
     private SqlNode offset(FrameBound bound) {
         Expression offset = bound.offset();
         if (offset == null) {
-            throw Unsupported.feature("A frame bound without an offset", bound);
+            throw Unsupported.feature("a frame bound without an offset", bound);
         }
         return expressions.expression(offset);
     }

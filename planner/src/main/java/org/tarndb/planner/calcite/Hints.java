@@ -2,26 +2,26 @@ package org.tarndb.planner.calcite;
 
 import java.util.Collection;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
-/** What the user may have meant. */
 final class Hints {
     private Hints() {}
 
-    /** {@code "; did you mean X?"} for another name that differs least, or nothing when none is near. */
-    static String nearest(String name, Collection<String> names) {
+    /** Returns a hint that suggests the most similar other name, or null if no name is close enough. */
+    static @Nullable String nearest(String name, Collection<String> names) {
         String best = "";
-        int least = Math.min(name.length(), Math.max(1, name.length() / 3) + 1);
+        int bestDistance = Math.min(name.length(), Math.max(1, name.length() / 3) + 1);
         for (String candidate : names) {
             int distance = distance(name.toUpperCase(Locale.ROOT), candidate.toUpperCase(Locale.ROOT));
-            if (distance < least && !candidate.equals(name)) {
-                least = distance;
+            if (distance < bestDistance && !candidate.equals(name)) {
+                bestDistance = distance;
                 best = candidate;
             }
         }
-        return best.isEmpty() ? "" : "; did you mean " + best + "?";
+        return best.isEmpty() ? null : "Did you mean \"" + best + "\"?";
     }
 
-    /** Levenshtein's distance. */
+    /** Returns the Levenshtein edit distance between two strings. */
     private static int distance(String a, String b) {
         int[] row = new int[b.length() + 1];
         for (int j = 0; j < row.length; j++) {
@@ -31,9 +31,9 @@ final class Hints {
             int diagonal = row[0];
             row[0] = i;
             for (int j = 1; j <= b.length(); j++) {
-                int changed = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+                int substitution = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
                 diagonal = row[j];
-                row[j] = Math.min(changed, Math.min(row[j], row[j - 1]) + 1);
+                row[j] = Math.min(substitution, Math.min(row[j], row[j - 1]) + 1);
             }
         }
         return row[b.length()];

@@ -32,45 +32,48 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.view.VersionReadView;
 
 /**
- * The expressions of indexes and their predicates, converted as those of a query are, so that the two can be compared. They
- * are converted once for each definition of a table, and forgotten with it. Thread-safe.
+ * A cache of index expressions and partial index predicates in Calcite's representation. They go through the same
+ * conversion as queries, so the optimizer can match the two. Thread-safe.
  */
 final class IndexExpressions {
     private final InformationSchema informationSchema;
-    private final MadeOnce<TableDef, TableTerms> known = new MadeOnce<>();
+    /** Entries are dropped when their table definition is collected, so values must not refer to it. */
+    private final com.github.benmanes.caffeine.cache.Cache<TableDef, TableTerms> cache =
+            com.github.benmanes.caffeine.cache.Caffeine.newBuilder()
+                    .weakKeys()
+                    .executor(Runnable::run)
+                    .build();
 
     IndexExpressions(InformationSchema informationSchema) {
         this.informationSchema = informationSchema;
     }
 
-    /** The terms of a table, the expressions of its indexes among them. */
+    /** Returns the columns and indexed expressions of a table. */
     TableTerms of(TableDef table) {
         List<IndexDef> computed = table.indexes().stream()
                 .filter(index -> index.isPublic() && index.shape().isComputed())
                 .toList();
-        return computed.isEmpty()
-                ? TableTerms.ofColumns(table)
-                : known.get(table, converted -> convert(converted, computed));
+        return computed.isEmpty() ? TableTerms.ofColumns(table) : cache.get(table, key -> convert(key, computed));
     }
 
     private TableTerms convert(TableDef table, List<IndexDef> indexes) {
-        TableDef bare = TableDef.builder(table.id(), table.name())
+        TableDef withoutIndexes = TableDef.builder(table.id(), table.name())
                 .columns(table.columns())
                 .build();
-        Catalog catalog = Catalog.empty().withSchema(table.name().schema()).withTable(bare);
+        Catalog catalog = Catalog.empty().withSchema(table.name().schema()).withTable(withoutIndexes);
         PlanContext context = PlanContext.of(
                 VersionReadView.of(DatabaseVersion.empty()), table.name().schema());
         CatalogSchema schema = new CatalogSchema(catalog, informationSchema);
         Map<Long, IndexConditions> conditions = new HashMap<>();
         for (IndexDef index : indexes) {
             Planning planning = new Planning(schema, context, TableTerms::ofColumns);
-            RelNode rel = planning.toRel(each -> new QueryToSql(each).query(query(table, index)));
+            RelNode rel = planning.toRel(unused -> new QueryToSql(planning).query(query(table, index)));
             conditions.put(index.id(), conditions(index, rel));
         }
         return TableTerms.of(table, conditions);
     }
 
-    /** {@code SELECT part, ... FROM table WHERE predicate}, with TRUE for the parts that are columns. */
+    /** Builds {@code SELECT part, ... FROM table WHERE predicate}, with TRUE as a placeholder for plain columns. */
     private static Select query(TableDef table, IndexDef index) {
         SqlParser parser = new SqlParser();
         List<SelectItem> parts = new ArrayList<>();
@@ -118,6 +121,6 @@ final class IndexExpressions {
             }
         }
         throw TarnException.internal(
-                "the expressions of index " + index.name() + " use more than the columns of a row");
+                "index \"" + index.name() + "\" has an expression that is not a function of one row");
     }
 }

@@ -10,13 +10,15 @@ import org.tarndb.parser.ast.expression.Literal.DateTimeKind;
 import org.tarndb.planner.analyzer.IntervalText;
 import org.tarndb.planner.calcite.operator.TypedLiteral;
 import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
-/** Literals. Numbers and truth values are Calcite's; all others keep to themselves what they are. */
+/**
+ * The translation of literals. NULL, booleans and exact numbers become Calcite literals. All others are wrapped in
+ * {@link TypedLiteral}.
+ */
 final class Literals {
-    /** A zone in the text gives the literal one (ISO/IEC 9075-2, subclause 5.3). */
+    /** Matches a trailing UTC offset, which implies WITH TIME ZONE (ISO/IEC 9075-2, subclause 5.3). */
     private static final Pattern ZONED = Pattern.compile(".*:\\d{2}(\\.\\d+)? ?([+-]\\d{1,2}:\\d{2}|Z)");
 
     private Literals() {}
@@ -41,11 +43,10 @@ final class Literals {
             value = value.setScale(0);
         }
         if (Math.max(value.precision(), value.scale()) > SqlType.MAX_DECIMAL_PRECISION) {
-            throw new TarnException(
+            throw ValidationErrors.error(
                     ErrorCode.NUMERIC_OUT_OF_RANGE,
-                    "a number has at most " + SqlType.MAX_DECIMAL_PRECISION + " digits (line "
-                            + number.position().line() + ", column "
-                            + number.position().column() + ")");
+                    "numeric literal has more than " + SqlType.MAX_DECIMAL_PRECISION + " digits",
+                    number);
         }
         return SqlLiteral.createExactNumeric(value.toPlainString(), pos);
     }
@@ -55,10 +56,10 @@ final class Literals {
         if (bound != null) {
             return bound;
         }
-        // With a zone, or with a text that is no date or time: then this says what is wrong.
-        if (literal instanceof Literal.DateTimeLiteral at) {
-            SqlType type = type(at);
-            return new org.tarndb.planner.expr.Literal(type, Casts.cast(at.text(), SqlType.VARCHAR, type));
+        // The analyzer does not bind zoned or malformed datetime literals. The cast parses or rejects them.
+        if (literal instanceof Literal.DateTimeLiteral dateTime) {
+            SqlType type = type(dateTime);
+            return new org.tarndb.planner.expr.Literal(type, Casts.cast(dateTime.text(), SqlType.VARCHAR, type));
         }
         return IntervalText.bind((Literal.IntervalLiteral) literal);
     }

@@ -19,15 +19,15 @@ import org.tarndb.planner.analyzer.locking.LockedTable;
 import org.tarndb.planner.calcite.schema.CatalogTable;
 
 /**
- * A query with locking clauses as one without: locked tables are taken in their form with two more columns, which the
- * select list names at its end. Since {@code *} and NATURAL must not mean these two, both are written out.
+ * The rewrite of a FOR UPDATE or FOR SHARE query to a plain query that also selects the encoded key and row of each
+ * locked table. {@code *} and NATURAL are expanded first so that they do not include these hidden columns.
  */
 final class LockedQuery {
     private final QueryExpression query;
     private final List<LockedTable> tables;
     private final FromColumns columns;
 
-    /** @param columnNames of what stands in FROM; null where they are not known */
+    /** Creates a rewriter. {@code columnNames} returns the columns of a FROM item, or null if they are unknown. */
     LockedQuery(
             QueryExpression query,
             List<LockedTable> tables,
@@ -57,8 +57,8 @@ final class LockedQuery {
             }
         }
         for (LockedTable table : tables) {
-            items.add(hidden(table, CatalogTable.KEY_COLUMN));
-            items.add(hidden(table, CatalogTable.ROW_COLUMN));
+            items.add(hiddenColumn(table, CatalogTable.KEY_COLUMN));
+            items.add(hiddenColumn(table, CatalogTable.ROW_COLUMN));
         }
         return new Select(
                 false,
@@ -72,7 +72,7 @@ final class LockedQuery {
                 select.position());
     }
 
-    private static SelectItem hidden(LockedTable table, String column) {
+    private static SelectItem hiddenColumn(LockedTable table, String column) {
         Position position = table.reference().position();
         QualifiedName name = new QualifiedName(
                 List.of(new Identifier(table.alias(), true, position), new Identifier(column, true, position)),
@@ -102,8 +102,8 @@ final class LockedQuery {
     }
 
     private static NamedTable target(LockedTable table) {
-        NamedTable written = table.reference();
-        Position position = written.position();
+        NamedTable original = table.reference();
+        Position position = original.position();
         List<Identifier> path = CatalogSchema.targetPath(table.table()).stream()
                 .map(part -> new Identifier(part, true, position))
                 .toList();
@@ -111,10 +111,10 @@ final class LockedQuery {
     }
 
     private static TableAlias alias(LockedTable table, Position position) {
-        TableAlias written = table.reference().alias();
+        TableAlias original = table.reference().alias();
         List<Identifier> columns = new ArrayList<>();
-        if (written != null && !written.columns().isEmpty()) {
-            columns.addAll(written.columns());
+        if (original != null && !original.columns().isEmpty()) {
+            columns.addAll(original.columns());
             columns.add(new Identifier(CatalogTable.KEY_COLUMN, true, position));
             columns.add(new Identifier(CatalogTable.ROW_COLUMN, true, position));
         }

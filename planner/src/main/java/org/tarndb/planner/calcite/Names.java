@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 
-/** Names of the syntax tree as Calcite's identifiers. */
+/** Utilities for converting identifiers, source positions and type names to Calcite's syntax tree. */
 final class Names {
     private Names() {}
 
@@ -32,7 +32,7 @@ final class Names {
         return new SqlNodeList(names.stream().map(Names::simple).toList(), pos);
     }
 
-    /** The last parts of all names in a statement. */
+    /** Returns the unqualified name of every identifier in a statement. */
     static Set<String> in(SqlNode statement) {
         Set<String> names = new HashSet<>();
         statement.accept(new SqlBasicVisitor<Void>() {

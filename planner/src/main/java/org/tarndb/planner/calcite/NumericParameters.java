@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.calcite.operator.Returns;
 import org.tarndb.storage.type.SqlType;
 
-/** Types parameters that no operand tells the type of: reckoned with among themselves, as in {@code ? + ?}, or counting rows. */
+/**
+ * A visitor that assigns numeric types to parameters that Calcite cannot infer: those in LIMIT and OFFSET, and those in
+ * arithmetic with no typed operand, such as {@code ? + ?}.
+ */
 final class NumericParameters extends SqlBasicVisitor<Void> {
     private final ParameterTypes parameters;
 
@@ -28,8 +31,8 @@ final class NumericParameters extends SqlBasicVisitor<Void> {
     @Override
     public @Nullable Void visit(SqlCall call) {
         if (call instanceof SqlOrderBy order) {
-            count(order.offset);
-            count(order.fetch);
+            assignRowCountType(order.offset);
+            assignRowCountType(order.fetch);
         }
         if (isArithmetic(call) && isUntyped(call)) {
             assign(call);
@@ -37,7 +40,7 @@ final class NumericParameters extends SqlBasicVisitor<Void> {
         return super.visit(call);
     }
 
-    private void count(@Nullable SqlNode rows) {
+    private void assignRowCountType(@Nullable SqlNode rows) {
         if (rows instanceof SqlDynamicParam parameter) {
             parameters.assignedTo(parameter.getIndex(), SqlType.BIGINT);
         }

@@ -7,30 +7,30 @@ import org.tarndb.planner.calcite.operator.Returns;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** The types of a statement's parameters: as given, else as where they stand says, else VARCHAR. */
+/** The parameter types of one statement. A declared type overrides an inferred one, and the default is VARCHAR. */
 final class ParameterTypes {
-    private final List<@Nullable SqlType> known = new ArrayList<>();
+    private final List<@Nullable SqlType> declared = new ArrayList<>();
     private final List<@Nullable SqlType> inferred = new ArrayList<>();
 
-    /** @param given by parameter; null for one that is not known, and the list may be too short */
-    ParameterTypes(List<? extends @Nullable SqlType> given) {
-        known.addAll(given);
+    /** Starts from the declared types by parameter index. Null or missing entries are inferred. */
+    ParameterTypes(List<? extends @Nullable SqlType> declaredTypes) {
+        declared.addAll(declaredTypes);
     }
 
     @Nullable
     SqlType known(int index) {
-        return index < known.size() ? known.get(index) : null;
+        return index < declared.size() ? declared.get(index) : null;
     }
 
-    /** Makes the type of a parameter known from the column that it is assigned to, unless it was given. */
-    void assignedTo(int index, SqlType column) {
-        pad(known, index);
-        if (known.get(index) == null) {
-            known.set(index, column);
+    /** Declares the type of a parameter unless it already has a declared type. */
+    void assignedTo(int index, SqlType type) {
+        pad(declared, index);
+        if (declared.get(index) == null) {
+            declared.set(index, type);
         }
     }
 
-    /** The first place where a parameter stands decides. */
+    /** Records an inferred type. The first inference other than VARCHAR wins. */
     void inferred(int index, SqlType type) {
         pad(inferred, index);
         if (inferred.get(index) == null || inferred.get(index) == SqlType.VARCHAR) {
@@ -38,7 +38,7 @@ final class ParameterTypes {
         }
     }
 
-    /** Tells that the statement has a parameter of this number. */
+    /** Records that the statement has a parameter with this index. */
     void seen(int index) {
         pad(inferred, index);
     }
@@ -59,8 +59,8 @@ final class ParameterTypes {
     }
 
     /**
-     * A value compared with a column need not fit the column: the limits of its type do not bind the parameter. So
-     * {@code v = ?} is FALSE, not an error, for a text longer than any in {@code v}.
+     * Removes the length and precision limits of a type. This makes {@code v = ?} FALSE, rather than an error, for a
+     * string that is too long for column {@code v}.
      */
     static SqlType widened(SqlType type) {
         return type.kind() == TypeKind.DECIMAL

@@ -8,18 +8,17 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
 /**
- * What a statement is planned for. Nothing of it is kept in the plan but the definitions of tables and indexes.
+ * The inputs to planning. The resulting plan retains only table and index definitions from them.
  *
- * @param view whose catalog names are looked up in, and whose trees tell how many rows there are
- * @param schema where unqualified names are looked up
- * @param parameterTypes of the parameters whose types are known, by number; null for one that is not, and the list may be
- *     shorter than the number of parameters
- * @param access which access paths may be chosen
- * @param versions gives those that the statement names with AS OF, and published ones
+ * @param view the read snapshot that supplies the catalog and row counts
+ * @param schema the schema for unqualified names
+ * @param parameterTypes the known parameter types by index; null or missing entries are inferred
+ * @param access the access paths that the optimizer may use
+ * @param versions the resolver for AS OF clauses and table snapshots
  */
 public record PlanContext(
         ReadView view, String schema, List<@Nullable SqlType> parameterTypes, AccessChoice access, Versions versions) {
-    /** With nothing known of parameters. */
+    /** Creates a context with no known parameter types and all access paths enabled. */
     public static PlanContext of(ReadView view, String schema) {
         return new PlanContext(view, schema, List.of(), AccessChoice.ALL, Versions.CURRENT);
     }

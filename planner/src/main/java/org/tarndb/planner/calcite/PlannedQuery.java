@@ -6,10 +6,10 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * A plan with what it gives and takes.
+ * A physical plan with its result and parameter metadata.
  *
- * @param columns one per output column of the plan
- * @param parameterTypes by number: as known, else as where the parameter stands says, else VARCHAR
+ * @param columns one entry per output column of the plan
+ * @param parameterTypes the declared or inferred type of each parameter
  */
 public record PlannedQuery(Plan plan, List<ResultColumn> columns, List<SqlType> parameterTypes) {
     public PlannedQuery {

@@ -38,7 +38,10 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
-/** One statement on its way to a plan. */
+/**
+ * The compilation of one statement: translation, validation, conversion to relational algebra, and optimization. Not
+ * thread-safe.
+ */
 final class Planning {
     private static final Pattern DIGITS = Pattern.compile("\\d+");
     private static final Pattern LAST_DIGITS = Pattern.compile("\\d+$");
@@ -46,21 +49,16 @@ final class Planning {
     private final CatalogSchema schema;
     private final PlanContext context;
     private final ParameterTypes parameters;
-    private final PointsInTime points;
-    private final PublishedTables published;
+    private final PointsInTime asOfVersions;
+    private final PublishedTables tableSnapshots;
     private final Function<TableDef, TableTerms> terms;
 
-    /** @param terms of a table, the expressions of its indexes among them */
+    /** Starts compiling a statement. {@code terms} supplies the columns and indexed expressions of each table. */
     Planning(CatalogSchema schema, PlanContext context, Function<TableDef, TableTerms> terms) {
         this(schema, context, new ParameterTypes(context.parameterTypes()), terms);
     }
 
-    /**
-     * One statement, or a part of one.
-     *
-     * @param parameters of the whole statement
-     * @param terms of a table, the expressions of its indexes among them
-     */
+    /** Starts compiling a statement or a part of one. {@code parameters} is shared by the whole statement. */
     Planning(
             CatalogSchema schema,
             PlanContext context,
@@ -69,8 +67,8 @@ final class Planning {
         this.schema = schema;
         this.context = context;
         this.parameters = parameters;
-        this.points = new PointsInTime(schema, context, parameters);
-        this.published = new PublishedTables(context);
+        this.asOfVersions = new PointsInTime(schema, context, parameters);
+        this.tableSnapshots = new PublishedTables(context);
         this.terms = terms;
     }
 
@@ -83,15 +81,15 @@ final class Planning {
     }
 
     /**
-     * The table of a statement that changes it.
+     * Resolves the target table of INSERT, UPDATE or DELETE.
      *
-     * @throws org.tarndb.storage.error.TarnException UNDEFINED_TABLE, WRONG_OBJECT_TYPE
+     * @throws TarnException UNDEFINED_TABLE, UNDEFINED_SCHEMA or WRONG_OBJECT_TYPE
      */
     TableDef target(QualifiedName name) {
         return Targets.resolve(name, context.schema(), catalog());
     }
 
-    /** The columns of what stands in FROM; null when they are not known without resolving a query. */
+    /** Returns the column names of a FROM item, or null if they are not known before validation. */
     @Nullable
     List<String> columnNames(TableReference leaf) {
         if (leaf instanceof NamedTable named) {
@@ -101,74 +99,73 @@ final class Planning {
                     : table.columns().stream().map(ColumnDef::name).toList();
         }
         return leaf instanceof TableFunction function && SnapshotArguments.isSnapshot(function)
-                ? published.relation(function).columnNames()
+                ? tableSnapshots.relation(function).columnNames()
                 : null;
     }
 
-    /** The table that is meant, in the version that is meant; or null. */
+    /** Looks up a table in the catalog version selected by its AS OF clause. Returns null if it does not exist. */
     private @Nullable TableDef table(NamedTable table) {
         AsOf asOf = table.asOf();
-        Catalog catalog = asOf == null ? catalog() : points.version(asOf).view().catalog();
+        Catalog catalog =
+                asOf == null ? catalog() : asOfVersions.version(asOf).view().catalog();
         return catalog.table(fullName(table.name()));
     }
 
     private TableName fullName(QualifiedName name) {
         List<String> parts = name.texts();
-        String in = parts.size() > 1 ? parts.get(parts.size() - 2) : context.schema();
-        return new TableName(in, name.last().text());
+        String schemaName = parts.size() > 1 ? parts.get(parts.size() - 2) : context.schema();
+        return new TableName(schemaName, name.last().text());
     }
 
     /**
-     * The path of a table of an earlier version.
+     * Returns the Calcite schema path for a table with an AS OF clause.
      *
-     * @throws org.tarndb.storage.error.TarnException UNDEFINED_TABLE, UNDEFINED_SCHEMA; VERSION_NOT_AVAILABLE
+     * @throws TarnException UNDEFINED_TABLE, UNDEFINED_SCHEMA or VERSION_NOT_AVAILABLE
      */
     List<String> path(QualifiedName name, AsOf asOf) {
         TableName full = fullName(name);
         if (!full.schema().equals(Catalog.INFORMATION_SCHEMA)) {
-            Targets.resolve(name, context.schema(), points.version(asOf).view().catalog());
+            Targets.resolve(
+                    name, context.schema(), asOfVersions.version(asOf).view().catalog());
         }
-        return CatalogSchema.asOfPath(points.place(asOf), full);
+        return CatalogSchema.asOfPath(asOfVersions.place(asOf), full);
     }
 
     /**
-     * The path of a published table.
+     * Returns the Calcite schema path for a {@code snapshot(...)} call.
      *
-     * @throws TarnException INVALID_PARAMETER_VALUE, FEATURE_NOT_SUPPORTED; as {@link
-     *     org.tarndb.planner.exec.Versions#published}
+     * @throws TarnException if the arguments are invalid or the table snapshot cannot be opened
      */
     List<String> path(TableFunction snapshot) {
-        return published.path(snapshot);
+        return tableSnapshots.path(snapshot);
     }
 
     PlannedQuery plan(QueryPlanner.Translation translation) {
         SqlNode query = translation.translate(this);
         query.accept(new NumericParameters(parameters));
-        Set<String> known = knownNames(query);
-        SqlToRel conversion =
-                new SqlToRel(schema.with(points.versions(), published.relations()), context.schema(), parameters);
+        Set<String> realNames = collectRealNames(query);
+        SqlToRel conversion = new SqlToRel(
+                schema.with(asOfVersions.versions(), tableSnapshots.relations()), context.schema(), parameters);
         try {
             SqlNode validated = conversion.validate(query);
             RelRoot root = conversion.toRel(validated);
-            Plan plan = optimise(root.project());
-            return new PlannedQuery(plan, columns(root, conversion.origins(validated), known), parameters.all());
+            Plan plan = optimize(root.project());
+            return new PlannedQuery(plan, columns(root, conversion.origins(validated), realNames), parameters.all());
         } catch (CalciteException e) {
             throw new ValidationErrors(catalog(), context.schema(), query).translate(e);
         } catch (TarnException e) {
             throw e;
         } catch (RuntimeException e) {
-            // Whatever Calcite trips over is not the user's fault, and its words would not help.
-            throw new TarnException(
-                    ErrorCode.INTERNAL_ERROR,
-                    "The statement cannot be planned. This is a defect in Tarn; please report it with the statement",
-                    e);
+            // Any other Calcite failure is a bug, and its message would not help the user.
+            throw new TarnException(ErrorCode.INTERNAL_ERROR, "could not plan statement", e)
+                    .withHint("This is a bug in Tarn. Please report it with the statement that caused it.");
         }
     }
 
     /**
-     * The statement as relational algebra, as it stands: nothing is rewritten.
+     * Converts a statement to relational algebra without optimizing it.
      *
-     * @throws TarnException the errors of a wrong expression
+     * @throws TarnException if validation fails
      */
     RelNode toRel(QueryPlanner.Translation translation) {
         SqlNode query = translation.translate(this);
@@ -180,48 +177,50 @@ final class Planning {
         }
     }
 
-    private Plan optimise(RelNode converted) {
+    private Plan optimize(RelNode converted) {
         List<ReadView> earlier =
-                points.versions().stream().map(AsOfVersion::view).toList();
+                asOfVersions.versions().stream().map(AsOfVersion::view).toList();
         TableStatistics statistics = new TableStatistics(context.view(), earlier, terms);
         RelNode rel = LogicalRules.apply(SubQueryRewriter.rewrite(converted));
         rel = new JoinOrder(new RowEstimator(statistics)).apply(rel);
-        rel = LogicalRules.apply(LogicalRules.trim(rel));
+        rel = LogicalRules.apply(org.tarndb.planner.optimizer.rewrite.ColumnPruner.prune(rel));
         return new PhysicalPlanner(statistics, new RowEstimator(statistics), context.access()).plan(rel);
     }
 
-    private static List<ResultColumn> columns(RelRoot root, List<@Nullable List<String>> origins, Set<String> known) {
+    private static List<ResultColumn> columns(
+            RelRoot root, List<@Nullable List<String>> origins, Set<String> realNames) {
         List<ResultColumn> columns = new ArrayList<>();
         List<RelDataTypeField> fields = root.validatedRowType.getFieldList();
         for (int i = 0; i < fields.size(); i++) {
-            columns.add(column(fields.get(i), i < origins.size() ? origins.get(i) : null, known));
+            columns.add(column(fields.get(i), i < origins.size() ? origins.get(i) : null, realNames));
         }
         return columns;
     }
 
-    /** @param origin where the column comes from: schema, table, column last; or null */
-    private static ResultColumn column(RelDataTypeField field, @Nullable List<String> origin, Set<String> known) {
+    /** Builds the metadata of a result column. {@code origin} ends in schema, table and column, or is null. */
+    private static ResultColumn column(RelDataTypeField field, @Nullable List<String> origin, Set<String> realNames) {
         SqlType type = TypeMapping.fromCalcite(field.getType());
         boolean nullable = field.getType().isNullable();
         if (origin == null || origin.size() < 3) {
-            String label = label(field.getName(), field.getName(), known);
+            String label = label(field.getName(), field.getName(), realNames);
             return new ResultColumn(label, label, type, nullable, null);
         }
         int last = origin.size() - 1;
         String column = origin.get(last);
         String schema = origin.get(last - 2);
         TableName table = CatalogSchema.isOfSnapshots(schema) ? null : new TableName(schema, origin.get(last - 1));
-        return new ResultColumn(label(field.getName(), column, known), column, type, nullable, table);
+        return new ResultColumn(label(field.getName(), column, realNames), column, type, nullable, table);
     }
 
     /**
-     * Calcite numbers the columns of {@code *} that have one name: such a label is in nobody's words.
+     * Returns the label of a result column. Calcite makes duplicate names unique by appending a number, as in
+     * {@code id0}. This method removes the number unless it is part of a real name.
      *
-     * @param column the column's own name where it is known
-     * @param known the names in the statement and of its tables' columns
+     * @param column the name of the source column, if known
+     * @param realNames the identifiers in the statement and the column names of its tables
      */
-    private static String label(String name, String column, Set<String> known) {
-        if (known.contains(name)) {
+    private static String label(String name, String column, Set<String> realNames) {
+        if (realNames.contains(name)) {
             return name;
         }
         if (name.startsWith("EXPR$")) { // Calcite's name for an expression without an alias
@@ -232,15 +231,15 @@ final class Planning {
             return column;
         }
         String unnumbered = LAST_DIGITS.matcher(name).replaceFirst("");
-        return known.contains(unnumbered) ? unnumbered : name;
+        return realNames.contains(unnumbered) ? unnumbered : name;
     }
 
-    private Set<String> knownNames(SqlNode query) {
+    private Set<String> collectRealNames(SqlNode query) {
         Set<String> names = Names.in(query);
         Set<String> tables = new HashSet<>(names);
         addColumns(catalog(), tables, names);
-        published.relations().forEach(relation -> names.addAll(relation.columnNames()));
-        points.versions().forEach(version -> addColumns(version.view().catalog(), tables, names));
+        tableSnapshots.relations().forEach(relation -> names.addAll(relation.columnNames()));
+        asOfVersions.versions().forEach(version -> addColumns(version.view().catalog(), tables, names));
         return names;
     }
 

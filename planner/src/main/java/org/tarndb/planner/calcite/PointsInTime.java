@@ -18,12 +18,12 @@ import org.tarndb.planner.calcite.schema.AsOfVersion;
 import org.tarndb.planner.exec.PointInTime;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 
-/** The earlier versions that one statement names, each with its value planned. */
+/** The database versions that the AS OF clauses of one statement refer to. */
 final class PointsInTime {
     private final CatalogSchema schema;
     private final PlanContext context;
     private final ParameterTypes parameters;
-    private final Map<AsOf, Integer> places = new IdentityHashMap<>();
+    private final Map<AsOf, Integer> indexes = new IdentityHashMap<>();
     private final List<AsOfVersion> versions = new ArrayList<>();
 
     PointsInTime(CatalogSchema schema, PlanContext context, ParameterTypes parameters) {
@@ -32,7 +32,7 @@ final class PointsInTime {
         this.parameters = parameters;
     }
 
-    /** In the order in which they were met. */
+    /** Returns the versions in order of first reference. */
     List<AsOfVersion> versions() {
         return versions;
     }
@@ -41,21 +41,21 @@ final class PointsInTime {
         return versions.get(place(node));
     }
 
-    /** The place of a version among {@link #versions}. */
+    /** Returns the index of a clause in {@link #versions}, planning and resolving the clause on first use. */
     int place(AsOf node) {
-        Integer known = places.get(node);
-        if (known != null) {
-            return known;
+        Integer index = indexes.get(node);
+        if (index != null) {
+            return index;
         }
         PointInTime point = point(node);
         versions.add(new AsOfVersion(point, context.versions().at(point, context.view())));
-        places.put(node, versions.size() - 1);
+        indexes.put(node, versions.size() - 1);
         return versions.size() - 1;
     }
 
     private PointInTime point(AsOf node) {
-        return node instanceof AsOf.AtCsn at
-                ? point(at.csn(), PointInTime.Kind.CSN, "AS OF CSN ")
+        return node instanceof AsOf.AtCsn atCsn
+                ? point(atCsn.csn(), PointInTime.Kind.CSN, "AS OF CSN ")
                 : point(((AsOf.SystemTime) node).time(), PointInTime.Kind.TIME, "FOR SYSTEM_TIME AS OF ");
     }
 
@@ -63,19 +63,19 @@ final class PointsInTime {
         if (value instanceof Parameter parameter) {
             parameters.assignedTo(parameter.index(), PointInTime.type(kind));
         }
-        List<Integer> used = new ArrayList<>();
+        List<Integer> parameterIndexes = new ArrayList<>();
         Values row = new Values(List.of(new RowConstructor(List.of(value), value.position())), value.position());
         PlannedQuery planned = new Planning(schema, context, parameters, TableTerms::ofColumns).plan(planning -> {
             SqlNode query = new QueryToSql(planning).query(row);
             query.accept(new SqlBasicVisitor<Void>() {
                 @Override
                 public @Nullable Void visit(SqlDynamicParam parameter) {
-                    used.add(parameter.getIndex());
+                    parameterIndexes.add(parameter.getIndex());
                     return null;
                 }
             });
             return query;
         });
-        return new PointInTime(planned.plan(), kind, used, prefix + SqlPrinter.print(value));
+        return new PointInTime(planned.plan(), kind, parameterIndexes, prefix + SqlPrinter.print(value));
     }
 }

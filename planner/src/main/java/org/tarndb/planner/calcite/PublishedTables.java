@@ -8,39 +8,39 @@ import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.planner.calcite.schema.SnapshotRelation;
 import org.tarndb.planner.exec.SnapshotSource;
 
-/** The published tables that one statement reads. One that is named twice is read in one version. */
+/** The table snapshots that one statement reads. Identical references resolve to the same version. */
 final class PublishedTables {
     private final PlanContext context;
-    private final Map<SnapshotSource, Integer> places = new HashMap<>();
+    private final Map<SnapshotSource, Integer> indexes = new HashMap<>();
     private final List<SnapshotRelation> relations = new ArrayList<>();
 
     PublishedTables(PlanContext context) {
         this.context = context;
     }
 
-    /** In the order in which they were met. */
+    /** Returns the snapshots in order of first reference. */
     List<SnapshotRelation> relations() {
         return relations;
     }
 
-    /** The table that {@code snapshot(...)} means. */
+    /** Returns the table that a {@code snapshot(...)} call refers to. */
     SnapshotRelation relation(TableFunction function) {
-        return relations.get(place(function));
+        return relations.get(indexOf(function));
     }
 
-    /** The path under which the table is found. */
+    /** Returns the path of the table in the Calcite schema. */
     List<String> path(TableFunction function) {
-        return CatalogSchema.snapshotPath(place(function));
+        return CatalogSchema.snapshotPath(indexOf(function));
     }
 
-    private int place(TableFunction function) {
+    private int indexOf(TableFunction function) {
         SnapshotSource source = SnapshotArguments.source(function);
-        Integer known = places.get(source);
-        if (known == null) {
-            known = relations.size();
+        Integer index = indexes.get(source);
+        if (index == null) {
+            index = relations.size();
             relations.add(new SnapshotRelation(source, context.versions().published(source)));
-            places.put(source, known);
+            indexes.put(source, index);
         }
-        return known;
+        return index;
     }
 }

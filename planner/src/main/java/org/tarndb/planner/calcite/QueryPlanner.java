@@ -19,18 +19,18 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 
 /**
- * Plans queries, and the queries behind INSERT, UPDATE and DELETE, with Calcite. Thread-safe. All methods throw {@code
- * TarnException} with the statement's error: a name that does not exist, types that do not fit, a feature that is not
- * supported; its message gives line and column.
+ * The Calcite-based planner for queries and for the row sources of INSERT, UPDATE and DELETE. Thread-safe.
+ *
+ * <p>The planning methods throw {@link TarnException} for unknown names, type mismatches and unsupported features.
  */
 public final class QueryPlanner {
     private final InformationSchema informationSchema;
     private final IndexExpressions indexes;
 
-    /** The last catalog seen; another thread's may replace it, and each is right for its own catalog. */
+    /** The schema for the most recently used catalog. Races are harmless because readers check the catalog. */
     private volatile @Nullable CatalogSchema lastSchema;
 
-    /** @param database whose index builds INFORMATION_SCHEMA shows; null: none */
+    /** Creates a planner. {@code database} supplies live data for the system views and may be null. */
     public QueryPlanner(@Nullable Database database) {
         this.informationSchema = new InformationSchema(database);
         this.indexes = new IndexExpressions(informationSchema);
@@ -40,28 +40,27 @@ public final class QueryPlanner {
         return planning(context).plan(planning -> new QueryToSql(planning).query(query));
     }
 
-    /** The source's rows; one column per target column, in the order of the statement's column list, not yet converted. */
+    /** Plans the source of an INSERT. It outputs one value per target column, not yet cast to the column type. */
     public PlannedQuery planInsert(Insert insert, PlanContext context) {
         return planning(context).plan(planning -> DmlToSql.insert(insert, planning));
     }
 
     /**
-     * The rows to update: the row's key, the row's bytes, then the new value of each assigned column in the order of the
-     * statement, not yet converted. Without FROM no row comes twice; with it, a row comes once for each row it joins.
+     * Plans the source of an UPDATE. It outputs the encoded key, the encoded row, and the assigned values in statement
+     * order, not yet cast to the column types. With a FROM clause, a row appears once per join match.
      */
     public PlannedQuery planUpdate(Update update, PlanContext context) {
         return planning(context).plan(planning -> DmlToSql.update(update, planning));
     }
 
-    /** The rows to delete: the row's key, the row's bytes. No row comes twice. */
+    /** Plans the source of a DELETE. It outputs the encoded key and the encoded row, once for each row to delete. */
     public PlannedQuery planDelete(Delete delete, PlanContext context) {
         return planning(context).plan(planning -> DmlToSql.delete(delete, planning));
     }
 
     /**
-     * A query's rows, and behind their columns, for each locked table in turn, the row's key and the row's bytes.
-     *
-     * @param tables those that are locked; the query's locking clauses name them
+     * Plans a FOR UPDATE or FOR SHARE query. The result columns are followed by the encoded key and the encoded row of
+     * each table in {@code tables}.
      */
     public PlannedQuery planLocking(QueryExpression query, List<LockedTable> tables, PlanContext context) {
         PlannedQuery planned;
@@ -81,7 +80,7 @@ public final class QueryPlanner {
         return planned;
     }
 
-    /** Whether there are windows over the query's own rows. */
+    /** Returns whether the plan has a window node above its joins and set operations. */
     private static boolean hasWindow(Plan plan) {
         return plan instanceof Window
                 || (plan.inputs().size() == 1 && hasWindow(plan.inputs().get(0)));
@@ -101,7 +100,7 @@ public final class QueryPlanner {
         return schema;
     }
 
-    /** Translates a statement into Calcite's syntax. */
+    /** A function that produces the Calcite syntax tree of a statement. */
     interface Translation {
         SqlNode translate(Planning planning);
     }

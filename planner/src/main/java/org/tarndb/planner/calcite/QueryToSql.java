@@ -43,14 +43,13 @@ import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.Values;
 import org.tarndb.planner.analyzer.Unsupported;
 
-/** Queries of the syntax tree as Calcite's. Expressions and table references have translators of their own. */
+/** The translation of queries from Tarn's syntax tree to Calcite's. */
 final class QueryToSql implements QueryVisitor<SqlNode> {
     private final ExpressionToSql expressions = new ExpressionToSql(this);
     private final TableToSql tables = new TableToSql(this, expressions);
     private final Planning planning;
-    private final Deque<CommonColumns> common = new ArrayDeque<>();
+    private final Deque<CommonColumns> joinScopes = new ArrayDeque<>();
 
-    /** @param planning of the statement: knows its tables and the versions it names */
     QueryToSql(Planning planning) {
         this.planning = planning;
     }
@@ -102,7 +101,7 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
                 limit == null ? null : rowCount(limit.count()));
     }
 
-    /** Calcite takes a number or a parameter, and nothing else, for a number of rows. */
+    /** Translates a LIMIT or OFFSET value. Calcite accepts only a literal or a parameter here. */
     private @Nullable SqlNode rowCount(@Nullable Expression count) {
         if (count == null
                 || count instanceof Parameter
@@ -110,7 +109,7 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
                 || count instanceof Literal.NullLiteral) {
             return expressions.orNull(count);
         }
-        throw Unsupported.feature("A number of rows that is neither a number nor a parameter", count);
+        throw Unsupported.feature("LIMIT or OFFSET with anything but a numeric literal or a parameter", count);
     }
 
     private SqlNodeList commonTables(With with) {
@@ -141,20 +140,20 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
         return nulls.createCall(pos, key);
     }
 
-    /** What a name stands for that USING or NATURAL makes common to two tables; null for all others. */
+    /** Returns the expression for a column merged by USING or NATURAL, or null for any other name. */
     @Nullable
     SqlNode commonColumn(Identifier name) {
-        CommonColumns innermost = common.peek();
+        CommonColumns innermost = joinScopes.peek();
         return innermost == null ? null : innermost.reference(name);
     }
 
     @Override
     public SqlNode visitSelect(Select node) {
-        common.push(CommonColumns.of(node.from(), planning::columnNames));
+        joinScopes.push(CommonColumns.of(node.from(), planning::columnNames));
         try {
             return select(node);
         } finally {
-            common.pop();
+            joinScopes.pop();
         }
     }
 
@@ -206,7 +205,7 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
         return SqlStdOperatorTable.AS.createCall(node.getParserPosition(), node, Names.simple(alias));
     }
 
-    /** A list of table references is a cross join of them. */
+    /** Translates a FROM list to a cross join. Returns null for an empty list. */
     @Nullable
     SqlNode from(List<TableReference> references) {
         SqlNode from = null;

@@ -17,8 +17,8 @@ import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.VersionChoice;
 
 /**
- * What {@code snapshot('uri' [, version | time | 'tag'])} in FROM means. Its arguments are literals: the columns of the
- * table must be known when the statement is planned.
+ * The argument parser for the table function {@code snapshot('uri' [, version | timestamp | 'tag'])}. The arguments
+ * must be literals because the table's columns are needed during planning.
  */
 final class SnapshotArguments {
     private static final String NAME = "snapshot";
@@ -29,21 +29,26 @@ final class SnapshotArguments {
         return function.name().isSimple() && function.name().last().text().equals(NAME);
     }
 
-    /** @throws TarnException FEATURE_NOT_SUPPORTED for what is no literal; INVALID_PARAMETER_VALUE */
+    /**
+     * Returns the location and version that a call specifies.
+     *
+     * @throws TarnException FEATURE_NOT_SUPPORTED for a parameter; INVALID_PARAMETER_VALUE for other invalid arguments
+     */
     static SnapshotSource source(TableFunction function) {
         if (function.withOrdinality()) {
-            throw Unsupported.feature("WITH ORDINALITY of snapshot(...), whose rows have no order,", function);
+            throw Unsupported.feature("WITH ORDINALITY on snapshot(...)", function);
         }
         List<Expression> arguments = function.arguments();
         if (arguments.isEmpty() || arguments.size() > 2) {
-            throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    "snapshot(...) has a location and, at most, a version, not " + arguments.size() + " arguments"
-                            + Targets.at(function));
+            throw ValidationErrors.error(
+                            ErrorCode.INVALID_PARAMETER_VALUE,
+                            "snapshot(...) takes 1 or 2 arguments, not " + arguments.size(),
+                            function)
+                    .withHint("Specify a location and an optional version.");
         }
         requireLiteral(arguments.get(0));
         if (!(arguments.get(0) instanceof Literal.StringLiteral uri)) {
-            throw invalid("the location of snapshot(...) is a text, such as 's3://bucket/t'", arguments.get(0));
+            throw invalid("location of snapshot(...) must be a string literal", arguments.get(0));
         }
         SnapshotLocation location = Locations.of(uri.value(), List.of());
         return arguments.size() == 1
@@ -53,8 +58,8 @@ final class SnapshotArguments {
 
     private static void requireLiteral(Expression argument) {
         if (argument instanceof Parameter) {
-            throw Unsupported.feature(
-                    "A parameter in snapshot(...), whose table must be known when the statement is planned,", argument);
+            throw Unsupported.feature("a parameter in snapshot(...)", argument)
+                    .withDetail("The table must be known when the statement is planned.");
         }
     }
 
@@ -67,41 +72,32 @@ final class SnapshotArguments {
             return SnapshotSource.of(location, new VersionChoice.Number(number(number)));
         }
         if (version instanceof Literal.DateTimeLiteral time) {
-            return at(location, time);
+            return timestamp(location, time);
         }
-        throw invalid(
-                "the version of snapshot(...) is a number, a TIMESTAMP '...' or the name of a tag as text", version);
+        throw invalid("version of snapshot(...) must be a number, a timestamp or a tag name", version);
     }
 
     private static long number(Literal.ExactNumber number) {
-        try {
-            long version = number.value().longValueExact();
-            if (version > 0) {
-                return version;
-            }
-        } catch (ArithmeticException e) {
-            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, noVersion(number), e);
+        long version = number.value().longValue();
+        if (version <= 0 || number.value().compareTo(java.math.BigDecimal.valueOf(version)) != 0) {
+            throw invalid("invalid snapshot version " + number.value().toPlainString(), number)
+                    .withHint("Versions are numbered from 1.");
         }
-        throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, noVersion(number));
+        return version;
     }
 
-    private static String noVersion(Literal.ExactNumber number) {
-        return number.value().toPlainString() + " is no version of a published table, which are numbered from 1"
-                + Targets.at(number);
-    }
-
-    private static SnapshotSource at(SnapshotLocation location, Literal.DateTimeLiteral written) {
-        org.tarndb.planner.expr.Literal time = Literals.typed(written);
-        if (time.value() instanceof OffsetDateTime at) {
-            return SnapshotSource.of(location, new VersionChoice.At(at.toInstant()));
+    private static SnapshotSource timestamp(SnapshotLocation location, Literal.DateTimeLiteral literal) {
+        org.tarndb.planner.expr.Literal time = Literals.typed(literal);
+        if (time.value() instanceof OffsetDateTime timestamp) {
+            return SnapshotSource.of(location, new VersionChoice.At(timestamp.toInstant()));
         }
         if (time.type().kind() == TypeKind.TIMESTAMP && time.value() instanceof Long micros) {
             return SnapshotSource.at(location, Values.toLocalDateTime(micros));
         }
-        throw invalid("the time of snapshot(...) is a TIMESTAMP, with or without a time zone", written);
+        throw invalid("time of snapshot(...) must be a TIMESTAMP literal", literal);
     }
 
-    private static TarnException invalid(String message, Expression where) {
-        return new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, message + Targets.at(where));
+    private static TarnException invalid(String message, Expression argument) {
+        return ValidationErrors.error(ErrorCode.INVALID_PARAMETER_VALUE, message, argument);
     }
 }

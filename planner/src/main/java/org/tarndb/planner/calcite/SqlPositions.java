@@ -4,7 +4,6 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Position;
 
-/** Positions as Calcite has them, so that its errors point into the statement. */
 final class SqlPositions {
     private SqlPositions() {}
 

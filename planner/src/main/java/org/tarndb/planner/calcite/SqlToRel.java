@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.calcite.schema.TarnTypeSystem;
 import org.tarndb.storage.error.TarnException;
 
-/** Validates one statement in Calcite's syntax and turns it into relational algebra. For one statement only. */
+/** Calcite's validator and SQL-to-algebra converter, configured for Tarn. Each instance handles one statement. */
 final class SqlToRel {
     private static final CalciteConnectionConfigImpl CONFIG = new CalciteConnectionConfigImpl(config());
     private static final SqlToRelConverter.Config CONVERTER = SqlToRelConverter.config()
@@ -43,7 +43,7 @@ final class SqlToRel {
         this.validator = new TarnValidator(catalog, factory, parameters);
         this.converter = new SqlToRelConverter(
                 (type, sql, schemaPath, viewPath) -> {
-                    throw TarnException.internal("the catalog has no views, and one was expanded");
+                    throw TarnException.internal("unexpected view expansion");
                 },
                 validator,
                 catalog,
@@ -60,7 +60,8 @@ final class SqlToRel {
 
     private static RelOptCluster cluster(RelDataTypeFactory factory) {
         RelOptPlanner planner = new HepPlanner(HepProgram.builder().build());
-        planner.setExecutor(NoFolding.INSTANCE);
+        // Disable Calcite's constant folding, which generates code and has different arithmetic semantics.
+        planner.setExecutor((rexBuilder, constants, reduced) -> reduced.addAll(constants));
         RelOptCluster cluster = RelOptCluster.create(planner, new RexBuilder(factory));
         // The default provider generates and compiles Java code at run time.
         cluster.setMetadataQuerySupplier(
@@ -76,7 +77,7 @@ final class SqlToRel {
         return converter.convertQuery(validated, false, true);
     }
 
-    /** For each column of the validated query the table column it is: {@code [..., schema, table, column]}, or null. */
+    /** Returns the source of each result column as {@code [..., schema, table, column]}, or null if it is computed. */
     List<@Nullable List<String>> origins(SqlNode validated) {
         return validator.getFieldOrigins(validated);
     }

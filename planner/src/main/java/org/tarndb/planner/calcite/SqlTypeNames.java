@@ -14,7 +14,6 @@ import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.calcite.schema.TypeMapping;
 import org.tarndb.storage.type.SqlType;
 
-/** Type names in Calcite's syntax, resolved already. */
 final class SqlTypeNames {
     private SqlTypeNames() {}
 
@@ -23,6 +22,7 @@ final class SqlTypeNames {
         return new SqlDataTypeSpec(new Resolved(TypeNames.toSqlType(name), pos), pos);
     }
 
+    /** A type name that Tarn has already resolved, so that Calcite does not interpret it. */
     private static final class Resolved extends SqlTypeNameSpec {
         private final SqlType type;
 

@@ -22,7 +22,7 @@ import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.parser.ast.query.TableReferenceVisitor;
 import org.tarndb.planner.analyzer.Unsupported;
 
-/** Entries of FROM as Calcite's. */
+/** The translation of FROM items from Tarn's syntax tree to Calcite's. */
 final class TableToSql implements TableReferenceVisitor<SqlNode> {
     private final QueryToSql queries;
     private final ExpressionToSql expressions;
@@ -69,7 +69,7 @@ final class TableToSql implements TableReferenceVisitor<SqlNode> {
     @Override
     public SqlNode visitTableFunction(TableFunction node) {
         if (!SnapshotArguments.isSnapshot(node)) {
-            throw Unsupported.feature("The table function " + node.name(), node);
+            throw Unsupported.feature("table function \"" + node.name() + "\"", node);
         }
         SqlIdentifier table = new SqlIdentifier(queries.planning().path(node), SqlPositions.of(node));
         TableAlias named =

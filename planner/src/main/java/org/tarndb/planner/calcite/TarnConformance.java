@@ -3,7 +3,7 @@ package org.tarndb.planner.calcite;
 import org.apache.calcite.sql.validate.SqlConformanceEnum;
 import org.apache.calcite.sql.validate.SqlDelegatingConformance;
 
-/** What the dialect allows where products differ: PostgreSQL's choices. */
+/** The SQL dialect options for Calcite's validator. They follow PostgreSQL. */
 final class TarnConformance extends SqlDelegatingConformance {
     static final TarnConformance INSTANCE = new TarnConformance();
 

@@ -24,8 +24,8 @@ import org.tarndb.planner.calcite.operator.ScalarOperator;
 import org.tarndb.planner.calcite.operator.TypedLiteral;
 
 /**
- * How calls become row expressions. Our functions, arithmetic and comparisons stay as they are written: our own
- * evaluation brings numbers of different types together by value, where Calcite would cast one to the type of the other.
+ * The rules that convert validated calls to Calcite row expressions. Unlike Calcite's default rules, they add no casts
+ * to arithmetic and comparisons, because the executor handles mixed numeric types without losing precision.
  */
 final class TarnConvertlets implements SqlRexConvertletTable {
     static final TarnConvertlets INSTANCE = new TarnConvertlets();
@@ -39,15 +39,15 @@ final class TarnConvertlets implements SqlRexConvertletTable {
                 || operator instanceof CoalesceOperator
                 || operator instanceof InListOperator
                 || operator instanceof TypedLiteral) {
-            return TarnConvertlets::plain;
+            return TarnConvertlets::convertUnchanged;
         }
         if (operator instanceof SqlBetweenOperator) {
             return TarnConvertlets::between;
         }
         return switch (call.getKind()) {
-            case PLUS, MINUS, TIMES, DIVIDE, MOD -> TarnConvertlets::plain;
-            // As functions of a window; as aggregates they do not come here.
-            case AVG, STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP -> TarnConvertlets::plain;
+            case PLUS, MINUS, TIMES, DIVIDE, MOD -> TarnConvertlets::convertUnchanged;
+            // Only window calls reach this case. Calcite converts ordinary aggregates elsewhere.
+            case AVG, STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP -> TarnConvertlets::convertUnchanged;
             case EQUALS,
                     NOT_EQUALS,
                     LESS_THAN,
@@ -61,7 +61,7 @@ final class TarnConvertlets implements SqlRexConvertletTable {
         };
     }
 
-    private static RexNode plain(SqlRexContext context, SqlCall call) {
+    private static RexNode convertUnchanged(SqlRexContext context, SqlCall call) {
         List<RexNode> operands = new ArrayList<>();
         for (SqlNode operand : call.getOperandList()) {
             operands.add(context.convertExpression(operand));
@@ -72,7 +72,7 @@ final class TarnConvertlets implements SqlRexConvertletTable {
 
     private static RexNode cast(SqlRexContext context, SqlCall call) {
         RexNode operand = context.convertExpression(call.operand(0));
-        // The validator forgets the type of some casts that it adds itself.
+        // The validator does not record the type of some implicit casts, so derive it again.
         RelDataType type = ((SqlDataTypeSpec) call.operand(1)).deriveType(context.getValidator());
         RelDataType nullable = context.getTypeFactory()
                 .createTypeWithNullability(type, operand.getType().isNullable());
@@ -83,7 +83,7 @@ final class TarnConvertlets implements SqlRexConvertletTable {
         SqlNode left = call.operand(0);
         SqlNode right = call.operand(1);
         if (left.getKind() == SqlKind.ROW && right.getKind() == SqlKind.ROW) {
-            return rows(
+            return compareRows(
                     context.getRexBuilder(),
                     call.getKind(),
                     elements(context, (SqlCall) left),
@@ -99,8 +99,8 @@ final class TarnConvertlets implements SqlRexConvertletTable {
         return elements;
     }
 
-    /** Rows are compared from the first element on (ISO/IEC 9075-2, subclause 8.2). */
-    private static RexNode rows(RexBuilder rex, SqlKind kind, List<RexNode> left, List<RexNode> right) {
+    /** Expands a row comparison into lexicographic field comparisons (ISO/IEC 9075-2, subclause 8.2). */
+    private static RexNode compareRows(RexBuilder rex, SqlKind kind, List<RexNode> left, List<RexNode> right) {
         return switch (kind) {
             case EQUALS -> pairwise(rex, SqlStdOperatorTable.EQUALS, left, right);
             case NOT_EQUALS ->
@@ -109,13 +109,15 @@ final class TarnConvertlets implements SqlRexConvertletTable {
             case IS_DISTINCT_FROM ->
                 rex.makeCall(
                         SqlStdOperatorTable.NOT, pairwise(rex, SqlStdOperatorTable.IS_NOT_DISTINCT_FROM, left, right));
-            case LESS_THAN -> ordered(rex, SqlStdOperatorTable.LESS_THAN, SqlStdOperatorTable.LESS_THAN, left, right);
+            case LESS_THAN ->
+                lexicographic(rex, SqlStdOperatorTable.LESS_THAN, SqlStdOperatorTable.LESS_THAN, left, right);
             case LESS_THAN_OR_EQUAL ->
-                ordered(rex, SqlStdOperatorTable.LESS_THAN, SqlStdOperatorTable.LESS_THAN_OR_EQUAL, left, right);
+                lexicographic(rex, SqlStdOperatorTable.LESS_THAN, SqlStdOperatorTable.LESS_THAN_OR_EQUAL, left, right);
             case GREATER_THAN ->
-                ordered(rex, SqlStdOperatorTable.GREATER_THAN, SqlStdOperatorTable.GREATER_THAN, left, right);
+                lexicographic(rex, SqlStdOperatorTable.GREATER_THAN, SqlStdOperatorTable.GREATER_THAN, left, right);
             default ->
-                ordered(rex, SqlStdOperatorTable.GREATER_THAN, SqlStdOperatorTable.GREATER_THAN_OR_EQUAL, left, right);
+                lexicographic(
+                        rex, SqlStdOperatorTable.GREATER_THAN, SqlStdOperatorTable.GREATER_THAN_OR_EQUAL, left, right);
         };
     }
 
@@ -127,7 +129,7 @@ final class TarnConvertlets implements SqlRexConvertletTable {
         return RexUtil.composeConjunction(rex, pairs);
     }
 
-    private static RexNode ordered(
+    private static RexNode lexicographic(
             RexBuilder rex, SqlOperator strict, SqlOperator last, List<RexNode> left, List<RexNode> right) {
         int end = left.size() - 1;
         RexNode result = rex.makeCall(last, left.get(end), right.get(end));

@@ -14,7 +14,7 @@ import org.tarndb.planner.calcite.operator.Operators;
 import org.tarndb.planner.calcite.schema.TypeMapping;
 import org.tarndb.storage.type.SqlType;
 
-/** Calcite's validator, with types for parameters whose type no context gives. */
+/** Calcite's validator, extended to apply declared parameter types and to record inferred ones. */
 final class TarnValidator extends SqlValidatorImpl {
     private final ParameterTypes parameters;
 
@@ -33,10 +33,10 @@ final class TarnValidator extends SqlValidatorImpl {
 
     @Override
     public RelDataType deriveType(SqlValidatorScope scope, SqlNode node) {
-        RelDataType known = known(node);
-        if (known != null) {
-            setValidatedNodeType(node, known);
-            return known;
+        RelDataType declaredType = declaredType(node);
+        if (declaredType != null) {
+            setValidatedNodeType(node, declaredType);
+            return declaredType;
         }
         return super.deriveType(scope, node);
     }
@@ -44,8 +44,8 @@ final class TarnValidator extends SqlValidatorImpl {
     @Override
     protected void inferUnknownTypes(RelDataType inferred, SqlValidatorScope scope, SqlNode node) {
         if (node instanceof SqlDynamicParam parameter) {
-            RelDataType known = known(node);
-            RelDataType type = known != null ? known : parameterType(inferred);
+            RelDataType declaredType = declaredType(node);
+            RelDataType type = declaredType != null ? declaredType : parameterType(inferred);
             parameters.inferred(parameter.getIndex(), TypeMapping.fromCalcite(type));
             setValidatedNodeType(node, type);
             return;
@@ -60,7 +60,7 @@ final class TarnValidator extends SqlValidatorImpl {
         return TypeMapping.toCalcite(getTypeFactory(), ParameterTypes.widened(TypeMapping.fromCalcite(inferred)), true);
     }
 
-    private @Nullable RelDataType known(SqlNode node) {
+    private @Nullable RelDataType declaredType(SqlNode node) {
         if (!(node instanceof SqlDynamicParam parameter)) {
             return null;
         }

@@ -19,8 +19,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Calcite's complaints in our words: code, place, and a hint at the name that was perhaps meant. Calcite tells its errors
- * apart by their texts only.
+ * The translation of Calcite validation errors to Tarn errors with a SQLSTATE, a position and a spelling hint. Calcite
+ * has no error codes, so its errors are recognized by their message text.
  */
 final class ValidationErrors {
     private final Catalog catalog;
@@ -33,6 +33,7 @@ final class ValidationErrors {
         this.query = query;
     }
 
+    /** A mapping from a Calcite message to an error. {@code $n} in the new message is replaced by capture group n. */
     private record Rule(ErrorCode code, Pattern pattern, String message) {
         Rule(ErrorCode code, String pattern, String message) {
             this(code, Pattern.compile(pattern, Pattern.DOTALL), message);
@@ -41,98 +42,93 @@ final class ValidationErrors {
 
     private static final List<Rule> RULES = List.of(
             new Rule(
-                    ErrorCode.AMBIGUOUS_COLUMN,
-                    "Column '(.*)' is ambiguous.*",
-                    "column $1 is ambiguous; put its table before it"),
+                    ErrorCode.AMBIGUOUS_COLUMN, "Column '(.*)' is ambiguous.*", "column reference \"$1\" is ambiguous"),
             new Rule(
                     ErrorCode.GROUPING_ERROR,
                     "Expression '(.*)' is not being grouped.*",
-                    "column $1 must be in GROUP BY or inside an aggregate"),
+                    "column \"$1\" must appear in the GROUP BY clause or be used in an aggregate function"),
             new Rule(
                     ErrorCode.GROUPING_ERROR,
                     "Expression '(.*)' is not in the select clause.*",
-                    "$1 in ORDER BY must be in the select list of SELECT DISTINCT"),
+                    "for SELECT DISTINCT, ORDER BY expression \"$1\" must appear in select list"),
             new Rule(
                     ErrorCode.GROUPING_ERROR,
                     "Aggregate expression is illegal in (.*) clause.*",
-                    "an aggregate cannot stand in $1"),
+                    "aggregate functions are not allowed in $1"),
             new Rule(
                     ErrorCode.GROUPING_ERROR,
                     "Aggregate expressions cannot be nested.*",
-                    "an aggregate cannot stand inside another one"),
+                    "aggregate function calls cannot be nested"),
             new Rule(
                     ErrorCode.GROUPING_ERROR,
                     "Windowed aggregate expression is illegal in (.*) clause.*",
-                    "a window function cannot stand in $1"),
+                    "window functions are not allowed in $1"),
             new Rule(
                     ErrorCode.SYNTAX_ERROR,
                     "Cannot apply '\\$SCALAR_QUERY' to.*",
-                    "a sub-query that stands for a value must have one column"),
+                    "subquery must return only one column"),
+            new Rule(
+                    ErrorCode.DATATYPE_MISMATCH,
+                    "Cannot apply '(.*?)' to arguments of type '<([^<>]*)> \\1 <([^<>]*)>'\\..*",
+                    "operator $1 is not defined for $2 and $3"),
             new Rule(
                     ErrorCode.DATATYPE_MISMATCH,
                     "Cannot apply '(.*?)' to arguments of type '(.*?)'\\..*",
-                    "$1 cannot be applied as in $2"),
+                    "invalid argument types for $1: $2"),
             new Rule(
                     ErrorCode.DATATYPE_MISMATCH,
                     "(WHERE|HAVING|ON|FILTER|QUALIFY|JOIN) clause must be a condition.*",
-                    "$1 needs a condition: a BOOLEAN"),
-            new Rule(ErrorCode.DATATYPE_MISMATCH, "Expected a boolean type.*", "a condition must be a BOOLEAN"),
+                    "argument of $1 must be type BOOLEAN"),
+            new Rule(ErrorCode.DATATYPE_MISMATCH, "Expected a boolean type.*", "condition must be type BOOLEAN"),
             new Rule(
                     ErrorCode.DATATYPE_MISMATCH,
                     "Type mismatch in column (\\d+) of (.*)",
-                    "column $1 of $2 has types that do not go together"),
+                    "$2 types cannot be matched in column $1"),
             new Rule(
                     ErrorCode.DATATYPE_MISMATCH,
                     "Values passed to (.*) operator must have compatible types.*",
-                    "the values of $1 have types that do not go together"),
+                    "$1 types cannot be matched"),
             new Rule(
                     ErrorCode.DATATYPE_MISMATCH,
                     "Illegal mixing of types in CASE or COALESCE statement.*",
-                    "the results of CASE have types that do not go together"),
+                    "CASE types cannot be matched"),
             new Rule(
                     ErrorCode.DATATYPE_MISMATCH,
                     "Cast function cannot convert value of type (.*) to type (.*)",
-                    "a value of type $1 cannot be cast to $2"),
+                    "cannot cast type $1 to $2"),
             new Rule(
                     ErrorCode.SYNTAX_ERROR,
                     "Column count mismatch in (.*)",
-                    "the queries of $1 have different numbers of columns"),
+                    "each $1 query must have the same number of columns"),
             new Rule(
                     ErrorCode.SYNTAX_ERROR,
                     "Unequal number of entries in ROW expressions.*",
-                    "the rows have different numbers of values"),
-            new Rule(
-                    ErrorCode.SYNTAX_ERROR,
-                    "Values passed to (.*) operator must have compatible types.*",
-                    "the rows of $1 do not go together"),
+                    "unequal number of entries in row expressions"),
             new Rule(
                     ErrorCode.SYNTAX_ERROR,
                     "Ordinal out of range.*|ORDER BY ordinal.*",
-                    "the number is not that of a column of the select list"),
+                    "ORDER BY or GROUP BY position is not in select list"),
             new Rule(
                     ErrorCode.SYNTAX_ERROR,
                     "Invalid number of arguments to function '(.*?)'\\..*",
-                    "function $1 does not take so many arguments"),
+                    "wrong number of arguments for function $1"),
             new Rule(
                     ErrorCode.INVALID_NAME,
                     "Duplicate relation name '(.*)' in FROM clause.*",
-                    "$1 stands twice in FROM; give one of them an alias"),
+                    "table name \"$1\" specified more than once"),
             new Rule(
                     ErrorCode.DUPLICATE_COLUMN,
                     "Duplicate name '(.*)' in column (alias|list).*",
-                    "column name $1 is given twice"),
+                    "column name \"$1\" specified more than once"),
             new Rule(
                     ErrorCode.INVALID_DEFINITION,
                     "List of column aliases must have same degree as table.*",
-                    "the list of column names has not as many names as the table has columns"),
-            new Rule(
-                    ErrorCode.UNDEFINED_OBJECT,
-                    "Window '(.*)' not found.*",
-                    "window $1 is not defined; WINDOW $1 AS (...) defines it"),
+                    "number of column aliases does not match number of columns"),
+            new Rule(ErrorCode.UNDEFINED_OBJECT, "Window '(.*)' not found.*", "window \"$1\" does not exist"),
             new Rule(
                     ErrorCode.SYNTAX_ERROR,
                     "Subquery has (\\d+) columns.*|Illegal.*sub-query.*|.*scalar.*query.*",
-                    "a sub-query that stands for a value must have one column"));
+                    "subquery must return only one column"));
 
     private static final Pattern OBJECT =
             Pattern.compile("(?:Object|Table) '(.*?)' not found(?: within '(.*?)')?.*", Pattern.DOTALL);
@@ -141,50 +137,63 @@ final class ValidationErrors {
     private static final Pattern FUNCTION =
             Pattern.compile("No match found for function signature (.*?)\\((.*)\\)", Pattern.DOTALL);
 
+    /** Creates an error at the position of a syntax node. */
+    static TarnException error(ErrorCode code, String message, org.tarndb.parser.ast.Node node) {
+        return withPosition(new TarnException(code, message), node);
+    }
+
+    static TarnException withPosition(TarnException error, org.tarndb.parser.ast.Node node) {
+        return error.withPosition(node.position().line(), node.position().column());
+    }
+
     TarnException translate(CalciteException error) {
-        String place = "";
-        Throwable cause = error;
-        if (error instanceof CalciteContextException located) {
-            if (located.getPosLine() > 0) {
-                place = " (line " + located.getPosLine() + ", column " + located.getPosColumn() + ")";
-            }
-            cause = located.getCause() == null ? error : located.getCause();
+        if (!(error instanceof CalciteContextException located)) {
+            return translate(error, error);
         }
+        TarnException translated = translate(error, java.util.Objects.requireNonNullElse(located.getCause(), error));
+        return located.getPosLine() > 0
+                ? translated.withPosition(located.getPosLine(), located.getPosColumn())
+                : translated;
+    }
+
+    private TarnException translate(CalciteException error, Throwable cause) {
         String text = String.valueOf(cause.getMessage());
         Matcher object = OBJECT.matcher(text);
         if (object.matches()) {
-            return undefinedObject(object.group(1), place);
+            return undefinedObject(object.group(1));
         }
         for (Rule rule : RULES) {
             Matcher matcher = rule.pattern.matcher(text);
             if (matcher.matches()) {
-                return new TarnException(rule.code, filled(rule.message, matcher) + place, error);
+                return new TarnException(rule.code, substituteGroups(rule.message, matcher), error);
             }
         }
         Matcher column = COLUMN.matcher(text);
         if (column.matches()) {
             String name = lastPart(column.group(1));
             return new TarnException(
-                    ErrorCode.UNDEFINED_COLUMN,
-                    "column " + readable(column.group(1)) + " does not exist" + place
-                            + Hints.nearest(name, columnNames()),
-                    error);
+                            ErrorCode.UNDEFINED_COLUMN,
+                            "column \"" + cleanUp(column.group(1)) + "\" does not exist",
+                            error)
+                    .withHint(Hints.nearest(name, columnNames()));
         }
         Matcher function = FUNCTION.matcher(text);
         if (function.matches()) {
             return new TarnException(
-                    ErrorCode.UNDEFINED_FUNCTION,
-                    "there is no function " + function.group(1) + "(" + readable(function.group(2)) + ")" + place
-                            + Hints.nearest(function.group(1), functionNames()),
-                    error);
+                            ErrorCode.UNDEFINED_FUNCTION,
+                            "function " + function.group(1) + "("
+                                    + cleanUp(function.group(2)).replaceAll("[<>]", "") + ") does not exist",
+                            error)
+                    .withHint(Hints.nearest(
+                            function.group(1), org.tarndb.planner.calcite.operator.Operators.functionNames()));
         }
-        return new TarnException(ErrorCode.INVALID_QUERY, "the query is not valid: " + readable(text) + place, error);
+        return new TarnException(ErrorCode.INVALID_QUERY, "invalid query: " + cleanUp(text), error);
     }
 
-    private static String filled(String message, Matcher matcher) {
+    private static String substituteGroups(String message, Matcher matcher) {
         String result = message;
         for (int i = 1; i <= matcher.groupCount(); i++) {
-            result = result.replace("$" + i, readable(String.valueOf(matcher.group(i))));
+            result = result.replace("$" + i, cleanUp(String.valueOf(matcher.group(i))));
         }
         return result;
     }
@@ -193,8 +202,8 @@ final class ValidationErrors {
         return name.substring(name.lastIndexOf('.') + 1);
     }
 
-    /** Without what only Calcite understands. */
-    private static String readable(String text) {
+    /** Removes Calcite's quoting and internal markers from a message fragment. */
+    private static String cleanUp(String text) {
         return text.replace("\u0000", "")
                 .replace("`", "")
                 .replace("\n", " ")
@@ -203,29 +212,28 @@ final class ValidationErrors {
                 .trim();
     }
 
-    /** A name before a dot that is no table, a table, or a schema. */
-    private TarnException undefinedObject(String name, String place) {
+    /** Creates the error for an unresolved name, which may be a column qualifier, a schema or a table. */
+    private TarnException undefinedObject(String name) {
         if (isQualifier(name) || fromNames().stream().noneMatch(from -> from.contains(lastPart(name)))) {
-            return new TarnException(
-                    ErrorCode.UNDEFINED_TABLE,
-                    "there is no table or alias " + name + " in FROM" + place + Hints.nearest(name, tableNames()));
+            return new TarnException(ErrorCode.UNDEFINED_TABLE, "missing FROM-clause entry for table \"" + name + "\"")
+                    .withHint(Hints.nearest(name, tableNames()));
         }
-        if (isSchema(name)) {
-            return new TarnException(
-                    ErrorCode.UNDEFINED_SCHEMA,
-                    "schema " + name + " does not exist" + place + Hints.nearest(name, catalog.schemas()));
-        }
-        return undefinedTable(lastPart(name), place, catalog, schema);
+        return isSchema(name) ? undefinedSchema(name, catalog) : undefinedTable(lastPart(name), catalog, schema);
     }
 
-    static TarnException undefinedTable(String name, String place, Catalog catalog, String schema) {
+    static TarnException undefinedSchema(String name, Catalog catalog) {
+        return new TarnException(ErrorCode.UNDEFINED_SCHEMA, "schema \"" + name + "\" does not exist")
+                .withHint(Hints.nearest(name, catalog.schemas()));
+    }
+
+    static TarnException undefinedTable(String name, Catalog catalog, String schema) {
         List<String> names = catalog.tables().stream()
                 .map(TableDef::name)
                 .filter(table -> table.schema().equals(schema))
                 .map(TableName::name)
                 .toList();
-        return new TarnException(
-                ErrorCode.UNDEFINED_TABLE, "table " + name + " does not exist" + place + Hints.nearest(name, names));
+        return new TarnException(ErrorCode.UNDEFINED_TABLE, "table \"" + name + "\" does not exist")
+                .withHint(Hints.nearest(name, names));
     }
 
     private boolean isQualifier(String name) {
@@ -249,7 +257,7 @@ final class ValidationErrors {
         return identifiers;
     }
 
-    /** Names that stand where a table is named. */
+    /** Returns the table names and aliases in all FROM clauses. */
     private List<List<String>> fromNames() {
         return FromNames.of(query);
     }
@@ -260,7 +268,7 @@ final class ValidationErrors {
         return names;
     }
 
-    /** Of the tables in any FROM of the statement. */
+    /** Returns the column names of all tables that the statement reads. */
     private Set<String> columnNames() {
         Set<String> names = new TreeSet<>();
         Set<String> tables = tableNames();
@@ -270,9 +278,5 @@ final class ValidationErrors {
             }
         }
         return names;
-    }
-
-    private static List<String> functionNames() {
-        return org.tarndb.planner.calcite.operator.Operators.functionNames();
     }
 }

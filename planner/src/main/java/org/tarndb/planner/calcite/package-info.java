@@ -1,5 +1,7 @@
 /**
- * From the syntax tree to a plan: queries in Calcite's syntax, validated, converted to relational algebra, optimised, and handed to the physical planner. {@link org.tarndb.planner.calcite.QueryPlanner} is all that other packages see; nothing of Calcite is loaded before it is used.
+ * The bridge to Apache Calcite. It translates Tarn's syntax tree to Calcite's, validates it, converts it to relational
+ * algebra and runs the optimizer. {@link org.tarndb.planner.calcite.QueryPlanner} is the entry point, and no Calcite
+ * class is loaded until it is first used.
  */
 @NullMarked
 package org.tarndb.planner.calcite;

@@ -20,10 +20,10 @@ final class FilterOperator implements Operator {
         Batch batch;
         while ((batch = input.next()) != null) {
             context.cancellation().throwIfCancelled();
-            int[] chosen = new int[batch.positions()];
-            int count = condition.select(batch, context, chosen);
+            int[] selection = new int[batch.positions()];
+            int count = condition.select(batch, context, selection);
             if (count > 0) {
-                return batch.select(chosen, count);
+                return batch.select(selection, count);
             }
         }
         return null;

@@ -13,23 +13,23 @@ import org.tarndb.storage.type.SqlType;
  */
 public abstract sealed class KeyTable implements AutoCloseable permits LongKeyTable, ObjectKeyTable {
     private final MemoryBudget memory;
-    private final String holder;
+    private final String operatorName;
     private long reservedBytes;
 
-    KeyTable(MemoryBudget memory, String holder) {
+    KeyTable(MemoryBudget memory, String operatorName) {
         this.memory = memory;
-        this.holder = holder;
+        this.operatorName = operatorName;
     }
 
     /**
      * Creates a table with one key column per comparison type.
      *
-     * @param holder the operator name to report if the memory budget is exceeded
+     * @param operatorName the operator name to report if the memory budget is exceeded
      */
-    public static KeyTable of(List<CommonForm> forms, MemoryBudget memory, String holder) {
-        return forms.size() == 1 && forms.get(0).representation() == Representation.LONG
-                ? new LongKeyTable(memory, holder)
-                : new ObjectKeyTable(forms, memory, holder);
+    public static KeyTable of(List<CommonForm> commonTypes, MemoryBudget memory, String operatorName) {
+        return commonTypes.size() == 1 && commonTypes.get(0).representation() == Representation.LONG
+                ? new LongKeyTable(memory, operatorName)
+                : new ObjectKeyTable(commonTypes, memory, operatorName);
     }
 
     /** Returns the comparison types for keys that are compared only with keys of the same SQL types. */
@@ -45,22 +45,22 @@ public abstract sealed class KeyTable implements AutoCloseable permits LongKeyTa
 
     /** Adds each row of a batch as a key, and returns the rows that were not already present. */
     public final Batch addAll(Batch batch) {
-        int[] chosen = new int[batch.size()];
+        int[] selection = new int[batch.size()];
         int count = 0;
         for (int row = 0; row < batch.size(); row++) {
             int position = batch.position(row);
-            int known = size();
-            if (add(batch.columns(), position) == known) {
-                chosen[count++] = position;
+            int previousSize = size();
+            if (add(batch.columns(), position) == previousSize) {
+                selection[count++] = position;
             }
         }
-        return batch.select(chosen, count);
+        return batch.select(selection, count);
     }
 
     public abstract int size();
 
     final void reserve(long bytes) {
-        memory.reserve(bytes, holder);
+        memory.reserve(bytes, operatorName);
         reservedBytes += bytes;
     }
 

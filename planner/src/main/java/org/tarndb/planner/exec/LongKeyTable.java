@@ -15,8 +15,8 @@ final class LongKeyTable extends KeyTable {
     private int size;
     private int numberOfNull = NONE;
 
-    LongKeyTable(MemoryBudget memory, String holder) {
-        super(memory, holder);
+    LongKeyTable(MemoryBudget memory, String operatorName) {
+        super(memory, operatorName);
         Arrays.fill(slots, NONE);
     }
 

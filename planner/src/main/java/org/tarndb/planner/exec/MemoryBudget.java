@@ -29,13 +29,13 @@ public final class MemoryBudget {
     /**
      * Reserves memory.
      *
-     * @param holder the operator name to report in the error
+     * @param operatorName the operator name to report in the error
      * @throws TarnException OUT_OF_MEMORY if the limit would be exceeded
      */
-    public void reserve(long bytes, String holder) {
+    public void reserve(long bytes, String operatorName) {
         if (usedBytes + bytes > limitBytes) {
             throw new TarnException(ErrorCode.OUT_OF_MEMORY, "query memory limit exceeded")
-                    .withDetail(holder + " needs more than the limit of " + (limitBytes >> 20) + " MiB.")
+                    .withDetail(operatorName + " needs more than the limit of " + (limitBytes >> 20) + " MiB.")
                     .withHint("Select fewer rows or columns, or add an index that supports the sort or join.");
         }
         usedBytes += bytes;

@@ -12,7 +12,7 @@ import org.tarndb.planner.vector.ColumnVector;
 final class ObjectKeyTable extends KeyTable {
     private static final int ENTRY_BYTES = 64;
 
-    private final CommonForm[] forms;
+    private final CommonForm[] commonTypes;
     private final Map<@Nullable Object, Integer> numbers = new HashMap<>();
 
     /** A multicolumn key with a cached hash code. */
@@ -28,17 +28,17 @@ final class ObjectKeyTable extends KeyTable {
         }
     }
 
-    ObjectKeyTable(List<CommonForm> forms, MemoryBudget memory, String holder) {
-        super(memory, holder);
-        this.forms = forms.toArray(new CommonForm[0]);
+    ObjectKeyTable(List<CommonForm> commonTypes, MemoryBudget memory, String operatorName) {
+        super(memory, operatorName);
+        this.commonTypes = commonTypes.toArray(new CommonForm[0]);
     }
 
     @Override
     public int add(ColumnVector[] keys, int position) {
         Object key = key(keys, position);
-        Integer known = numbers.get(key);
-        if (known != null) {
-            return known;
+        Integer existing = numbers.get(key);
+        if (existing != null) {
+            return existing;
         }
         reserve(ENTRY_BYTES + Footprint.of(key instanceof Composite composite ? composite.values : key));
         int number = numbers.size();
@@ -48,8 +48,8 @@ final class ObjectKeyTable extends KeyTable {
 
     @Override
     public int find(ColumnVector[] keys, int position) {
-        Integer known = numbers.get(key(keys, position));
-        return known == null ? -1 : known;
+        Integer existing = numbers.get(key(keys, position));
+        return existing == null ? -1 : existing;
     }
 
     @Override
@@ -58,10 +58,10 @@ final class ObjectKeyTable extends KeyTable {
     }
 
     private @Nullable Object key(ColumnVector[] keys, int position) {
-        if (forms.length == 1) {
+        if (commonTypes.length == 1) {
             return hashable(0, keys, position);
         }
-        @Nullable Object[] values = new @Nullable Object[forms.length];
+        @Nullable Object[] values = new @Nullable Object[commonTypes.length];
         for (int i = 0; i < values.length; i++) {
             values[i] = hashable(i, keys, position);
         }
@@ -70,6 +70,6 @@ final class ObjectKeyTable extends KeyTable {
 
     private @Nullable Object hashable(int column, ColumnVector[] keys, int position) {
         Object value = keys[column].get(position);
-        return value == null ? null : forms[column].hashable(value);
+        return value == null ? null : commonTypes[column].hashable(value);
     }
 }

@@ -33,8 +33,8 @@ public record PointInTime(Plan value, PointInTime.Kind kind, List<Integer> param
     }
 
     /** Returns whether all parameters that the value depends on are set. */
-    public boolean isGiven(Parameters given) {
-        return parameters.stream().allMatch(index -> index < given.count() && given.type(index) != null);
+    public boolean isGiven(Parameters values) {
+        return parameters.stream().allMatch(index -> index < values.count() && values.type(index) != null);
     }
 
     /**

@@ -18,16 +18,16 @@ public final class RowBuffer implements AutoCloseable {
 
     private final Representation[] representations;
     private final MemoryBudget memory;
-    private final String holder;
+    private final String operatorName;
     private final List<ColumnVector[]> chunks = new ArrayList<>();
     private int size;
     private long reservedBytes;
 
-    /** Creates an empty buffer. {@code holder} is reported in the error if the memory budget is exceeded. */
-    public RowBuffer(List<SqlType> types, MemoryBudget memory, String holder) {
+    /** Creates an empty buffer. {@code operatorName} is reported in the error if the memory budget is exceeded. */
+    public RowBuffer(List<SqlType> types, MemoryBudget memory, String operatorName) {
         this.representations = types.stream().map(SqlType::representation).toArray(Representation[]::new);
         this.memory = memory;
-        this.holder = holder;
+        this.operatorName = operatorName;
     }
 
     public int size() {
@@ -48,7 +48,7 @@ public final class RowBuffer implements AutoCloseable {
     /** Appends a copy of one row. */
     public void append(Batch batch, int position) {
         if (size == Integer.MAX_VALUE) {
-            memory.reserve(Long.MAX_VALUE / 2, holder);
+            memory.reserve(Long.MAX_VALUE / 2, operatorName);
         }
         if ((size & CHUNK_MASK) == 0) {
             addChunk();
@@ -80,7 +80,7 @@ public final class RowBuffer implements AutoCloseable {
 
     /** Reserves additional memory until {@link #release} or {@link #close} is called. */
     public void reserve(long bytes) {
-        memory.reserve(bytes, holder);
+        memory.reserve(bytes, operatorName);
         reservedBytes += bytes;
     }
 
@@ -99,10 +99,10 @@ public final class RowBuffer implements AutoCloseable {
     }
 
     /** Copies one column of the listed rows into a vector. */
-    void gather(int column, int[] rows, int from, int count, ColumnVector into) {
+    void gather(int column, int[] rows, int from, int count, ColumnVector destination) {
         for (int i = 0; i < count; i++) {
             int row = rows[from + i];
-            into.copy(i, vector(row, column), position(row));
+            destination.copy(i, vector(row, column), position(row));
         }
     }
 

@@ -10,28 +10,28 @@ final class CaseExpr extends CompiledExpr {
     private final List<CompiledExpr> results;
     private final CompiledExpr otherwise;
 
-    CaseExpr(Case choice) {
-        super(choice);
-        this.conditions = choice.branches().stream()
+    CaseExpr(Case caseExpr) {
+        super(caseExpr);
+        this.conditions = caseExpr.branches().stream()
                 .map(branch -> ExprCompiler.compile(branch.condition()))
                 .toList();
-        this.results = choice.branches().stream()
-                .map(branch -> ExprCompiler.compileAs(branch.result(), choice.type()))
+        this.results = caseExpr.branches().stream()
+                .map(branch -> ExprCompiler.compileAs(branch.result(), caseExpr.type()))
                 .toList();
-        this.otherwise = ExprCompiler.compileAs(choice.otherwise(), choice.type());
+        this.otherwise = ExprCompiler.compileAs(caseExpr.otherwise(), caseExpr.type());
     }
 
     @Override
     public ColumnVector evaluate(Batch input, EvaluationContext context) {
         ColumnVector result = ColumnVector.of(source().type().representation(), input.positions());
-        Batch open = input;
-        for (int branch = 0; branch < conditions.size() && open.size() > 0; branch++) {
-            int[] chosen = new int[open.positions()];
-            int count = conditions.get(branch).select(open, context, chosen);
-            copy(results.get(branch), open.select(chosen, count), context, result);
-            open = without(open, chosen, count);
+        Batch undecided = input;
+        for (int branch = 0; branch < conditions.size() && undecided.size() > 0; branch++) {
+            int[] selection = new int[undecided.positions()];
+            int count = conditions.get(branch).select(undecided, context, selection);
+            copy(results.get(branch), undecided.select(selection, count), context, result);
+            undecided = without(undecided, selection, count);
         }
-        copy(otherwise, open, context, result);
+        copy(otherwise, undecided, context, result);
         return result;
     }
 
@@ -47,13 +47,13 @@ final class CaseExpr extends CompiledExpr {
     }
 
     /** Removes positions, listed in ascending order, from the selection of a batch. */
-    private static Batch without(Batch rows, int[] chosen, int count) {
+    private static Batch without(Batch rows, int[] selection, int count) {
         int[] rest = new int[rows.size()];
         int kept = 0;
         int next = 0;
         for (int row = 0; row < rows.size(); row++) {
             int i = rows.position(row);
-            if (next < count && chosen[next] == i) {
+            if (next < count && selection[next] == i) {
                 next++;
             } else {
                 rest[kept++] = i;

@@ -22,12 +22,12 @@ final class CoalesceExpr extends CompiledExpr {
             return first;
         }
         ColumnVector result = ColumnVector.of(source().type().representation(), input.positions());
-        Batch open = fill(input, first, result);
-        for (int i = 1; i < operands.size() && open.size() > 0; i++) {
-            open = fill(open, operands.get(i).evaluate(open, context), result);
+        Batch undecided = fill(input, first, result);
+        for (int i = 1; i < operands.size() && undecided.size() > 0; i++) {
+            undecided = fill(undecided, operands.get(i).evaluate(undecided, context), result);
         }
-        for (int row = 0; row < open.size(); row++) {
-            result.setNull(open.position(row));
+        for (int row = 0; row < undecided.size(); row++) {
+            result.setNull(undecided.position(row));
         }
         return result;
     }

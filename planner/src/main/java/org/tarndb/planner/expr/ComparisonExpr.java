@@ -16,24 +16,24 @@ final class ComparisonExpr extends CompiledExpr {
     private static final int EQUAL = 2;
     private static final int GREATER = 4;
 
-    private final CommonForm form;
+    private final CommonForm commonType;
     private final CompiledExpr left;
     private final CompiledExpr right;
     /** A bit mask of the comparison results (LESS, EQUAL, GREATER) for which the operator is TRUE. */
     private final int accepted;
 
-    private ComparisonExpr(Call call, CommonForm form) {
+    private ComparisonExpr(Call call, CommonForm commonType) {
         super(call);
-        this.form = form;
-        this.left = FormExpr.of(call.arguments().get(0), form);
-        this.right = FormExpr.of(call.arguments().get(1), form);
+        this.commonType = commonType;
+        this.left = FormExpr.of(call.arguments().get(0), commonType);
+        this.right = FormExpr.of(call.arguments().get(1), commonType);
         this.accepted = accepted(call.function());
     }
 
     static CompiledExpr of(Call call) {
-        CommonForm form = CommonForm.of(
+        CommonForm commonType = CommonForm.of(
                 call.arguments().get(0).type(), call.arguments().get(1).type());
-        return new ComparisonExpr(call, form);
+        return new ComparisonExpr(call, commonType);
     }
 
     private static int accepted(Function function) {
@@ -53,12 +53,12 @@ final class ComparisonExpr extends CompiledExpr {
         ColumnVector a = left.evaluate(input, context);
         ColumnVector b = right.evaluate(input, context);
         BooleanVector result = new BooleanVector(input.positions());
-        if (form.kind() == CommonForm.Kind.NULL) {
+        if (commonType.kind() == CommonForm.Kind.NULL) {
             result.setAllNull();
             return result;
         }
         Nulls.union(input, a, b, result);
-        switch (form.representation()) {
+        switch (commonType.representation()) {
             case LONG -> compareLongs(input, ((LongVector) a).values(), ((LongVector) b).values(), result.values());
             case DOUBLE ->
                 compareDoubles(input, ((DoubleVector) a).values(), ((DoubleVector) b).values(), result.values());
@@ -94,7 +94,7 @@ final class ComparisonExpr extends CompiledExpr {
             Object x = a.get(i);
             Object y = b.get(i);
             if (x != null && y != null) {
-                values[i] = accepts(form.compare(x, y));
+                values[i] = accepts(commonType.compare(x, y));
             }
         }
     }

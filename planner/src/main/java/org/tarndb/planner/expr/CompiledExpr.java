@@ -34,10 +34,10 @@ public abstract class CompiledExpr {
     /**
      * Finds the rows for which this condition is TRUE.
      *
-     * @param chosen receives the matching positions; its length must be at least {@code input.positions()}
+     * @param selection receives the matching positions; its length must be at least {@code input.positions()}
      * @return the number of matching rows
      */
-    public int select(Batch input, EvaluationContext context, int[] chosen) {
+    public int select(Batch input, EvaluationContext context, int[] selection) {
         if (!(evaluate(input, context) instanceof BooleanVector truth)) {
             return 0; // The condition is an untyped NULL.
         }
@@ -47,7 +47,7 @@ public abstract class CompiledExpr {
         for (int row = 0; row < input.size(); row++) {
             int position = input.position(row);
             if (values[position] && (nulls == null || !nulls[position])) {
-                chosen[count++] = position;
+                selection[count++] = position;
             }
         }
         return count;

@@ -9,23 +9,23 @@ import org.tarndb.planner.vector.ColumnVector;
 
 /** The evaluator for {@code IS [NOT] DISTINCT FROM}, which treats two NULLs as equal. */
 final class DistinctExpr extends CompiledExpr {
-    private final CommonForm form;
+    private final CommonForm commonType;
     private final CompiledExpr left;
     private final CompiledExpr right;
     private final boolean whenDistinct;
 
-    private DistinctExpr(Call call, CommonForm form) {
+    private DistinctExpr(Call call, CommonForm commonType) {
         super(call);
-        this.form = form;
-        this.left = FormExpr.of(call.arguments().get(0), form);
-        this.right = FormExpr.of(call.arguments().get(1), form);
+        this.commonType = commonType;
+        this.left = FormExpr.of(call.arguments().get(0), commonType);
+        this.right = FormExpr.of(call.arguments().get(1), commonType);
         this.whenDistinct = call.function() == Function.IS_DISTINCT_FROM;
     }
 
     static CompiledExpr of(Call call) {
-        CommonForm form = CommonForm.of(
+        CommonForm commonType = CommonForm.of(
                 call.arguments().get(0).type(), call.arguments().get(1).type());
-        return new DistinctExpr(call, form);
+        return new DistinctExpr(call, commonType);
     }
 
     @Override
@@ -37,7 +37,7 @@ final class DistinctExpr extends CompiledExpr {
             int i = input.position(row);
             Object x = a.get(i);
             Object y = b.get(i);
-            boolean distinct = x == null || y == null ? x != y : form.compare(x, y) != 0;
+            boolean distinct = x == null || y == null ? x != y : commonType.compare(x, y) != 0;
             result.values()[i] = distinct == whenDistinct;
         }
         return result;

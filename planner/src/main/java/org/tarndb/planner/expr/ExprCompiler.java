@@ -31,8 +31,8 @@ public final class ExprCompiler {
     }
 
     /** Compiles an expression and converts its result to a comparison type. */
-    public static CompiledExpr compileInForm(Expr expr, CommonForm form) {
-        return FormExpr.of(expr, form);
+    public static CompiledExpr compileInForm(Expr expr, CommonForm commonType) {
+        return FormExpr.of(expr, commonType);
     }
 
     /** Compiles an expression, adding a cast if it does not have the specified type. */
@@ -79,8 +79,8 @@ public final class ExprCompiler {
         if (expr instanceof Logical logical) {
             return new LogicalExpr(logical);
         }
-        if (expr instanceof Case choice) {
-            return new CaseExpr(choice);
+        if (expr instanceof Case caseExpr) {
+            return new CaseExpr(caseExpr);
         }
         if (expr instanceof Coalesce coalesce) {
             return new CoalesceExpr(coalesce);
@@ -112,19 +112,19 @@ public final class ExprCompiler {
     private static final class RowDependence {
         static boolean ofColumns(Expr expr) {
             return expr instanceof ColumnRef
-                    || stability(expr) == Function.Stability.VOLATILE
+                    || volatility(expr) == Function.Stability.VOLATILE
                     || Exprs.children(expr).stream().anyMatch(RowDependence::ofColumns);
         }
 
         static boolean onExecution(Expr expr) {
             return expr instanceof ParameterRef
                     || expr instanceof CorrelationRef
-                    || stability(expr) != Function.Stability.FOREVER
+                    || volatility(expr) != Function.Stability.FOREVER
                     || usesZone(expr)
                     || Exprs.children(expr).stream().anyMatch(RowDependence::onExecution);
         }
 
-        private static Function.Stability stability(Expr expr) {
+        private static Function.Stability volatility(Expr expr) {
             return expr instanceof Call call ? call.function().stability() : Function.Stability.FOREVER;
         }
 

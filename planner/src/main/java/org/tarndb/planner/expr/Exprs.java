@@ -28,13 +28,13 @@ public final class Exprs {
             children.addAll(in.items());
             return children;
         }
-        if (expr instanceof Case choice) {
+        if (expr instanceof Case caseExpr) {
             List<Expr> children = new ArrayList<>();
-            for (Case.When branch : choice.branches()) {
+            for (Case.When branch : caseExpr.branches()) {
                 children.add(branch.condition());
                 children.add(branch.result());
             }
-            children.add(choice.otherwise());
+            children.add(caseExpr.otherwise());
             return children;
         }
         return List.of();
@@ -57,11 +57,11 @@ public final class Exprs {
         if (expr instanceof InSet in) {
             return new InSet(operator.apply(in.operand()), map(in.items(), operator));
         }
-        if (expr instanceof Case choice) {
-            List<Case.When> branches = choice.branches().stream()
+        if (expr instanceof Case caseExpr) {
+            List<Case.When> branches = caseExpr.branches().stream()
                     .map(branch -> new Case.When(operator.apply(branch.condition()), operator.apply(branch.result())))
                     .toList();
-            return new Case(branches, operator.apply(choice.otherwise()), choice.type());
+            return new Case(branches, operator.apply(caseExpr.otherwise()), caseExpr.type());
         }
         return expr;
     }
@@ -79,11 +79,11 @@ public final class Exprs {
     }
 
     /** Collects the indexes of the columns that an expression reads. */
-    public static void collectColumns(Expr expr, BitSet into) {
+    public static void collectColumns(Expr expr, BitSet destination) {
         if (expr instanceof ColumnRef column) {
-            into.set(column.index());
+            destination.set(column.index());
         }
-        children(expr).forEach(child -> collectColumns(child, into));
+        children(expr).forEach(child -> collectColumns(child, destination));
     }
 
     /** Returns whether an expression has no column references. Parameters and correlation variables are allowed. */

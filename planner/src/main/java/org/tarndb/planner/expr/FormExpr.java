@@ -14,38 +14,39 @@ import org.tarndb.storage.type.SqlType;
 /** An evaluator that converts an operand to a comparison type. */
 final class FormExpr extends CompiledExpr {
     private final CompiledExpr operand;
-    private final CommonForm form;
+    private final CommonForm commonType;
 
-    private FormExpr(CompiledExpr operand, CommonForm form) {
+    private FormExpr(CompiledExpr operand, CommonForm commonType) {
         super(operand.source());
         this.operand = operand;
-        this.form = form;
+        this.commonType = commonType;
     }
 
-    static CompiledExpr of(Expr expr, CommonForm form) {
+    static CompiledExpr of(Expr expr, CommonForm commonType) {
         CompiledExpr operand = ExprCompiler.compile(expr);
-        return form.isForm(expr.type()) ? operand : ExprCompiler.hoist(expr, new FormExpr(operand, form));
+        return commonType.isForm(expr.type()) ? operand : ExprCompiler.hoist(expr, new FormExpr(operand, commonType));
     }
 
     @Override
     public Representation representation() {
-        return form.representation();
+        return commonType.representation();
     }
 
     @Override
     public ColumnVector evaluate(Batch input, EvaluationContext context) {
         ColumnVector values = operand.evaluate(input, context);
-        ColumnVector result = ColumnVector.of(form.representation(), input.positions());
+        ColumnVector result = ColumnVector.of(commonType.representation(), input.positions());
         if (values instanceof LongVector longs && result instanceof DoubleVector doubles) {
             toDoubles(input, longs, doubles);
             return result;
         }
         SqlType from = source().type();
-        ZoneId zone = form.kind() == CommonForm.Kind.ZONED ? context.session().zone() : ZoneOffset.UTC;
+        ZoneId zone =
+                commonType.kind() == CommonForm.Kind.ZONED ? context.session().zone() : ZoneOffset.UTC;
         for (int row = 0; row < input.size(); row++) {
             int position = input.position(row);
             Object value = values.get(position);
-            result.set(position, value == null ? null : form.convert(value, from, zone));
+            result.set(position, value == null ? null : commonType.convert(value, from, zone));
         }
         return result;
     }

@@ -11,19 +11,19 @@ final class InSetCompiler {
     /** Compiles to a hash lookup if all items are literals or parameters of one comparison type, otherwise to OR. */
     static CompiledExpr compile(InSet in) {
         SqlType type = in.operand().type();
-        CommonForm form = CommonForm.of(type, in.items().get(0).type());
+        CommonForm commonType = CommonForm.of(type, in.items().get(0).type());
         for (Expr item : in.items()) {
-            boolean atHand = item instanceof Literal || item instanceof ParameterRef;
-            boolean sameForm = item.type().equals(SqlType.NULL)
-                    || CommonForm.of(type, item.type()).equals(form);
-            if (!atHand || !sameForm || form.kind() == CommonForm.Kind.NULL) {
-                return ExprCompiler.compile(chain(in));
+            boolean constant = item instanceof Literal || item instanceof ParameterRef;
+            boolean sameType = item.type().equals(SqlType.NULL)
+                    || CommonForm.of(type, item.type()).equals(commonType);
+            if (!constant || !sameType || commonType.kind() == CommonForm.Kind.NULL) {
+                return ExprCompiler.compile(toDisjunction(in));
             }
         }
-        return new InSetExpr(in, form);
+        return new InSetExpr(in, commonType);
     }
 
-    private static Expr chain(InSet in) {
+    private static Expr toDisjunction(InSet in) {
         List<Expr> comparisons = in.items().stream()
                 .map(item -> (Expr) Call.of(Function.EQUAL, SqlType.BOOLEAN, in.operand(), item))
                 .toList();

@@ -17,7 +17,7 @@ import org.tarndb.planner.vector.ColumnVector;
 final class InSetExpr extends CompiledExpr {
     private static final Batch ONE_ROW = Batch.of(new ColumnVector[0], 1);
 
-    private final CommonForm form;
+    private final CommonForm commonType;
     private final CompiledExpr operand;
     private final List<Expr> items;
     private final List<CompiledExpr> compiledItems;
@@ -26,18 +26,19 @@ final class InSetExpr extends CompiledExpr {
 
     private record Items(Set<Object> values, boolean hasNull) {}
 
-    InSetExpr(InSet in, CommonForm form) {
+    InSetExpr(InSet in, CommonForm commonType) {
         super(in);
-        this.form = form;
-        this.operand = FormExpr.of(in.operand(), form);
+        this.commonType = commonType;
+        this.operand = FormExpr.of(in.operand(), commonType);
         this.items = in.items();
         this.compiledItems = ExprCompiler.compileAll(items);
         boolean allLiterals = items.stream().allMatch(item -> item instanceof Literal);
-        this.literals = allLiterals && form.kind() != CommonForm.Kind.ZONED ? collect(NoContext.INSTANCE) : null;
+        this.literals = allLiterals && commonType.kind() != CommonForm.Kind.ZONED ? collect(NoContext.INSTANCE) : null;
     }
 
     private Items collect(EvaluationContext context) {
-        ZoneId zone = form.kind() == CommonForm.Kind.ZONED ? context.session().zone() : ZoneOffset.UTC;
+        ZoneId zone =
+                commonType.kind() == CommonForm.Kind.ZONED ? context.session().zone() : ZoneOffset.UTC;
         Set<Object> values = new HashSet<>();
         boolean hasNull = false;
         for (int i = 0; i < items.size(); i++) {
@@ -45,7 +46,8 @@ final class InSetExpr extends CompiledExpr {
             if (value == null) {
                 hasNull = true;
             } else {
-                values.add(form.hashable(form.convert(value, items.get(i).type(), zone)));
+                values.add(commonType.hashable(
+                        commonType.convert(value, items.get(i).type(), zone)));
             }
         }
         return new Items(values, hasNull);
@@ -64,7 +66,7 @@ final class InSetExpr extends CompiledExpr {
             Object value = operands.get(i);
             if (value == null) {
                 result.setNull(i);
-            } else if (set.values.contains(form.hashable(value))) {
+            } else if (set.values.contains(commonType.hashable(value))) {
                 result.values()[i] = true;
             } else if (set.hasNull) {
                 result.setNull(i);

@@ -9,12 +9,12 @@ import org.tarndb.planner.vector.ColumnVector;
 final class LogicalExpr extends CompiledExpr {
     private final List<CompiledExpr> operands;
     /** The value that short-circuits evaluation: FALSE for AND, TRUE for OR. */
-    private final boolean deciding;
+    private final boolean shortCircuitValue;
 
     LogicalExpr(Logical logical) {
         super(logical);
         this.operands = ExprCompiler.compileAll(logical.operands());
-        this.deciding = logical.kind() == Logical.Kind.OR;
+        this.shortCircuitValue = logical.kind() == Logical.Kind.OR;
     }
 
     @Override
@@ -22,29 +22,29 @@ final class LogicalExpr extends CompiledExpr {
         BooleanVector result = new BooleanVector(input.positions());
         boolean[] values = result.values();
         boolean[] unknown = new boolean[input.positions()];
-        Batch open = input;
+        Batch undecided = input;
         for (CompiledExpr operand : operands) {
-            ColumnVector truth = operand.evaluate(open, context);
-            int[] stillOpen = new int[open.size()];
+            ColumnVector truth = operand.evaluate(undecided, context);
+            int[] stillUndecided = new int[undecided.size()];
             int count = 0;
-            for (int row = 0; row < open.size(); row++) {
-                int i = open.position(row);
+            for (int row = 0; row < undecided.size(); row++) {
+                int i = undecided.position(row);
                 boolean isNull = truth.isNull(i);
                 unknown[i] |= isNull;
-                if (!isNull && ((BooleanVector) truth).values()[i] == deciding) {
-                    values[i] = deciding;
+                if (!isNull && ((BooleanVector) truth).values()[i] == shortCircuitValue) {
+                    values[i] = shortCircuitValue;
                 } else {
-                    stillOpen[count++] = i;
+                    stillUndecided[count++] = i;
                 }
             }
-            open = open.select(stillOpen, count);
+            undecided = undecided.select(stillUndecided, count);
             if (count == 0) {
                 return result;
             }
         }
-        for (int row = 0; row < open.size(); row++) {
-            int i = open.position(row);
-            values[i] = !deciding;
+        for (int row = 0; row < undecided.size(); row++) {
+            int i = undecided.position(row);
+            values[i] = !shortCircuitValue;
             if (unknown[i]) {
                 result.setNull(i);
             }
@@ -53,22 +53,22 @@ final class LogicalExpr extends CompiledExpr {
     }
 
     @Override
-    public int select(Batch input, EvaluationContext context, int[] chosen) {
-        if (deciding) {
-            return super.select(input, context, chosen);
+    public int select(Batch input, EvaluationContext context, int[] selection) {
+        if (shortCircuitValue) {
+            return super.select(input, context, selection);
         }
-        Batch left = input;
+        Batch remaining = input;
         for (CompiledExpr operand : operands) {
-            int[] next = new int[left.positions()];
-            int count = operand.select(left, context, next);
-            left = left.select(next, count);
+            int[] next = new int[remaining.positions()];
+            int count = operand.select(remaining, context, next);
+            remaining = remaining.select(next, count);
             if (count == 0) {
                 return 0;
             }
         }
-        for (int row = 0; row < left.size(); row++) {
-            chosen[row] = left.position(row);
+        for (int row = 0; row < remaining.size(); row++) {
+            selection[row] = remaining.position(row);
         }
-        return left.size();
+        return remaining.size();
     }
 }

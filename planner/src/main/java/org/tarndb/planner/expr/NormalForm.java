@@ -45,17 +45,17 @@ public final class NormalForm {
             }
         }
         return switch (call.function()) {
-            case GREATER -> swapped(call, Function.LESS);
-            case GREATER_OR_EQUAL -> swapped(call, Function.LESS_OR_EQUAL);
+            case GREATER -> swapOperands(call, Function.LESS);
+            case GREATER_OR_EQUAL -> swapOperands(call, Function.LESS_OR_EQUAL);
             case EQUAL, NOT_EQUAL, IS_DISTINCT_FROM, IS_NOT_DISTINCT_FROM ->
                 ORDER.compare(arguments.get(0), arguments.get(1)) > 0
-                        ? swapped(call, call.function())
+                        ? swapOperands(call, call.function())
                         : new Call(call.function(), arguments, call.type(), true);
             default -> new Call(call.function(), arguments, call.type(), true);
         };
     }
 
-    private static Call swapped(Call call, Function function) {
+    private static Call swapOperands(Call call, Function function) {
         return new Call(
                 function, List.of(call.arguments().get(1), call.arguments().get(0)), call.type(), true);
     }

@@ -26,9 +26,9 @@ final class OncePerBatch extends CompiledExpr {
         if (input.size() == 0) {
             return ColumnVector.of(node.representation(), input.positions());
         }
-        ColumnVector one = node.evaluate(ONE_ROW, context);
+        ColumnVector singleValue = node.evaluate(ONE_ROW, context);
         return input.positions() == 1
-                ? one
-                : ColumnVector.constant(one.representation(), one.get(0), input.positions());
+                ? singleValue
+                : ColumnVector.constant(singleValue.representation(), singleValue.get(0), input.positions());
     }
 }

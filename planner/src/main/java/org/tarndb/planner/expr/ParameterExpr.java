@@ -26,17 +26,17 @@ final class ParameterExpr extends CompiledExpr {
 
     @Override
     public ColumnVector evaluate(Batch input, EvaluationContext context) {
-        return ColumnVector.constant(type.representation(), given(context), input.positions());
+        return ColumnVector.constant(type.representation(), boundValue(context), input.positions());
     }
 
-    private @Nullable Object given(EvaluationContext context) {
-        SqlType givenType = context.parameters().type(index);
-        if (givenType == null) {
+    private @Nullable Object boundValue(EvaluationContext context) {
+        SqlType boundType = context.parameters().type(index);
+        if (boundType == null) {
             throw new TarnException(ErrorCode.PARAMETER_COUNT, "no value specified for parameter " + (index + 1));
         }
         Object value = context.parameters().value(index);
-        return value == null || givenType.equals(type)
+        return value == null || boundType.equals(type)
                 ? value
-                : Casts.cast(value, givenType, type, context.session().zone());
+                : Casts.cast(value, boundType, type, context.session().zone());
     }
 }

@@ -29,7 +29,7 @@ final class PatternExpr extends CompiledExpr {
             vectors[i] = arguments.get(i).evaluate(input, context);
         }
         ColumnVector result = ColumnVector.of(source().type().representation(), input.positions());
-        Ready ready = null;
+        Ready cached = null;
         int optionArgument = function == Function.REGEXP_REPLACE ? 3 : 2;
         for (int row = 0; row < input.size(); row++) {
             int i = input.position(row);
@@ -39,11 +39,11 @@ final class PatternExpr extends CompiledExpr {
             }
             String pattern = text(vectors[1], i);
             String option = vectors.length > optionArgument ? text(vectors[optionArgument], i) : null;
-            if (ready == null || !ready.pattern.equals(pattern) || !java.util.Objects.equals(option, ready.option)) {
-                ready = new Ready(pattern, option, TextPattern.compile(function, pattern, option));
+            if (cached == null || !cached.pattern.equals(pattern) || !java.util.Objects.equals(option, cached.option)) {
+                cached = new Ready(pattern, option, TextPattern.compile(function, pattern, option));
             }
             String replacement = function == Function.REGEXP_REPLACE ? text(vectors[2], i) : "";
-            result.set(i, ready.compiled.apply(text(vectors[0], i), replacement));
+            result.set(i, cached.compiled.apply(text(vectors[0], i), replacement));
         }
         return result;
     }

@@ -12,10 +12,10 @@ public final class SessionUse {
      * the session time zone. The check is conservative: false guarantees that it does not.
      */
     public static boolean isPossible(Expr expr) {
-        return ofItself(expr) || Exprs.children(expr).stream().anyMatch(SessionUse::isPossible);
+        return nodeDependsOnSession(expr) || Exprs.children(expr).stream().anyMatch(SessionUse::isPossible);
     }
 
-    private static boolean ofItself(Expr expr) {
+    private static boolean nodeDependsOnSession(Expr expr) {
         if (expr instanceof ParameterRef || expr instanceof CorrelationRef) {
             return true;
         }
@@ -23,7 +23,7 @@ public final class SessionUse {
             return isZoned(cast) != isZoned(cast.operand());
         }
         if (expr instanceof Call call) {
-            return call.function().stability() != Function.Stability.FOREVER || mixesZoned(arguments(call));
+            return call.function().stability() != Function.Stability.FOREVER || mixesZoned(valueArguments(call));
         }
         if (expr instanceof Case || expr instanceof Coalesce) {
             return Exprs.children(expr).stream()
@@ -35,7 +35,7 @@ public final class SessionUse {
     }
 
     /** Returns the arguments of a call, excluding a leading datetime field name. */
-    private static List<Expr> arguments(Call call) {
+    private static List<Expr> valueArguments(Call call) {
         return switch (call.function()) {
             case EXTRACT, DATE_TRUNC, TIMESTAMP_ADD, TIMESTAMP_DIFF ->
                 call.arguments().subList(1, call.arguments().size());

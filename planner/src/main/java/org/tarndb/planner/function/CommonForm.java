@@ -63,15 +63,15 @@ public record CommonForm(Kind kind, SqlType target) {
             return new CommonForm(padded ? Kind.PADDED_TEXT : Kind.TEXT, SqlType.VARCHAR);
         }
         if (a.isCharacter()) {
-            return of(readable(right), right);
+            return of(parseType(right), right);
         }
         if (b.isCharacter()) {
-            return of(left, readable(left));
+            return of(left, parseType(left));
         }
         if (a.isNumeric() && b.isNumeric()) {
             return ofNumbers(a, b);
         }
-        return ofSimilar(left, right);
+        return ofSameFamily(left, right);
     }
 
     private static CommonForm ofNumbers(TypeKind a, TypeKind b) {
@@ -83,7 +83,7 @@ public record CommonForm(Kind kind, SqlType target) {
                 : new CommonForm(Kind.DECIMAL, SqlType.decimal(SqlType.MAX_DECIMAL_PRECISION, 50));
     }
 
-    private static CommonForm ofSimilar(SqlType left, SqlType right) {
+    private static CommonForm ofSameFamily(SqlType left, SqlType right) {
         TypeKind a = left.kind();
         TypeKind b = right.kind();
         if (isDateTime(a) && isDateTime(b)) {
@@ -111,7 +111,7 @@ public record CommonForm(Kind kind, SqlType target) {
     }
 
     /** Returns the type used to parse a string that is compared with {@code type}, widened to avoid rounding. */
-    private static SqlType readable(SqlType type) {
+    private static SqlType parseType(SqlType type) {
         return switch (type.kind()) {
             case TINYINT, SMALLINT, INTEGER, BIGINT, DECIMAL -> SqlType.decimal(SqlType.MAX_DECIMAL_PRECISION, 50);
             case REAL, DOUBLE_PRECISION -> SqlType.DOUBLE;

@@ -42,7 +42,7 @@ final class DateTimeFields {
             case "YEAR" -> months / 12;
             case "MONTH" -> months % 12;
             case "QUARTER" -> months % 12 / 3 + 1;
-            default -> throw noField(field, SqlType.INTERVAL_YEAR_MONTH);
+            default -> throw unsupportedField(field, SqlType.INTERVAL_YEAR_MONTH);
         };
     }
 
@@ -56,7 +56,7 @@ final class DateTimeFields {
             case "MILLISECOND" -> BigDecimal.valueOf(micros % (60 * MICROS_PER_SECOND), 3);
             case "MICROSECOND" -> micros % (60 * MICROS_PER_SECOND);
             case "EPOCH" -> BigDecimal.valueOf(micros, 6);
-            default -> throw noField(field, SqlType.INTERVAL_DAY_TIME);
+            default -> throw unsupportedField(field, SqlType.INTERVAL_DAY_TIME);
         };
     }
 
@@ -73,15 +73,15 @@ final class DateTimeFields {
         if (name.equals("EPOCH")) {
             return epoch(value, type);
         }
-        LocalDateTime at = local(value, type);
+        LocalDateTime dateTime = local(value, type);
         boolean timeField = switch (name) {
             case "HOUR", "MINUTE", "SECOND", "MILLISECOND", "MICROSECOND" -> true;
             default -> false;
         };
         if (!timeField && type.kind() == TypeKind.TIME) {
-            throw noField(field, type);
+            throw unsupportedField(field, type);
         }
-        return timeField ? ofTime(name, at.toLocalTime()) : ofDate(field, at.toLocalDate(), type);
+        return timeField ? ofTime(name, dateTime.toLocalTime()) : ofDate(field, dateTime.toLocalDate(), type);
     }
 
     private static Object epoch(Object value, SqlType type) {
@@ -116,26 +116,26 @@ final class DateTimeFields {
             case "DECADE" -> date.getYear() / 10;
             case "CENTURY" -> (date.getYear() + 99) / 100;
             case "MILLENNIUM" -> (date.getYear() + 999) / 1000;
-            default -> throw noField(field, type);
+            default -> throw unsupportedField(field, type);
         };
     }
 
     /** Truncates a datetime to the precision of a field and returns it as a value of {@code type}. */
     static Object truncate(String field, Object value, SqlType from, SqlType type) {
-        if (value instanceof OffsetDateTime at) {
-            LocalDateTime local = truncate(field, at.toLocalDateTime(), from);
-            return OffsetDateTime.of(local, at.getOffset());
+        if (value instanceof OffsetDateTime dateTime) {
+            LocalDateTime local = truncate(field, dateTime.toLocalDateTime(), from);
+            return OffsetDateTime.of(local, dateTime.getOffset());
         }
-        LocalDateTime at = truncate(field, local(value, from), from);
+        LocalDateTime dateTime = truncate(field, local(value, from), from);
         return switch (type.kind()) {
-            case DATE -> at.toLocalDate().toEpochDay();
-            case TIME -> at.toLocalTime().toNanoOfDay();
-            default -> Values.toMicros(at);
+            case DATE -> dateTime.toLocalDate().toEpochDay();
+            case TIME -> dateTime.toLocalTime().toNanoOfDay();
+            default -> Values.toMicros(dateTime);
         };
     }
 
-    private static LocalDateTime truncate(String field, LocalDateTime at, SqlType type) {
-        LocalDate date = at.toLocalDate();
+    private static LocalDateTime truncate(String field, LocalDateTime dateTime, SqlType type) {
+        LocalDate date = dateTime.toLocalDate();
         int year = date.getYear();
         return switch (name(field)) {
             case "MILLENNIUM" ->
@@ -152,20 +152,20 @@ final class DateTimeFields {
             case "MONTH" -> date.withDayOfMonth(1).atStartOfDay();
             case "WEEK" -> date.with(ChronoField.DAY_OF_WEEK, 1).atStartOfDay();
             case "DAY" -> date.atStartOfDay();
-            case "HOUR" -> at.truncatedTo(ChronoUnit.HOURS);
-            case "MINUTE" -> at.truncatedTo(ChronoUnit.MINUTES);
-            case "SECOND" -> at.truncatedTo(ChronoUnit.SECONDS);
-            case "MILLISECOND" -> at.truncatedTo(ChronoUnit.MILLIS);
-            case "MICROSECOND" -> at.truncatedTo(ChronoUnit.MICROS);
-            default -> throw noField(field, type);
+            case "HOUR" -> dateTime.truncatedTo(ChronoUnit.HOURS);
+            case "MINUTE" -> dateTime.truncatedTo(ChronoUnit.MINUTES);
+            case "SECOND" -> dateTime.truncatedTo(ChronoUnit.SECONDS);
+            case "MILLISECOND" -> dateTime.truncatedTo(ChronoUnit.MILLIS);
+            case "MICROSECOND" -> dateTime.truncatedTo(ChronoUnit.MICROS);
+            default -> throw unsupportedField(field, type);
         };
     }
 
-    static Object add(String field, long count, Object at, SqlType from, SqlType type) {
+    static Object add(String field, long count, Object dateTime, SqlType from, SqlType type) {
         long months = months(name(field));
         return TemporalArithmetic.exact(() -> months > 0
-                ? TemporalArithmetic.plusMonths(at, from, Math.multiplyExact(count, months))
-                : TemporalArithmetic.plusMicros(at, from, Math.multiplyExact(count, micros(field, from)), type));
+                ? TemporalArithmetic.plusMonths(dateTime, from, Math.multiplyExact(count, months))
+                : TemporalArithmetic.plusMicros(dateTime, from, Math.multiplyExact(count, micros(field, from)), type));
     }
 
     static long difference(String field, Object from, SqlType fromType, Object to, SqlType toType) {
@@ -199,7 +199,7 @@ final class DateTimeFields {
             case "SECOND" -> MICROS_PER_SECOND;
             case "MILLISECOND" -> 1000;
             case "MICROSECOND" -> 1;
-            default -> throw noField(field, type);
+            default -> throw unsupportedField(field, type);
         };
     }
 
@@ -210,7 +210,7 @@ final class DateTimeFields {
             case TIME -> LocalDate.EPOCH.atTime(LocalTime.ofNanoOfDay((Long) value));
             case TIMESTAMP -> Values.toLocalDateTime((Long) value);
             case TIMESTAMP_WITH_TIME_ZONE -> ((OffsetDateTime) value).toLocalDateTime();
-            default -> throw noField("datetime", type);
+            default -> throw unsupportedField("datetime", type);
         };
     }
 
@@ -227,7 +227,7 @@ final class DateTimeFields {
         };
     }
 
-    private static TarnException noField(String field, SqlType type) {
+    private static TarnException unsupportedField(String field, SqlType type) {
         return new TarnException(
                 ErrorCode.INVALID_PARAMETER_VALUE, "unit \"" + field + "\" not supported for type " + type);
     }

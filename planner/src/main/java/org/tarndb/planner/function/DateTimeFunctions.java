@@ -52,12 +52,13 @@ final class DateTimeFunctions {
             case AT_TIME_ZONE ->
                 (arguments, context) -> atZone(argument(arguments, 0), argument(arguments, 1), types.get(1));
             case LAST_DAY -> ScalarFunction.of(value -> lastDay(value, types.get(0)));
-            case MAKE_DATE -> (arguments, context) -> made(() -> date(arguments).toEpochDay());
+            case MAKE_DATE ->
+                (arguments, context) -> checkFields(() -> date(arguments).toEpochDay());
             case MAKE_TIME ->
-                (arguments, context) -> made(() -> time(arguments, 0).toNanoOfDay());
+                (arguments, context) -> checkFields(() -> time(arguments, 0).toNanoOfDay());
             case MAKE_TIMESTAMP ->
                 (arguments, context) ->
-                        made(() -> Values.toMicros(date(arguments).atTime(time(arguments, 3))));
+                        checkFields(() -> Values.toMicros(date(arguments).atTime(time(arguments, 3))));
             default -> null;
         };
     }
@@ -76,8 +77,8 @@ final class DateTimeFunctions {
     /** Implements AT TIME ZONE, which converts between timestamps with and without a time zone. */
     private static Object atZone(Object value, Object zoneValue, SqlType zoneType) {
         ZoneId zone = zone(zoneValue, zoneType);
-        if (value instanceof OffsetDateTime at) {
-            return Values.toMicros(at.atZoneSameInstant(zone).toLocalDateTime());
+        if (value instanceof OffsetDateTime dateTime) {
+            return Values.toMicros(dateTime.atZoneSameInstant(zone).toLocalDateTime());
         }
         return Values.toLocalDateTime((Long) value).atZone(zone).toOffsetDateTime();
     }
@@ -97,13 +98,13 @@ final class DateTimeFunctions {
     }
 
     private static long lastDay(Object value, SqlType type) {
-        LocalDateTime at = DateTimeFields.local(value, type);
-        return at.toLocalDate().with(TemporalAdjusters.lastDayOfMonth()).toEpochDay();
+        LocalDateTime dateTime = DateTimeFields.local(value, type);
+        return dateTime.toLocalDate().with(TemporalAdjusters.lastDayOfMonth()).toEpochDay();
     }
 
-    private static Object made(LongSupplier maker) {
+    private static Object checkFields(LongSupplier constructor) {
         try {
-            return maker.getAsLong();
+            return constructor.getAsLong();
         } catch (DateTimeException | ArithmeticException e) {
             throw new TarnException(ErrorCode.DATETIME_OVERFLOW, "date/time field value out of range", e);
         }

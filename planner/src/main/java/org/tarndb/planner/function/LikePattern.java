@@ -16,14 +16,14 @@ final class LikePattern {
     /** The literal text if the only wildcards are a leading or trailing %, otherwise null. */
     private final @Nullable String plain;
 
-    private final boolean openStart;
-    private final boolean openEnd;
+    private final boolean leadingWildcard;
+    private final boolean trailingWildcard;
 
     private LikePattern(int[] tokens) {
         this.tokens = tokens;
-        this.openStart = tokens.length > 0 && tokens[0] == ANY;
-        this.openEnd = tokens.length > 0 && tokens[tokens.length - 1] == ANY;
-        this.plain = plainText(tokens, openStart ? 1 : 0, tokens.length - (openEnd ? 1 : 0));
+        this.leadingWildcard = tokens.length > 0 && tokens[0] == ANY;
+        this.trailingWildcard = tokens.length > 0 && tokens[tokens.length - 1] == ANY;
+        this.plain = plainText(tokens, leadingWildcard ? 1 : 0, tokens.length - (trailingWildcard ? 1 : 0));
     }
 
     /** Compiles a pattern. {@code escape} is a single character that escapes %, _ and itself, or null for none. */
@@ -49,13 +49,13 @@ final class LikePattern {
         return new LikePattern(tokens.stream().mapToInt(Integer::intValue).toArray());
     }
 
-    private static int escaped(int[] source, int at, int escape, String pattern) {
-        if (at >= source.length || (source[at] != '%' && source[at] != '_' && source[at] != escape)) {
+    private static int escaped(int[] source, int index, int escape, String pattern) {
+        if (index >= source.length || (source[index] != '%' && source[index] != '_' && source[index] != escape)) {
             throw new TarnException(
                             ErrorCode.INVALID_ESCAPE, "invalid escape sequence in LIKE pattern \"" + pattern + "\"")
                     .withHint("The escape character must be followed by %, _ or itself.");
         }
-        return source[at];
+        return source[index];
     }
 
     private static @Nullable String plainText(int[] tokens, int from, int to) {
@@ -73,30 +73,30 @@ final class LikePattern {
         if (plain == null) {
             return matchesTokens(text);
         }
-        if (openStart) {
-            return openEnd ? text.contains(plain) : text.endsWith(plain);
+        if (leadingWildcard) {
+            return trailingWildcard ? text.contains(plain) : text.endsWith(plain);
         }
-        return openEnd ? text.startsWith(plain) : text.equals(plain);
+        return trailingWildcard ? text.startsWith(plain) : text.equals(plain);
     }
 
     /** Matches from left to right. On a mismatch, backtracks to the last % and lets it consume one more character. */
     private boolean matchesTokens(String text) {
-        int at = 0;
+        int index = 0;
         int token = 0;
         int lastAny = -1;
         int retryAt = 0;
-        while (at < text.length()) {
-            int codePoint = text.codePointAt(at);
+        while (index < text.length()) {
+            int codePoint = text.codePointAt(index);
             if (token < tokens.length && (tokens[token] == codePoint || tokens[token] == ANY_ONE)) {
-                at += Character.charCount(codePoint);
+                index += Character.charCount(codePoint);
                 token++;
             } else if (token < tokens.length && tokens[token] == ANY) {
                 lastAny = token++;
-                retryAt = at;
+                retryAt = index;
             } else if (lastAny >= 0) {
                 token = lastAny + 1;
                 retryAt += Character.charCount(text.codePointAt(retryAt));
-                at = retryAt;
+                index = retryAt;
             } else {
                 return false;
             }

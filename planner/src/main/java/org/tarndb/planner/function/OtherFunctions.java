@@ -32,28 +32,30 @@ final class OtherFunctions {
     }
 
     private static ScalarFunction nullIf(List<SqlType> types, SqlType type) {
-        CommonForm form = CommonForm.of(types.get(0), types.get(1));
+        CommonForm commonType = CommonForm.of(types.get(0), types.get(1));
         return (arguments, context) -> {
             Object a = arguments[0];
             Object b = arguments[1];
             if (a != null && b != null) {
-                ZoneId zone = zone(form, context);
-                if (form.compare(form.convert(a, types.get(0), zone), form.convert(b, types.get(1), zone)) == 0) {
+                ZoneId zone = zone(commonType, context);
+                if (commonType.compare(
+                                commonType.convert(a, types.get(0), zone), commonType.convert(b, types.get(1), zone))
+                        == 0) {
                     return null;
                 }
             }
-            return a == null ? null : Casts.cast(a, types.get(0), type, zone(form, context));
+            return a == null ? null : Casts.cast(a, types.get(0), type, zone(commonType, context));
         };
     }
 
     /** Implements GREATEST (sign 1) or LEAST (sign -1). Arguments are cast to the result type before comparison. */
     private static ScalarFunction extreme(List<SqlType> types, SqlType type, int sign) {
-        CommonForm form = CommonForm.of(type, type);
+        CommonForm commonType = CommonForm.of(type, type);
         return (arguments, context) -> {
             Object best = null;
             for (int i = 0; i < arguments.length; i++) {
-                Object value = Casts.cast(argument(arguments, i), types.get(i), type, zone(form, context));
-                if (value != null && (best == null || sign * form.compare(value, best) > 0)) {
+                Object value = Casts.cast(argument(arguments, i), types.get(i), type, zone(commonType, context));
+                if (value != null && (best == null || sign * commonType.compare(value, best) > 0)) {
                     best = value;
                 }
             }
@@ -61,7 +63,7 @@ final class OtherFunctions {
         };
     }
 
-    private static ZoneId zone(CommonForm form, EvaluationContext context) {
-        return form.kind() == CommonForm.Kind.ZONED ? context.session().zone() : ZoneOffset.UTC;
+    private static ZoneId zone(CommonForm commonType, EvaluationContext context) {
+        return commonType.kind() == CommonForm.Kind.ZONED ? context.session().zone() : ZoneOffset.UTC;
     }
 }

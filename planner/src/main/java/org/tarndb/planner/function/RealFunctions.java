@@ -45,25 +45,25 @@ final class RealFunctions {
 
     private static ScalarFunction unary(Function function, DoubleUnaryOperator operator) {
         return (arguments, context) -> {
-            double x = real(argument(arguments, 0));
-            return finite(function, operator.applyAsDouble(x), Double.isFinite(x));
+            double x = toDouble(argument(arguments, 0));
+            return checkOverflow(function, operator.applyAsDouble(x), Double.isFinite(x));
         };
     }
 
     private static ScalarFunction binary(Function function, DoubleBinaryOperator operator) {
         return (arguments, context) -> {
-            double x = real(argument(arguments, 0));
-            double y = real(argument(arguments, 1));
-            return finite(function, operator.applyAsDouble(x, y), Double.isFinite(x) && Double.isFinite(y));
+            double x = toDouble(argument(arguments, 0));
+            double y = toDouble(argument(arguments, 1));
+            return checkOverflow(function, operator.applyAsDouble(x, y), Double.isFinite(x) && Double.isFinite(y));
         };
     }
 
-    private static double real(Object value) {
+    private static double toDouble(Object value) {
         return value instanceof BigDecimal decimal ? decimal.doubleValue() : ((Number) value).doubleValue();
     }
 
-    private static double finite(Function function, double result, boolean expected) {
-        if (expected && Double.isInfinite(result)) {
+    private static double checkOverflow(Function function, double result, boolean argumentsFinite) {
+        if (argumentsFinite && Double.isInfinite(result)) {
             throw NumberFunctions.overflow(function.name(), SqlType.DOUBLE);
         }
         return result;

@@ -20,11 +20,11 @@ public final class ScalarFunctions {
             throw TarnException.internal("function " + definition + " has no implementation");
         }
         return switch (resultType.representation()) {
-            case LONG -> checkingInteger(function, resultType);
-            case DOUBLE -> checkingDouble(function, resultType);
+            case LONG -> withIntegerResult(function, resultType);
+            case DOUBLE -> withDoubleResult(function, resultType);
             case OBJECT ->
                 resultType.kind() == org.tarndb.storage.type.TypeKind.DECIMAL
-                        ? rounding(function, resultType)
+                        ? withDecimalResult(function, resultType)
                         : function;
             case BOOLEAN -> function;
         };
@@ -39,7 +39,7 @@ public final class ScalarFunctions {
         return found != null ? found : OtherFunctions.find(function, types, type);
     }
 
-    private static ScalarFunction checkingInteger(ScalarFunction function, SqlType type) {
+    private static ScalarFunction withIntegerResult(ScalarFunction function, SqlType type) {
         if (!type.kind().isInteger()) {
             return function;
         }
@@ -54,14 +54,14 @@ public final class ScalarFunctions {
         };
     }
 
-    private static ScalarFunction checkingDouble(ScalarFunction function, SqlType type) {
+    private static ScalarFunction withDoubleResult(ScalarFunction function, SqlType type) {
         return (arguments, context) -> {
             Object value = function.apply(arguments, context);
             return value == null ? null : Numbers.toApproximate(((Number) value).doubleValue(), type);
         };
     }
 
-    private static ScalarFunction rounding(ScalarFunction function, SqlType type) {
+    private static ScalarFunction withDecimalResult(ScalarFunction function, SqlType type) {
         return (arguments, context) -> {
             Object value = function.apply(arguments, context);
             if (value instanceof Double number) {

@@ -23,35 +23,35 @@ final class SimilarPattern {
                     throw new TarnException(
                             ErrorCode.INVALID_ESCAPE, "pattern \"" + pattern + "\" must not end with escape character");
                 }
-                regex.append(quoted(pattern.charAt(i)));
+                regex.append(quote(pattern.charAt(i)));
             } else if (inBrackets) {
                 inBrackets = c != ']';
-                regex.append(bracketed(pattern, i));
+                regex.append(translateBracketElement(pattern, i));
                 if (pattern.startsWith("[:", i)) {
                     i = Math.max(i, pattern.indexOf(":]", i) + 1);
                 }
             } else {
                 inBrackets = c == '[';
-                regex.append(outside(c));
+                regex.append(translateCharacter(c));
             }
         }
         return regex.toString();
     }
 
-    private static String outside(char c) {
+    private static String translateCharacter(char c) {
         return switch (c) {
             case '%' -> ".*";
             case '_' -> ".";
             case '|', '*', '+', '?', '(', ')', '{', '}', '[' -> String.valueOf(c);
-            default -> quoted(c);
+            default -> quote(c);
         };
     }
 
     /** Translates an element of a bracket expression, including named classes such as {@code [:ALPHA:]}. */
-    private static String bracketed(String pattern, int at) {
-        if (pattern.startsWith("[:", at)) {
-            int end = pattern.indexOf(":]", at);
-            String name = end < 0 ? "" : pattern.substring(at + 2, end);
+    private static String translateBracketElement(String pattern, int index) {
+        if (pattern.startsWith("[:", index)) {
+            int end = pattern.indexOf(":]", index);
+            String name = end < 0 ? "" : pattern.substring(index + 2, end);
             return switch (name.toUpperCase(Locale.ROOT)) {
                 case "ALPHA" -> "\\p{IsAlphabetic}";
                 case "UPPER" -> "\\p{Lu}";
@@ -65,11 +65,11 @@ final class SimilarPattern {
                             "invalid character class [:" + name + ":] in pattern \"" + pattern + "\"");
             };
         }
-        char c = pattern.charAt(at);
-        return c == '^' || c == '-' || c == ']' ? String.valueOf(c) : quoted(c);
+        char c = pattern.charAt(index);
+        return c == '^' || c == '-' || c == ']' ? String.valueOf(c) : quote(c);
     }
 
-    private static String quoted(char c) {
+    private static String quote(char c) {
         return Character.isLetterOrDigit(c) || Character.isSurrogate(c) || c == ' ' ? String.valueOf(c) : "\\" + c;
     }
 }

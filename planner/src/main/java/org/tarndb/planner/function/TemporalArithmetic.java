@@ -51,44 +51,47 @@ public final class TemporalArithmetic {
         return type.kind() == TypeKind.INTERVAL_YEAR_MONTH || type.kind() == TypeKind.INTERVAL_DAY_TIME;
     }
 
-    private static Object plus(Object at, SqlType atType, Object step, SqlType stepType, int sign, SqlType type) {
+    private static Object plus(
+            Object dateTime, SqlType dateTimeType, Object step, SqlType stepType, int sign, SqlType type) {
         return exact(() -> {
             long count = Math.multiplyExact((Long) step, sign);
             return switch (stepType.kind()) {
-                case INTERVAL_YEAR_MONTH -> plusMonths(at, atType, count);
-                case INTERVAL_DAY_TIME -> plusMicros(at, atType, count, type);
-                default -> plusMicros(at, atType, Math.multiplyExact(count, DateTimes.MICROS_PER_DAY), type);
+                case INTERVAL_YEAR_MONTH -> plusMonths(dateTime, dateTimeType, count);
+                case INTERVAL_DAY_TIME -> plusMicros(dateTime, dateTimeType, count, type);
+                default ->
+                    plusMicros(dateTime, dateTimeType, Math.multiplyExact(count, DateTimes.MICROS_PER_DAY), type);
             };
         });
     }
 
     /** Adds calendar months, clamping the day to the end of the resulting month. */
-    static Object plusMonths(Object at, SqlType atType, long months) {
-        return switch (atType.kind()) {
+    static Object plusMonths(Object dateTime, SqlType dateTimeType, long months) {
+        return switch (dateTimeType.kind()) {
             case DATE ->
                 DateTimes.checkDay(
-                        LocalDate.ofEpochDay((Long) at).plusMonths(months).toEpochDay());
+                        LocalDate.ofEpochDay((Long) dateTime).plusMonths(months).toEpochDay());
             case TIMESTAMP ->
                 DateTimes.checkMicros(
-                        Values.toMicros(Values.toLocalDateTime((Long) at).plusMonths(months)));
-            case TIMESTAMP_WITH_TIME_ZONE -> ((OffsetDateTime) at).plusMonths(months);
-            default -> throw noIntervals(atType);
+                        Values.toMicros(Values.toLocalDateTime((Long) dateTime).plusMonths(months)));
+            case TIMESTAMP_WITH_TIME_ZONE -> ((OffsetDateTime) dateTime).plusMonths(months);
+            default -> throw unsupportedType(dateTimeType);
         };
     }
 
     /** Adds microseconds. For a DATE operand, {@code type} determines whether the result is a DATE or a TIMESTAMP. */
-    static Object plusMicros(Object at, SqlType atType, long micros, SqlType type) {
-        return switch (atType.kind()) {
+    static Object plusMicros(Object dateTime, SqlType dateTimeType, long micros, SqlType type) {
+        return switch (dateTimeType.kind()) {
             case DATE -> {
-                long sum = Math.addExact((Long) at * DateTimes.MICROS_PER_DAY, micros);
+                long sum = Math.addExact((Long) dateTime * DateTimes.MICROS_PER_DAY, micros);
                 yield type.kind() == TypeKind.TIMESTAMP
                         ? DateTimes.checkMicros(sum)
                         : DateTimes.checkDay(Math.floorDiv(sum, DateTimes.MICROS_PER_DAY));
             }
-            case TIME -> Math.floorMod((Long) at + micros % DateTimes.MICROS_PER_DAY * 1000, DateTimes.NANOS_PER_DAY);
-            case TIMESTAMP -> DateTimes.checkMicros(Math.addExact((Long) at, micros));
-            case TIMESTAMP_WITH_TIME_ZONE -> ((OffsetDateTime) at).plus(micros, ChronoUnit.MICROS);
-            default -> throw noIntervals(atType);
+            case TIME ->
+                Math.floorMod((Long) dateTime + micros % DateTimes.MICROS_PER_DAY * 1000, DateTimes.NANOS_PER_DAY);
+            case TIMESTAMP -> DateTimes.checkMicros(Math.addExact((Long) dateTime, micros));
+            case TIMESTAMP_WITH_TIME_ZONE -> ((OffsetDateTime) dateTime).plus(micros, ChronoUnit.MICROS);
+            default -> throw unsupportedType(dateTimeType);
         };
     }
 
@@ -107,7 +110,7 @@ public final class TemporalArithmetic {
             case TIME -> (Long) value / 1000;
             case TIMESTAMP -> (Long) value;
             case TIMESTAMP_WITH_TIME_ZONE -> Values.toMicros(((OffsetDateTime) value).toInstant());
-            default -> throw noIntervals(type);
+            default -> throw unsupportedType(type);
         };
     }
 
@@ -127,7 +130,7 @@ public final class TemporalArithmetic {
         }
     }
 
-    private static TarnException noIntervals(SqlType type) {
+    private static TarnException unsupportedType(SqlType type) {
         return new TarnException(ErrorCode.DATATYPE_MISMATCH, "interval arithmetic is not defined for type " + type);
     }
 }

@@ -55,7 +55,7 @@ final class TextShaping {
     }
 
     private static byte[] trimBytes(byte[] bytes, @Nullable Object[] arguments, boolean leading, boolean trailing) {
-        byte[] trimmed = arguments.length > 1 && arguments[1] instanceof byte[] given ? given : new byte[1];
+        byte[] trimmed = arguments.length > 1 && arguments[1] instanceof byte[] custom ? custom : new byte[1];
         int start = 0;
         int end = bytes.length;
         while (leading && start < end && contains(trimmed, bytes[start])) {
@@ -82,14 +82,14 @@ final class TextShaping {
         int[] replacements = to.codePoints().toArray();
         StringBuilder result = new StringBuilder();
         text.codePoints().forEach(codePoint -> {
-            int at = 0;
-            while (at < replaced.length && replaced[at] != codePoint) {
-                at++;
+            int index = 0;
+            while (index < replaced.length && replaced[index] != codePoint) {
+                index++;
             }
-            if (at == replaced.length) {
+            if (index == replaced.length) {
                 result.appendCodePoint(codePoint);
-            } else if (at < replacements.length) {
-                result.appendCodePoint(replacements[at]);
+            } else if (index < replacements.length) {
+                result.appendCodePoint(replacements[index]);
             }
         });
         return result.toString();
@@ -98,17 +98,17 @@ final class TextShaping {
     private static String pad(@Nullable Object[] arguments, boolean left) {
         String text = text(arguments, 0);
         long target = Math.max(0, integer(arguments, 1));
-        String filling = arguments.length > 2 ? text(arguments, 2) : " ";
+        String fill = arguments.length > 2 ? text(arguments, 2) : " ";
         checkLength(target);
         int length = TextFunctions.codePoints(text);
         if (length >= target) {
             return text.substring(0, text.offsetByCodePoints(0, (int) target));
         }
-        if (filling.isEmpty()) {
+        if (fill.isEmpty()) {
             return text;
         }
         int missing = (int) target - length;
-        String filled = filling.repeat(missing / TextFunctions.codePoints(filling) + 1);
+        String filled = fill.repeat(missing / TextFunctions.codePoints(fill) + 1);
         String padding = filled.substring(0, filled.offsetByCodePoints(0, missing));
         return left ? padding + text : text + padding;
     }

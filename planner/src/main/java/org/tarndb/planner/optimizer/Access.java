@@ -9,13 +9,9 @@ import org.tarndb.planner.optimizer.predicate.Sargable;
 import org.tarndb.planner.optimizer.predicate.Scope;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 
-/**
- * The conditions of a scan, those on one term apart.
- *
- * @param conditions each with its sargable form, or null
- */
+/** The conjuncts that filter a scan, analyzed for use as key bounds. */
 record Access(List<Condition> conditions) {
-    /** One condition over the table's fields. */
+    /** A conjunct over the table's fields. {@code sargable} is null if it cannot be used as a key bound. */
     record Condition(RexNode rex, @Nullable Sargable sargable) {}
 
     static Access of(List<RexNode> conjuncts, Scope scope, TableTerms terms) {
@@ -26,10 +22,10 @@ record Access(List<Condition> conditions) {
         return new Access(conditions);
     }
 
-    /** Bounds for a part of a key, and which conditions they say in full. */
+    /** A bound on one key part, and the conditions that it makes redundant. */
     record Bound(Sargable sargable, List<Condition> covered) {}
 
-    /** The best bound on a term: one value before several, these before an interval. Null when there is none. */
+    /** Returns the best bound on a term, or null. Fewer values are preferred to more, and values to intervals. */
     @Nullable
     Bound on(int term) {
         Condition points = null;
@@ -38,7 +34,7 @@ record Access(List<Condition> conditions) {
             if (sargable != null
                     && sargable.term() == term
                     && !sargable.points().isEmpty()
-                    && (points == null || fewer(sargable, points.sargable))) {
+                    && (points == null || hasFewerPoints(sargable, points.sargable))) {
                 points = condition;
             }
         }
@@ -48,11 +44,11 @@ record Access(List<Condition> conditions) {
         return interval(term);
     }
 
-    private static boolean fewer(Sargable a, @Nullable Sargable b) {
+    private static boolean hasFewerPoints(Sargable a, @Nullable Sargable b) {
         return b == null || a.points().size() < b.points().size();
     }
 
-    /** A lower and an upper bound from two conditions make one interval. */
+    /** Combines lower and upper bounds from separate conditions into one interval. */
     private @Nullable Bound interval(int term) {
         Sargable merged = null;
         List<Condition> covered = new ArrayList<>();
@@ -74,7 +70,7 @@ record Access(List<Condition> conditions) {
         return merged == null ? null : new Bound(merged, covered);
     }
 
-    /** The conditions that are left when some are covered. */
+    /** Returns the conditions that still need to be checked for each row. */
     List<RexNode> without(List<Condition> covered) {
         return conditions.stream()
                 .filter(condition -> !covered.contains(condition))
@@ -82,7 +78,6 @@ record Access(List<Condition> conditions) {
                 .toList();
     }
 
-    /** The nodes of all conditions. */
     List<RexNode> nodes() {
         return conditions.stream().map(Condition::rex).toList();
     }

@@ -4,7 +4,7 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.IndexOnlyScan;
 import org.tarndb.planner.exec.scan.IndexScan;
 
-/** Which access paths may be chosen. Tests take paths away: the result may not change. */
+/** The access paths that the optimizer may use. Tests restrict them to check that indexes do not change results. */
 public enum AccessChoice {
     ALL {
         @Override
@@ -12,7 +12,7 @@ public enum AccessChoice {
             return true;
         }
     },
-    /** Whole tables and primary keys only. */
+    /** Only table scans and primary key lookups. */
     NO_INDEXES {
         @Override
         boolean allows(Plan path) {

@@ -10,7 +10,6 @@ import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Calcite's aggregate calls as ours. */
 final class AggregateCalls {
     private AggregateCalls() {}
 
@@ -28,7 +27,7 @@ final class AggregateCalls {
         return collations.stream().map(AggregateCalls::sortKey).toList();
     }
 
-    /** NULLs count as greater than all values unless the statement says otherwise. */
+    /** Converts a sort key. By default, NULL sorts above all other values. */
     static SortKey sortKey(RelFieldCollation collation) {
         boolean descending = collation.getDirection().isDescending();
         boolean nullsFirst = switch (collation.nullDirection) {
@@ -45,8 +44,8 @@ final class AggregateCalls {
             case SUM -> AggregateFunction.SUM;
             case SUM0 -> AggregateFunction.SUM0;
             case AVG -> AggregateFunction.AVG;
-            case MIN -> isBoolAnd(function) ? AggregateFunction.EVERY : AggregateFunction.MIN;
-            case MAX -> isBoolAnd(function) ? AggregateFunction.ANY : AggregateFunction.MAX;
+            case MIN -> isBooleanAggregate(function) ? AggregateFunction.EVERY : AggregateFunction.MIN;
+            case MAX -> isBooleanAggregate(function) ? AggregateFunction.ANY : AggregateFunction.MAX;
             case STDDEV_POP -> AggregateFunction.STDDEV_POP;
             case STDDEV_SAMP -> AggregateFunction.STDDEV_SAMP;
             case VAR_POP -> AggregateFunction.VAR_POP;
@@ -56,26 +55,27 @@ final class AggregateCalls {
             case LISTAGG -> AggregateFunction.LISTAGG;
             case GROUPING -> AggregateFunction.GROUPING;
             case GROUP_ID -> AggregateFunction.GROUP_ID;
-            default -> byName(function.getName());
+            default -> functionByName(function.getName());
         };
     }
 
-    /** EVERY and SOME are of the kinds MIN and MAX to Calcite. */
-    private static boolean isBoolAnd(SqlAggFunction function) {
+    /** Recognizes the boolean aggregates, which Calcite classifies as MIN and MAX. */
+    private static boolean isBooleanAggregate(SqlAggFunction function) {
         return switch (function.getName()) {
             case "EVERY", "SOME", "BOOL_AND", "BOOL_OR", "LOGICAL_AND", "LOGICAL_OR" -> true;
             default -> false;
         };
     }
 
-    private static AggregateFunction byName(String name) {
+    private static AggregateFunction functionByName(String name) {
         return switch (name) {
             case "EVERY", "BOOL_AND" -> AggregateFunction.EVERY;
             case "SOME", "ANY", "BOOL_OR" -> AggregateFunction.ANY;
             case "STDDEV" -> AggregateFunction.STDDEV_SAMP;
             case "VARIANCE" -> AggregateFunction.VAR_SAMP;
             default ->
-                throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "The aggregate " + name + " is not supported");
+                throw new TarnException(
+                        ErrorCode.FEATURE_NOT_SUPPORTED, "aggregate function " + name + " is not supported");
         };
     }
 }

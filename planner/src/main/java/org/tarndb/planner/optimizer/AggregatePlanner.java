@@ -24,7 +24,10 @@ import org.tarndb.planner.exec.sort.Limit;
 import org.tarndb.planner.optimizer.predicate.Scope;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 
-/** Aggregates by hashing; a count of a whole table from its tree; MIN and MAX from the end of an index. */
+/**
+ * The planner for aggregation. It uses hash aggregation, with shortcuts for {@code count(*)} of a whole table and for
+ * MIN or MAX of an indexed column.
+ */
 final class AggregatePlanner {
     private final PhysicalPlanner planner;
 
@@ -32,23 +35,23 @@ final class AggregatePlanner {
         this.planner = planner;
     }
 
-    Candidate plan(Aggregate aggregate, Wanted wanted, Scope scope) {
-        boolean ordered = !wanted.hasOrder() || isTotal(aggregate);
+    Candidate plan(Aggregate aggregate, Wanted required, Scope scope) {
+        boolean ordered = !required.hasOrder() || isUngrouped(aggregate);
         Candidate count = countRows(aggregate);
         if (count != null) {
             return count;
         }
         Candidate input = planner.plan(aggregate.getInput(), Wanted.NOTHING, scope);
-        Candidate all = over(aggregate, input, ordered);
-        Candidate extreme = extreme(aggregate, scope);
-        return extreme != null && extreme.cost() < all.cost() ? extreme : all;
+        Candidate allRows = hashAggregate(aggregate, input, ordered);
+        Candidate minMaxByIndex = minMaxByIndex(aggregate, scope);
+        return minMaxByIndex != null && minMaxByIndex.cost() < allRows.cost() ? minMaxByIndex : allRows;
     }
 
-    private static boolean isTotal(Aggregate aggregate) {
+    private static boolean isUngrouped(Aggregate aggregate) {
         return aggregate.getGroupSet().isEmpty() && aggregate.getGroupSets().size() == 1;
     }
 
-    private Candidate over(Aggregate aggregate, Candidate input, boolean ordered) {
+    private Candidate hashAggregate(Aggregate aggregate, Candidate input, boolean ordered) {
         double rows = planner.estimator().rows(aggregate);
         Plan plan = new org.tarndb.planner.exec.aggregate.Aggregate(
                 input.plan(),
@@ -61,7 +64,7 @@ final class AggregatePlanner {
         return new Candidate(plan, input.cost() + input.rows() * perRow + rows * Cost.HASH_INSERT, ordered);
     }
 
-    /** As positions among the group columns. */
+    /** Returns the grouping sets as indexes into the grouping columns. */
     private static List<List<Integer>> groupingSets(Aggregate aggregate) {
         List<List<Integer>> sets = new ArrayList<>();
         for (ImmutableBitSet set : aggregate.getGroupSets()) {
@@ -73,7 +76,7 @@ final class AggregatePlanner {
     }
 
     private static @Nullable Candidate countRows(Aggregate aggregate) {
-        if (!isTotal(aggregate) || aggregate.getAggCallList().size() != 1) {
+        if (!isUngrouped(aggregate) || aggregate.getAggCallList().size() != 1) {
             return null;
         }
         AggregateCall call = aggregate.getAggCallList().get(0);
@@ -81,17 +84,18 @@ final class AggregatePlanner {
         while (input instanceof org.apache.calcite.rel.core.Project project && !project.containsOver()) {
             input = project.getInput();
         }
-        boolean all = call.getAggregation().getKind() == SqlKind.COUNT
+        boolean allRows = call.getAggregation().getKind() == SqlKind.COUNT
                 && call.getArgList().isEmpty()
                 && !call.hasFilter()
                 && input instanceof TableScan;
-        CatalogTable table = all && input.getTable() != null ? input.getTable().unwrap(CatalogTable.class) : null;
+        CatalogTable table =
+                allRows && input.getTable() != null ? input.getTable().unwrap(CatalogTable.class) : null;
         return table == null ? null : new Candidate(table.at(new CountRows(table.table())), 1, true);
     }
 
-    /** {@code MIN(x)} is the first x that is not NULL, when an index gives them in order. */
-    private @Nullable Candidate extreme(Aggregate aggregate, Scope scope) {
-        if (!isTotal(aggregate) || aggregate.getAggCallList().size() != 1) {
+    /** Plans MIN or MAX as {@code ORDER BY x LIMIT 1} over non-NULL values. Returns null if that would need a sort. */
+    private @Nullable Candidate minMaxByIndex(Aggregate aggregate, Scope scope) {
+        if (!isUngrouped(aggregate) || aggregate.getAggCallList().size() != 1) {
             return null;
         }
         AggregateCall call = aggregate.getAggCallList().get(0);
@@ -115,6 +119,6 @@ final class AggregatePlanner {
                 null,
                 rex.makeExactLiteral(BigDecimal.ONE));
         Candidate candidate = planner.plan(first, Wanted.NOTHING, scope);
-        return candidate.plan() instanceof Limit ? over(aggregate, candidate, true) : null;
+        return candidate.plan() instanceof Limit ? hashAggregate(aggregate, candidate, true) : null;
     }
 }

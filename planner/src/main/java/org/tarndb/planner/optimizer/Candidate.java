@@ -4,10 +4,10 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Plan;
 
 /**
- * A plan for a relation.
+ * A possible plan for a relation, with its cost.
  *
- * @param cost of reading all wanted rows, in the unit of {@link Cost}
- * @param ordered whether the rows come in the wanted order; true when none is wanted
+ * @param cost the estimated cost of producing the required rows, in the units of {@link Cost}
+ * @param ordered whether the plan produces the required order; true if no order is required
  */
 record Candidate(Plan plan, double cost, boolean ordered) {
     double rows() {

@@ -1,21 +1,23 @@
 package org.tarndb.planner.optimizer;
 
-/** What operators cost, in units of reading one row in key order. Ratios matter, not units. */
+/** The cost model. One unit is the cost of reading one row in a sequential scan. */
 final class Cost {
-    /** Going down a tree. */
+    /** The cost of descending a B+tree from the root to a leaf. */
     static final double SEEK = 4;
-    /** Fetching the row of an index entry: a seek in the table's tree, often near the last one. */
+    /**
+     * The cost of fetching the row for an index entry. It is less than a seek because rows are often close together.
+     */
     static final double FETCH = 3;
-    /** Opening an operator tree again for another outer row: some microseconds, in which a scan reads dozens of rows. */
+    /** The cost of reopening the inner plan of a correlated join for one outer row. */
     static final double REOPEN = 30;
-    /** Evaluating expressions for a row. */
+    /** The cost of evaluating expressions for one row. */
     static final double EVALUATE = 0.2;
 
     static final double HASH_INSERT = 2;
     static final double HASH_PROBE = 1;
-    /** A pair of rows in a nested loop. */
+    /** The cost of testing one pair of rows in a nested loop join. */
     static final double PAIR = 0.15;
-    /** A comparison of a sort. */
+    /** The cost of one comparison in a sort. */
     static final double COMPARE = 0.3;
 
     private Cost() {}
@@ -24,9 +26,9 @@ final class Cost {
         return COMPARE * rows * log2(rows) + rows;
     }
 
-    /** The first rows of a sorted input: most rows lose the comparison with the worst of them. */
-    static double topN(double rows, double kept) {
-        return COMPARE * (rows + kept * log2(kept) * log2(Math.max(1, rows / Math.max(1, kept))));
+    /** Returns the cost of a top-N sort, in which most rows need only one comparison with the top of the heap. */
+    static double topN(double rows, double limit) {
+        return COMPARE * (rows + limit * log2(limit) * log2(Math.max(1, rows / Math.max(1, limit))));
     }
 
     private static double log2(double rows) {

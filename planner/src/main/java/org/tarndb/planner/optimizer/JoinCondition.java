@@ -14,10 +14,10 @@ import org.tarndb.planner.exec.join.HashJoin;
 import org.tarndb.planner.exec.join.JoinKind;
 
 /**
- * The condition of a join, taken apart.
+ * A join condition split into hash keys and a residual.
  *
- * @param keys equalities between a left and a right column
- * @param rest all other conditions
+ * @param keys the equalities between a left and a right column
+ * @param rest the remaining conjuncts
  */
 record JoinCondition(JoinKind kind, List<HashJoin.Key> keys, List<RexNode> rest) {
     static JoinCondition of(Join join) {
@@ -50,11 +50,11 @@ record JoinCondition(JoinKind kind, List<HashJoin.Key> keys, List<RexNode> rest)
             case FULL -> JoinKind.FULL;
             case SEMI -> JoinKind.SEMI;
             case ANTI -> JoinKind.ANTI;
-            default -> throw new IllegalArgumentException("a join of type " + type);
+            default -> throw new IllegalArgumentException("unsupported join type: " + type);
         };
     }
 
-    /** {@code (a = b) IS NOT FALSE}: what NOT IN leaves of the rows that keep a row out. */
+    /** Recognizes {@code (a = b) IS NOT FALSE}, the anti join condition that NOT IN is rewritten to. */
     private static HashJoin.@Nullable Key notIn(RexNode conjunct, int leftFields) {
         return conjunct.getKind() == SqlKind.IS_NOT_FALSE
                 ? equality(((RexCall) conjunct).getOperands().get(0), leftFields, false)
@@ -81,7 +81,7 @@ record JoinCondition(JoinKind kind, List<HashJoin.Key> keys, List<RexNode> rest)
         return low < leftFields && high >= leftFields ? new HashJoin.Key(low, high - leftFields, nullsMatch) : null;
     }
 
-    /** The keys with the sides exchanged. */
+    /** Returns the keys with the left and right sides swapped. */
     List<HashJoin.Key> swappedKeys() {
         return keys.stream()
                 .map(key -> new HashJoin.Key(key.right(), key.left(), key.nullsMatch()))

@@ -28,8 +28,8 @@ import org.tarndb.planner.optimizer.rewrite.Decorrelation;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 
 /**
- * Joins: by hashing, with either side in the hash table; by looking each row of one side up in the other; by comparing all
- * pairs when there is nothing else. A correlate runs as such, or as the join that means the same.
+ * The planner for joins. It compares hash joins and index nested loop joins in both directions, and considers a plain
+ * nested loop if there is no equality. A correlated join is compared with its decorrelated equivalent.
  */
 final class JoinPlanner {
     private final PhysicalPlanner planner;
@@ -38,8 +38,8 @@ final class JoinPlanner {
         this.planner = planner;
     }
 
-    /** A join with what all ways of running it need to know. */
-    private record Task(Join join, JoinCondition condition, Wanted wanted, Scope scope, double rows) {
+    /** The inputs shared by all candidate plans for one join. */
+    private record Task(Join join, JoinCondition condition, Wanted required, Scope scope, double rows) {
         int leftFields() {
             return join.getLeft().getRowType().getFieldCount();
         }
@@ -48,15 +48,19 @@ final class JoinPlanner {
             return join.getRight().getRowType().getFieldCount();
         }
 
-        /** The share of the result that will be read. */
+        /** Returns the fraction of the result that the parent is expected to read. */
         double share() {
-            return rows <= 0 ? 1 : Math.min(1, wanted.rows() / rows);
+            return rows <= 0 ? 1 : Math.min(1, required.rows() / rows);
         }
     }
 
-    Candidate join(Join join, Wanted wanted, Scope scope) {
+    Candidate join(Join join, Wanted required, Scope scope) {
         Task task = new Task(
-                join, JoinCondition.of(join), wanted, scope, planner.estimator().rows(join));
+                join,
+                JoinCondition.of(join),
+                required,
+                scope,
+                planner.estimator().rows(join));
         List<Candidate> candidates = new ArrayList<>();
         JoinKind kind = task.condition.kind();
         JoinKind swapped = swapped(kind);
@@ -68,19 +72,19 @@ final class JoinPlanner {
                 candidates.add(hash(task, true, swapped));
             }
         }
-        if (isCorrelate(kind)) {
+        if (supportsCorrelation(kind)) {
             addLookup(task, false, kind, candidates);
         }
-        if (swapped != null && isCorrelate(swapped)) {
+        if (swapped != null && supportsCorrelation(swapped)) {
             addLookup(task, true, swapped, candidates);
         }
-        return cheapest(candidates, wanted);
+        return cheapest(candidates, required);
     }
 
-    static Candidate cheapest(List<Candidate> candidates, Wanted wanted) {
+    static Candidate cheapest(List<Candidate> candidates, Wanted required) {
         Candidate best = candidates.get(0);
         for (Candidate candidate : candidates) {
-            best = PipePlanner.total(candidate, wanted) < PipePlanner.total(best, wanted) ? candidate : best;
+            best = PipePlanner.total(candidate, required) < PipePlanner.total(best, required) ? candidate : best;
         }
         return best;
     }
@@ -95,83 +99,83 @@ final class JoinPlanner {
         };
     }
 
-    /** Whether left rows come in their order: in outer joins those without a match follow the others of their batch. */
-    private static boolean keepsOrder(JoinKind kind) {
+    /** Returns whether a hash or nested loop join preserves the order of its left input. */
+    private static boolean preservesOrder(JoinKind kind) {
         return switch (kind) {
             case INNER, SEMI, ANTI, NULL_AWARE_ANTI -> true;
             case LEFT, RIGHT, FULL -> false;
         };
     }
 
-    private static boolean isCorrelate(JoinKind kind) {
+    private static boolean supportsCorrelation(JoinKind kind) {
         return kind == JoinKind.INNER || kind == JoinKind.LEFT || kind == JoinKind.SEMI || kind == JoinKind.ANTI;
     }
 
-    /** The first side is read row by row, the second is in the hash table. */
+    /** Plans a hash join that builds on the right input, or on the left input if {@code swap} is true. */
     private Candidate hash(Task task, boolean swap, JoinKind kind) {
-        Candidate first = first(task, swap, keepsOrder(kind));
-        Candidate second = planner.plan(side(task, !swap), Wanted.NOTHING, task.scope);
+        Candidate outer = planOuter(task, swap, preservesOrder(kind));
+        Candidate inner = planner.plan(side(task, !swap), Wanted.NOTHING, task.scope);
         List<HashJoin.Key> keys = swap ? task.condition.swappedKeys() : task.condition.keys();
-        Plan plan = HashJoin.of(first.plan(), second.plan(), kind, keys, rest(task, swap), rows(task, first, kind));
-        double probes = first.rows() * task.share();
-        double cost = first.cost()
-                + second.cost()
-                + second.rows() * Cost.HASH_INSERT
+        Plan plan = HashJoin.of(outer.plan(), inner.plan(), kind, keys, residual(task, swap), rows(task, outer, kind));
+        double probes = outer.rows() * task.share();
+        double cost = outer.cost()
+                + inner.cost()
+                + inner.rows() * Cost.HASH_INSERT
                 + probes * Cost.HASH_PROBE
                 + plan.estimatedRows() * task.share() * Cost.EVALUATE;
-        return finish(task, swap, plan, cost, first.ordered());
+        return finish(task, swap, plan, cost, outer.ordered());
     }
 
     private Candidate nestedLoop(Task task) {
         JoinKind kind = task.condition.kind();
-        Candidate first = first(task, false, keepsOrder(kind));
-        Candidate second = planner.plan(side(task, true), Wanted.NOTHING, task.scope);
-        Plan plan = NestedLoopJoin.of(first.plan(), second.plan(), kind, rest(task, false), rows(task, first, kind));
-        double cost = first.cost()
-                + second.cost()
-                + second.rows()
-                + first.rows() * task.share() * Math.max(1, second.rows()) * Cost.PAIR;
-        return finish(task, false, plan, cost, first.ordered());
+        Candidate outer = planOuter(task, false, preservesOrder(kind));
+        Candidate inner = planner.plan(side(task, true), Wanted.NOTHING, task.scope);
+        Plan plan = NestedLoopJoin.of(outer.plan(), inner.plan(), kind, residual(task, false), rows(task, outer, kind));
+        double cost = outer.cost()
+                + inner.cost()
+                + inner.rows()
+                + outer.rows() * task.share() * Math.max(1, inner.rows()) * Cost.PAIR;
+        return finish(task, false, plan, cost, outer.ordered());
     }
 
-    private static double rows(Task task, Candidate first, JoinKind kind) {
-        return kind.givesRight() ? task.rows : Math.min(task.rows, Math.max(first.rows(), 1));
+    private static double rows(Task task, Candidate outer, JoinKind kind) {
+        return kind.givesRight() ? task.rows : Math.min(task.rows, Math.max(outer.rows(), 1));
     }
 
     private static RelNode side(Task task, boolean right) {
         return right ? task.join.getRight() : task.join.getLeft();
     }
 
-    /** The side that is read row by row, in the wanted order if that is an order of its columns. */
-    private Candidate first(Task task, boolean swap, boolean keepsOrder) {
+    /** Plans the streamed input, passing down the required order if it involves only that input's columns. */
+    private Candidate planOuter(Task task, boolean swap, boolean preservesOrder) {
         RelNode side = side(task, swap);
-        Wanted wanted = new Wanted(List.of(), planner.estimator().rows(side) * task.share());
-        boolean lost = false;
-        if (task.wanted.hasOrder()) {
+        Wanted required = new Wanted(List.of(), planner.estimator().rows(side) * task.share());
+        boolean orderLost = false;
+        if (task.required.hasOrder()) {
             int offset = swap ? task.leftFields() : 0;
             int count = side.getRowType().getFieldCount();
-            boolean inside = keepsOrder
-                    && task.wanted.order().stream()
+            boolean canPushOrder = preservesOrder
+                    && task.required.order().stream()
                             .allMatch(key -> key.column() >= offset && key.column() < offset + count);
-            if (inside) {
-                wanted = wanted.withOrder(task.wanted.order().stream()
+            if (canPushOrder) {
+                required = required.withOrder(task.required.order().stream()
                         .map(key -> new org.tarndb.planner.exec.sort.SortKey(
                                 key.column() - offset, key.descending(), key.nullsFirst()))
                         .toList());
             } else {
-                wanted = Wanted.NOTHING;
-                lost = true;
+                required = Wanted.NOTHING;
+                orderLost = true;
             }
         }
-        Candidate first = planner.plan(side, wanted, task.scope);
-        if (!first.ordered() && wanted.rows() < first.rows()) {
-            first = planner.plan(side, Wanted.NOTHING, task.scope);
-            lost = true;
+        Candidate outer = planner.plan(side, required, task.scope);
+        if (!outer.ordered() && required.rows() < outer.rows()) {
+            outer = planner.plan(side, Wanted.NOTHING, task.scope);
+            orderLost = true;
         }
-        return lost ? new Candidate(first.plan(), first.cost(), false) : first;
+        return orderLost ? new Candidate(outer.plan(), outer.cost(), false) : outer;
     }
 
-    private static @Nullable Expr rest(Task task, boolean swap) {
+    private static @Nullable Expr residual(Task task, boolean swap) {
         if (task.condition.rest().isEmpty()) {
             return null;
         }
@@ -181,9 +185,9 @@ final class JoinPlanner {
         return Logical.and(new RexToExpr(task.scope, columns).all(task.condition.rest()));
     }
 
-    /** Puts the columns back in order when the sides were exchanged. */
+    /** Creates the candidate, restoring the original column order if the inputs were swapped. */
     private static Candidate finish(Task task, boolean swap, Plan plan, double cost, boolean ordered) {
-        boolean inOrder = ordered || !task.wanted.hasOrder();
+        boolean inOrder = ordered || !task.required.hasOrder();
         if (!swap) {
             return new Candidate(plan, cost, inOrder);
         }
@@ -192,11 +196,11 @@ final class JoinPlanner {
                         IntStream.range(0, task.rightFields()))
                 .boxed()
                 .toList();
-        Plan back = PipePlanner.columns(plan, columns);
-        return new Candidate(back, cost + plan.estimatedRows() * task.share() * Cost.EVALUATE, inOrder);
+        Plan reordered = PipePlanner.columns(plan, columns);
+        return new Candidate(reordered, cost + plan.estimatedRows() * task.share() * Cost.EVALUATE, inOrder);
     }
 
-    /** For each row of one side, the rows of the other that match, found through a key. */
+    /** Adds an index nested loop join, which searches the inner table once for each outer row. */
     private void addLookup(Task task, boolean swap, JoinKind kind, List<Candidate> candidates) {
         RelNode inner = side(task, !swap);
         if (!isSearchable(inner) || task.join.getCondition().isAlwaysTrue()) {
@@ -205,61 +209,61 @@ final class JoinPlanner {
         CorrelationId variable = task.join.getCluster().createCorrel();
         List<RexNode> conditions = new ArrayList<>();
         for (RexNode conjunct : RelOptUtil.conjunctions(task.join.getCondition())) {
-            conditions.add(onInner(task, conjunct, swap, variable));
+            conditions.add(toInnerFilter(task, conjunct, swap, variable));
         }
         Scope scope = task.scope.bind(variable);
         Candidate matches = planner.plan(Rels.filter(inner, conditions), Wanted.NOTHING, scope);
-        Candidate first = first(task, swap, true);
+        Candidate outer = planOuter(task, swap, true);
         Plan plan = new org.tarndb.planner.exec.join.Correlate(
-                first.plan(), matches.plan(), kind, scope.number(), rows(task, first, kind));
-        double cost = first.cost() + first.rows() * task.share() * (Cost.REOPEN + matches.cost());
-        candidates.add(finish(task, swap, plan, cost, first.ordered()));
+                outer.plan(), matches.plan(), kind, scope.number(), rows(task, outer, kind));
+        double cost = outer.cost() + outer.rows() * task.share() * (Cost.REOPEN + matches.cost());
+        candidates.add(finish(task, swap, plan, cost, outer.ordered()));
     }
 
     private static boolean isSearchable(RelNode rel) {
-        RelNode at = rel;
-        while (at instanceof Filter || (at instanceof Project project && !project.containsOver())) {
-            at = at.getInput(0);
+        RelNode node = rel;
+        while (node instanceof Filter || (node instanceof Project project && !project.containsOver())) {
+            node = node.getInput(0);
         }
-        return at instanceof TableScan scan && scan.getTable().unwrap(CatalogTable.class) != null;
+        return node instanceof TableScan scan && scan.getTable().unwrap(CatalogTable.class) != null;
     }
 
-    /** The condition over the inner side's fields, with the outer side's row in a variable. */
-    private static RexNode onInner(Task task, RexNode conjunct, boolean swap, CorrelationId variable) {
+    /** Rewrites a join condition as a filter on the inner input that reads the outer row from a variable. */
+    private static RexNode toInnerFilter(Task task, RexNode conjunct, boolean swap, CorrelationId variable) {
         int leftFields = task.leftFields();
         return conjunct.accept(new org.apache.calcite.rex.RexShuttle() {
             @Override
             public RexNode visitInputRef(org.apache.calcite.rex.RexInputRef input) {
                 boolean right = input.getIndex() >= leftFields;
-                int own = right ? input.getIndex() - leftFields : input.getIndex();
-                RexNode field = new org.apache.calcite.rex.RexInputRef(own, input.getType());
+                int index = right ? input.getIndex() - leftFields : input.getIndex();
+                RexNode field = new org.apache.calcite.rex.RexInputRef(index, input.getType());
                 return right == swap ? Rels.asOuter(field, side(task, swap), variable) : field;
             }
         });
     }
 
-    Candidate correlate(Correlate correlate, Wanted wanted, Scope scope) {
+    Candidate correlate(Correlate correlate, Wanted required, Scope scope) {
         List<Candidate> candidates = new ArrayList<>();
-        candidates.add(asCorrelate(correlate, wanted, scope));
+        candidates.add(asCorrelate(correlate, required, scope));
         RelNode join = Decorrelation.of(correlate);
         if (join != null) {
-            candidates.add(planner.plan(join, wanted, scope));
+            candidates.add(planner.plan(join, required, scope));
         }
-        return cheapest(candidates, wanted);
+        return cheapest(candidates, required);
     }
 
-    private Candidate asCorrelate(Correlate correlate, Wanted wanted, Scope scope) {
+    private Candidate asCorrelate(Correlate correlate, Wanted required, Scope scope) {
         int leftFields = correlate.getLeft().getRowType().getFieldCount();
-        boolean inside = wanted.order().stream().allMatch(key -> key.column() < leftFields);
+        boolean canPushOrder = required.order().stream().allMatch(key -> key.column() < leftFields);
         double rows = planner.estimator().rows(correlate);
-        Candidate left = planner.plan(correlate.getLeft(), inside ? wanted.allRows() : Wanted.NOTHING, scope);
+        Candidate left = planner.plan(correlate.getLeft(), canPushOrder ? required.allRows() : Wanted.NOTHING, scope);
         Scope inner = scope.bind(correlate.getCorrelationId());
         Candidate right = planner.plan(correlate.getRight(), Wanted.NOTHING, inner);
-        double share = rows <= 0 ? 1 : Math.min(1, wanted.rows() / rows);
+        double fraction = rows <= 0 ? 1 : Math.min(1, required.rows() / rows);
         Plan plan = new org.tarndb.planner.exec.join.Correlate(
                 left.plan(), right.plan(), kindOf(correlate.getJoinType()), inner.number(), rows);
-        double cost = left.cost() + left.rows() * share * (Cost.REOPEN + right.cost());
-        return new Candidate(plan, cost, inside && left.ordered());
+        double cost = left.cost() + left.rows() * fraction * (Cost.REOPEN + right.cost());
+        return new Candidate(plan, cost, canPushOrder && left.ordered());
     }
 
     private static JoinKind kindOf(JoinRelType type) {

@@ -10,19 +10,19 @@ import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 
-/** Whether a key's tree, read in one of its directions, gives rows in a wanted order. */
+/** The direction in which to scan a key to produce a required order, or NONE if neither direction does. */
 enum KeyOrder {
     NONE,
     FORWARD,
     BACKWARD;
 
     /**
-     * The direction that gives the order. A part that is bound to one value does not matter; after all parts of a unique key
-     * nothing does.
+     * Determines the scan direction. Key parts that are fixed to one value are skipped, and sort keys that follow a
+     * complete unique key are irrelevant.
      *
-     * @param index null for the primary key
-     * @param bounds of the leading parts
-     * @param order whose columns are terms
+     * @param index the index, or null for the primary key
+     * @param bounds the bounds on the leading key parts
+     * @param order the required order, whose column numbers are {@link TableTerms} numbers
      */
     static KeyOrder of(
             TableDef table, @Nullable IndexDef index, List<Sargable> bounds, List<SortKey> order, TableTerms terms) {
@@ -43,7 +43,7 @@ enum KeyOrder {
             TableTerms terms,
             boolean backward) {
         List<IndexColumn> key = TableStatistics.columns(table, index);
-        int wanted = 0;
+        int matchedKeys = 0;
         boolean unique = index == null ? table.hasPrimaryKey() : index.unique();
         for (int part = 0; part < key.size(); part++) {
             IndexColumn column = key.get(part);
@@ -52,10 +52,10 @@ enum KeyOrder {
                     || table.columns().get(column.ordinal()).nullable();
             unique &= !nullable || (index != null && !index.shape().nullsDistinct());
             boolean fixed = part < bounds.size() && bounds.get(part).isPoint();
-            while (wanted < order.size() && isBound(order.get(wanted).column(), bounds)) {
-                wanted++;
+            while (matchedKeys < order.size() && isFixed(order.get(matchedKeys).column(), bounds)) {
+                matchedKeys++;
             }
-            if (wanted == order.size()) {
+            if (matchedKeys == order.size()) {
                 return true;
             }
             if (fixed) {
@@ -64,22 +64,22 @@ enum KeyOrder {
             if (part < bounds.size() && bounds.get(part).points().size() > 1) {
                 return false;
             }
-            SortKey next = order.get(wanted);
-            if (next.column() != term || !follows(column, next, nullable, backward)) {
+            SortKey next = order.get(matchedKeys);
+            if (next.column() != term || !hasSameDirection(column, next, nullable, backward)) {
                 return false;
             }
-            wanted++;
+            matchedKeys++;
         }
-        return wanted == order.size() || unique;
+        return matchedKeys == order.size() || unique;
     }
 
-    /** Whether a term is bound to one value, so that its place in an order does not matter. */
-    private static boolean isBound(int term, List<Sargable> bounds) {
+    /** Returns whether a term is fixed to a single value, so that sorting by it has no effect. */
+    private static boolean isFixed(int term, List<Sargable> bounds) {
         return bounds.stream().anyMatch(bound -> bound.term() == term && bound.isPoint());
     }
 
-    private static boolean follows(IndexColumn part, SortKey wanted, boolean nullable, boolean backward) {
-        return wanted.descending() == (part.descending() ^ backward)
-                && (!nullable || wanted.nullsFirst() == (part.nullsFirst() ^ backward));
+    private static boolean hasSameDirection(IndexColumn part, SortKey sortKey, boolean nullable, boolean backward) {
+        return sortKey.descending() == (part.descending() ^ backward)
+                && (!nullable || sortKey.nullsFirst() == (part.nullsFirst() ^ backward));
     }
 }

@@ -32,33 +32,35 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Relational algebra to a plan of operators. Every relation gives the cheapest plan for a wanted order, and the cheapest for
- * none, so that each relation above can weigh an order against a sort (Selinger and others, "Access Path Selection in a
- * Relational Database Management System", SIGMOD 1979). For one statement.
+ * The cost-based translation of relational algebra to a physical plan.
+ *
+ * <p>Each node passes a required order and row count to its inputs, so an ordered scan can be weighed against a sort.
+ * This is the "interesting orders" technique of Selinger et al., "Access Path Selection in a Relational Database
+ * Management System", SIGMOD 1979. Each instance plans one statement and is not thread-safe.
  */
 public final class PhysicalPlanner {
     private final RowEstimator estimator;
     private final ScanPlanner scans;
     private final SnapshotPlanner snapshots;
-    private final PipePlanner pipes;
+    private final PipePlanner projections;
     private final JoinPlanner joins;
     private final AggregatePlanner aggregates;
     private final SortPlanner sorts;
     private final RecursionPlanner recursion;
-    private final Map<Request, Candidate> known = new HashMap<>();
+    private final Map<Request, Candidate> memo = new HashMap<>();
 
-    private record Request(RelNode rel, Wanted wanted, Scope scope) {
+    private record Request(RelNode rel, Wanted required, Scope scope) {
         @Override
         public boolean equals(@org.jspecify.annotations.Nullable Object other) {
             return other instanceof Request that
                     && rel == that.rel
                     && scope == that.scope
-                    && wanted.equals(that.wanted);
+                    && required.equals(that.required);
         }
 
         @Override
         public int hashCode() {
-            return System.identityHashCode(rel) * 31 + wanted.hashCode();
+            return System.identityHashCode(rel) * 31 + required.hashCode();
         }
     }
 
@@ -66,14 +68,14 @@ public final class PhysicalPlanner {
         this.estimator = estimator;
         this.scans = new ScanPlanner(statistics, estimator, choice);
         this.snapshots = new SnapshotPlanner(estimator);
-        this.pipes = new PipePlanner(this);
+        this.projections = new PipePlanner(this);
         this.joins = new JoinPlanner(this);
         this.aggregates = new AggregatePlanner(this);
         this.sorts = new SortPlanner(this);
         this.recursion = new RecursionPlanner(this);
     }
 
-    /** The cheapest plan for all rows in any order that the relation does not ask for itself. */
+    /** Returns the cheapest plan for a complete query. */
     public Plan plan(RelNode rel) {
         return plan(rel, Wanted.NOTHING, Scope.root()).plan();
     }
@@ -94,41 +96,44 @@ public final class PhysicalPlanner {
         return recursion;
     }
 
-    /** The cheapest plan; its rows may come in another order than the wanted one, which {@link Candidate#ordered} tells. */
-    Candidate plan(RelNode rel, Wanted wanted, Scope scope) {
-        Request request = new Request(rel, wanted, scope);
-        Candidate candidate = known.get(request);
+    /**
+     * Returns the cheapest plan. If {@link Candidate#ordered} is false, the caller must add a sort to get the order.
+     */
+    Candidate plan(RelNode rel, Wanted required, Scope scope) {
+        Request request = new Request(rel, required, scope);
+        Candidate candidate = memo.get(request);
         if (candidate == null) {
-            candidate = choose(rel, wanted, scope);
-            known.put(request, candidate);
+            candidate = choose(rel, required, scope);
+            memo.put(request, candidate);
         }
         return candidate;
     }
 
-    private Candidate choose(RelNode rel, Wanted wanted, Scope scope) {
+    private Candidate choose(RelNode rel, Wanted required, Scope scope) {
         if (rel instanceof Project || rel instanceof org.apache.calcite.rel.core.Filter || rel instanceof TableScan) {
-            return pipes.plan(rel, wanted, scope);
+            return projections.plan(rel, required, scope);
         }
         if (rel instanceof Join join) {
-            return joins.join(join, wanted, scope);
+            return joins.join(join, required, scope);
         }
         if (rel instanceof Correlate correlate) {
-            return joins.correlate(correlate, wanted, scope);
+            return joins.correlate(correlate, required, scope);
         }
         if (rel instanceof org.apache.calcite.rel.core.Aggregate aggregate) {
-            return aggregates.plan(aggregate, wanted, scope);
+            return aggregates.plan(aggregate, required, scope);
         }
         if (rel instanceof Sort sort) {
-            return sorts.plan(sort, wanted, scope);
+            return sorts.plan(sort, required, scope);
         }
         if (rel instanceof Values values) {
-            return new Candidate(values(values), values.tuples.size(), values.tuples.size() < 2 || !wanted.hasOrder());
+            return new Candidate(
+                    values(values), values.tuples.size(), values.tuples.size() < 2 || !required.hasOrder());
         }
         if (rel instanceof SetOp setOp) {
-            return setOperation(setOp, wanted, scope);
+            return setOperation(setOp, required, scope);
         }
         if (rel instanceof RepeatUnion || rel instanceof TableSpool) {
-            return recursion.plan(rel, wanted, scope);
+            return recursion.plan(rel, required, scope);
         }
         throw new TarnException(
                 ErrorCode.FEATURE_NOT_SUPPORTED,
@@ -146,20 +151,20 @@ public final class PhysicalPlanner {
                 .toList();
     }
 
-    private Candidate setOperation(SetOp setOp, Wanted wanted, Scope scope) {
+    private Candidate setOperation(SetOp setOp, Wanted required, Scope scope) {
         List<Plan> inputs = new ArrayList<>();
         List<SqlType> types = types(setOp);
         double cost = 0;
         double rows = 0;
         boolean all = setOp.all && setOp instanceof Union;
-        Wanted ofInput = all ? wanted.withOrder(List.of()) : Wanted.NOTHING;
+        Wanted inputProperties = all ? required.withOrder(List.of()) : Wanted.NOTHING;
         for (RelNode input : setOp.getInputs()) {
-            Candidate candidate = plan(input, ofInput, scope);
+            Candidate candidate = plan(input, inputProperties, scope);
             inputs.add(PipePlanner.cast(candidate.plan(), types));
             cost += candidate.cost();
             rows += candidate.rows();
         }
-        boolean ordered = !wanted.hasOrder();
+        boolean ordered = !required.hasOrder();
         if (all) {
             return new Candidate(unionAll(inputs), cost, ordered);
         }
@@ -167,14 +172,14 @@ public final class PhysicalPlanner {
                 ? SetKind.UNION
                 : setOp instanceof Intersect ? SetKind.INTERSECT : setOp instanceof Minus ? SetKind.EXCEPT : null;
         if (kind == null) {
-            throw TarnException.internal("A set operation of kind " + setOp.kind);
+            throw TarnException.internal("unexpected set operation: " + setOp.kind);
         }
         double estimated = estimator.rows(setOp);
         return new Candidate(
                 new SetOperation(kind, setOp.all, inputs, estimated), cost + rows * Cost.HASH_INSERT, ordered);
     }
 
-    /** Rows of constants, one input each, are put together. */
+    /** Plans UNION ALL, merging the inputs if they are all VALUES lists. */
     private static Plan unionAll(List<Plan> inputs) {
         boolean constants = inputs.stream().allMatch(input -> input instanceof ValuesRows);
         if (!constants) {

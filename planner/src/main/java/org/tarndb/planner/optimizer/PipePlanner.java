@@ -34,8 +34,8 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Projects, filters and the scans below them. Conditions are carried down to the scan, which may find rows by them; the scan
- * gives the columns that are used and no others.
+ * The planner for projections and filters. It pushes conditions down to scans, where they can become key bounds, and
+ * limits scans to the columns that are used.
  */
 final class PipePlanner {
     private final PhysicalPlanner planner;
@@ -46,100 +46,101 @@ final class PipePlanner {
         this.windows = new WindowPlanner(planner);
     }
 
-    Candidate plan(RelNode rel, Wanted wanted, Scope scope) {
+    Candidate plan(RelNode rel, Wanted required, Scope scope) {
         if (rel instanceof Project project) {
-            return project(project, wanted, scope);
+            return project(project, required, scope);
         }
         List<RexNode> conjuncts = new ArrayList<>();
-        RelNode source = carryDown(rel, conjuncts);
+        RelNode source = collectFilters(rel, conjuncts);
         if (source instanceof TableScan scan) {
             ImmutableBitSet all = ImmutableBitSet.range(scan.getRowType().getFieldCount());
-            return scan(scan, conjuncts, all.asList(), all, wanted, scope);
+            return scan(scan, conjuncts, all.asList(), all, required, scope);
         }
-        return filter(rel, source, conjuncts, wanted, scope);
+        return filter(rel, source, conjuncts, required, scope);
     }
 
-    /** Collects the conditions of filters, through projects that only choose columns; gives what is below the filters. */
-    private static RelNode carryDown(RelNode rel, List<RexNode> conjuncts) {
-        RelNode at = rel;
-        while (at instanceof org.apache.calcite.rel.core.Filter filter) {
+    /** Collects the conjuncts of consecutive filters and returns the first node that is not a filter. */
+    private static RelNode collectFilters(RelNode rel, List<RexNode> conjuncts) {
+        RelNode node = rel;
+        while (node instanceof org.apache.calcite.rel.core.Filter filter) {
             conjuncts.addAll(RelOptUtil.conjunctions(filter.getCondition()));
-            at = filter.getInput();
+            node = filter.getInput();
         }
-        return at;
+        return node;
     }
 
-    private Candidate filter(RelNode rel, RelNode source, List<RexNode> conjuncts, Wanted wanted, Scope scope) {
-        if (source instanceof Project project && !conjuncts.isEmpty() && canPass(project, conjuncts)) {
+    private Candidate filter(RelNode rel, RelNode source, List<RexNode> conjuncts, Wanted required, Scope scope) {
+        if (source instanceof Project project && !conjuncts.isEmpty() && canPushThrough(project, conjuncts)) {
             List<RexNode> below = new ArrayList<>();
             conjuncts.forEach(conjunct -> below.add(RelOptUtil.pushPastProject(conjunct, project)));
             RelNode pushed = project.copy(project.getTraitSet(), List.of(Rels.filter(project.getInput(), below)));
-            return planner.plan(pushed, wanted, scope);
+            return planner.plan(pushed, required, scope);
         }
         double rows = planner.estimator().rows(rel);
         double inputRows = planner.estimator().rows(source);
-        double share = inputRows <= 0 ? 1 : Math.max(rows / inputRows, 1e-9);
-        Candidate input = planner.plan(source, new Wanted(wanted.order(), wanted.rows() / share), scope);
+        double fraction = inputRows <= 0 ? 1 : Math.max(rows / inputRows, 1e-9);
+        Candidate input = planner.plan(source, new Wanted(required.order(), required.rows() / fraction), scope);
         Expr condition = Logical.and(new RexToExpr(scope).all(conjuncts));
         Plan plan = new Filter(input.plan(), ExprCompiler.compile(condition), Math.min(rows, input.rows()));
         return new Candidate(plan, input.cost() + input.rows() * Cost.EVALUATE, input.ordered());
     }
 
-    private static boolean canPass(Project project, List<RexNode> conjuncts) {
+    private static boolean canPushThrough(Project project, List<RexNode> conjuncts) {
         return !project.containsOver()
                 && project.getProjects().stream().allMatch(RexUtil::isDeterministic)
                 && conjuncts.stream().allMatch(RexUtil::isDeterministic);
     }
 
     /**
-     * A scan below filters.
+     * Plans a filtered scan.
      *
-     * @param fields to give, in order
-     * @param used of the fields; the others are there for the conjuncts only
-     * @param wanted order in terms of the table
+     * @param fields the table fields to output, in order
+     * @param used the fields that the parent reads; the others are needed only by the conjuncts
+     * @param required the required properties, with the order expressed in {@link TableTerms} numbers
      */
     private Candidate scan(
             TableScan scan,
             List<RexNode> conjuncts,
             List<Integer> fields,
             ImmutableBitSet used,
-            Wanted wanted,
+            Wanted required,
             Scope scope) {
         CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
-        SnapshotRelation published = scan.getTable().unwrap(SnapshotRelation.class);
-        if (published != null) {
-            return planner.snapshots().plan(scan, published, conjuncts, fields, wanted, scope);
+        SnapshotRelation snapshot = scan.getTable().unwrap(SnapshotRelation.class);
+        if (snapshot != null) {
+            return planner.snapshots().plan(scan, snapshot, conjuncts, fields, required, scope);
         }
         if (table == null) {
-            return otherScan(scan, conjuncts, fields, wanted, scope);
+            return planVirtualScan(scan, conjuncts, fields, required, scope);
         }
         Candidate best = null;
-        for (Candidate candidate : planner.scans().plan(scan, table, conjuncts, fields, used, wanted, scope)) {
-            best = best == null || better(candidate, best, wanted) ? candidate : best;
+        for (Candidate candidate : planner.scans().plan(scan, table, conjuncts, fields, used, required, scope)) {
+            best = best == null || isCheaper(candidate, best, required) ? candidate : best;
         }
         if (best == null) {
-            throw TarnException.internal("No way to read " + table.table().name());
+            throw TarnException.internal(
+                    "no access path for table " + table.table().name());
         }
         return best;
     }
 
-    /** An order is worth the sort that it saves. */
-    private static boolean better(Candidate a, Candidate b, Wanted wanted) {
-        return total(a, wanted) < total(b, wanted);
+    private static boolean isCheaper(Candidate a, Candidate b, Wanted required) {
+        return total(a, required) < total(b, required);
     }
 
-    static double total(Candidate candidate, Wanted wanted) {
+    /** Returns the cost of a candidate, plus the cost of sorting if it lacks the required order. */
+    static double total(Candidate candidate, Wanted required) {
         if (candidate.ordered()) {
             return candidate.cost();
         }
         return candidate.cost()
-                + (wanted.rows() < candidate.rows()
-                        ? Cost.topN(candidate.rows(), wanted.rows())
+                + (required.rows() < candidate.rows()
+                        ? Cost.topN(candidate.rows(), required.rows())
                         : Cost.sort(candidate.rows()));
     }
 
-    private Candidate otherScan(
-            TableScan scan, List<RexNode> conjuncts, List<Integer> fields, Wanted wanted, Scope scope) {
+    private Candidate planVirtualScan(
+            TableScan scan, List<RexNode> conjuncts, List<Integer> fields, Wanted required, Scope scope) {
         VirtualTable table = scan.getTable().unwrap(VirtualTable.class);
         double rows = planner.estimator().rows(scan);
         Plan plan = table != null ? table.scan(rows) : planner.recursion().workTable(scan, rows);
@@ -147,10 +148,10 @@ final class PipePlanner {
             Expr condition = Logical.and(new RexToExpr(scope).all(conjuncts));
             plan = new Filter(plan, ExprCompiler.compile(condition), rows);
         }
-        return new Candidate(columns(plan, fields), rows, !wanted.hasOrder());
+        return new Candidate(columns(plan, fields), rows, !required.hasOrder());
     }
 
-    /** The plan with these of its columns. */
+    /** Projects a plan to the specified columns. */
     static Plan columns(Plan plan, List<Integer> columns) {
         if (columns.equals(ImmutableBitSet.range(plan.outputTypes().size()).asList())) {
             return plan;
@@ -163,30 +164,30 @@ final class PipePlanner {
                         .toList());
     }
 
-    private Candidate project(Project project, Wanted wanted, Scope scope) {
+    private Candidate project(Project project, Wanted required, Scope scope) {
         if (project.containsOver()) {
-            return windows.plan(project, wanted, scope);
+            return windows.plan(project, required, scope);
         }
         List<RexNode> conjuncts = new ArrayList<>();
-        RelNode source = carryDown(project.getInput(), conjuncts);
+        RelNode source = collectFilters(project.getInput(), conjuncts);
         if (source instanceof TableScan scan) {
-            return projectedScan(project, scan, conjuncts, wanted, scope);
+            return planProjectedScan(project, scan, conjuncts, required, scope);
         }
         Candidate input = planner.plan(
                 project.getInput(),
-                new Wanted(orderBelow(project.getProjects(), wanted.order()), wanted.rows()),
+                new Wanted(orderBelow(project.getProjects(), required.order()), required.rows()),
                 scope);
-        boolean ordered = ordered(project, input, wanted);
-        List<Integer> chosen = chosenBy(input.plan());
-        if (chosen == null) {
-            return projected(project, input, new RexToExpr(scope), ordered);
+        boolean ordered = ordered(project, input, required);
+        List<Integer> plainColumns = projectedColumns(input.plan());
+        if (plainColumns == null) {
+            return addProjection(project, input, new RexToExpr(scope), ordered);
         }
         Candidate below = new Candidate(input.plan().inputs().get(0), input.cost(), input.ordered());
-        return projected(project, below, new RexToExpr(scope, chosen::get), ordered);
+        return addProjection(project, below, new RexToExpr(scope, plainColumns::get), ordered);
     }
 
-    /** The columns that a plan chooses from its input when it does nothing else; else null. */
-    private static @Nullable List<Integer> chosenBy(Plan plan) {
+    /** Returns the input columns if the plan is a projection of plain column references, otherwise null. */
+    private static @Nullable List<Integer> projectedColumns(Plan plan) {
         if (!(plan instanceof org.tarndb.planner.exec.Project project)) {
             return null;
         }
@@ -200,33 +201,36 @@ final class PipePlanner {
         return columns;
     }
 
-    private static boolean ordered(Project project, Candidate input, Wanted wanted) {
-        return !wanted.hasOrder()
+    private static boolean ordered(Project project, Candidate input, Wanted required) {
+        return !required.hasOrder()
                 || (input.ordered()
-                        && !orderBelow(project.getProjects(), wanted.order()).isEmpty());
+                        && !orderBelow(project.getProjects(), required.order()).isEmpty());
     }
 
-    private Candidate projectedScan(
-            Project project, TableScan scan, List<RexNode> conjuncts, Wanted wanted, Scope scope) {
+    private Candidate planProjectedScan(
+            Project project, TableScan scan, List<RexNode> conjuncts, Wanted required, Scope scope) {
         List<RexNode> all = new ArrayList<>(project.getProjects());
         all.addAll(conjuncts);
-        List<Integer> fields = chosen(project, conjuncts);
+        List<Integer> fields = plainColumns(project, conjuncts);
         if (fields == null) {
             fields = RexFields.used(all).asList();
         }
-        List<Integer> given = fields;
-        List<SortKey> order = orderOfScan(project, scan, wanted.order());
+        List<Integer> scanFields = fields;
+        List<SortKey> order = orderOfScan(project, scan, required.order());
         ImmutableBitSet used = RexFields.used(project.getProjects());
-        Candidate input = scan(scan, conjuncts, given, used, new Wanted(order, wanted.rows()), scope);
-        boolean ordered = !wanted.hasOrder() || (input.ordered() && !order.isEmpty());
-        if (isIdentity(project.getProjects(), given)) {
+        Candidate input = scan(scan, conjuncts, scanFields, used, new Wanted(order, required.rows()), scope);
+        boolean ordered = !required.hasOrder() || (input.ordered() && !order.isEmpty());
+        if (isIdentity(project.getProjects(), scanFields)) {
             return new Candidate(input.plan(), input.cost(), ordered);
         }
-        return projected(project, input, new RexToExpr(scope, given::indexOf), ordered);
+        return addProjection(project, input, new RexToExpr(scope, scanFields::indexOf), ordered);
     }
 
-    /** The fields that a project without computation chooses, when they are all that is used; else null. */
-    private static @Nullable List<Integer> chosen(Project project, List<RexNode> conjuncts) {
+    /**
+     * Returns the projected fields if a scan can output them directly, otherwise null. They must be distinct column
+     * references that include every field used by the conjuncts.
+     */
+    private static @Nullable List<Integer> plainColumns(Project project, List<RexNode> conjuncts) {
         List<Integer> fields = new ArrayList<>();
         for (RexNode expression : project.getProjects()) {
             if (!(expression instanceof RexInputRef input) || fields.contains(input.getIndex())) {
@@ -249,7 +253,7 @@ final class PipePlanner {
         return true;
     }
 
-    /** The order in terms of the table below; empty when a key is neither a column nor what an index is made of. */
+    /** Maps an order to table terms. Returns an empty list if a key is neither a column nor an indexed expression. */
     private List<SortKey> orderOfScan(Project project, TableScan scan, List<SortKey> order) {
         CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
         if (table == null) {
@@ -267,7 +271,7 @@ final class PipePlanner {
         return below;
     }
 
-    /** The order in terms of the columns below; empty when a key is computed. */
+    /** Maps an order to the input of a projection. Returns an empty list if a key is a computed expression. */
     private static List<SortKey> orderBelow(List<RexNode> expressions, List<SortKey> order) {
         List<SortKey> below = new ArrayList<>();
         for (SortKey key : order) {
@@ -279,7 +283,7 @@ final class PipePlanner {
         return below;
     }
 
-    private static Candidate projected(Project project, Candidate input, RexToExpr toExpr, boolean ordered) {
+    private static Candidate addProjection(Project project, Candidate input, RexToExpr toExpr, boolean ordered) {
         List<Expr> expressions = toExpr.all(project.getProjects());
         Plan plan = input.plan() instanceof ValuesRows values && isConstant(project, values)
                 ? ValuesRows.of(List.of(expressions), PhysicalPlanner.types(project))
@@ -293,7 +297,7 @@ final class PipePlanner {
                 && RexFields.used(project.getProjects()).isEmpty();
     }
 
-    /** The plan with its columns cast where they are not of these types. */
+    /** Casts the output columns of a plan to the specified types where they differ. */
     static Plan cast(Plan plan, List<SqlType> types) {
         if (plan.outputTypes().equals(types)) {
             return plan;

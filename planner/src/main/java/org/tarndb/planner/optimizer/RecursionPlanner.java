@@ -15,9 +15,9 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** WITH RECURSIVE. Calcite names the rows of the last round by a table of its own. */
+/** The planner for WITH RECURSIVE. Calcite represents the previous iteration's rows as a transient table. */
 final class RecursionPlanner {
-    private static final double ROUNDS = 10;
+    private static final double ESTIMATED_ITERATIONS = 10;
 
     private final PhysicalPlanner planner;
     private final Map<List<String>, Integer> workTables = new HashMap<>();
@@ -26,13 +26,13 @@ final class RecursionPlanner {
         this.planner = planner;
     }
 
-    Candidate plan(RelNode rel, Wanted wanted, Scope scope) {
+    Candidate plan(RelNode rel, Wanted required, Scope scope) {
         if (rel instanceof TableSpool spool) {
-            return planner.plan(spool.getInput(), wanted, scope);
+            return planner.plan(spool.getInput(), required, scope);
         }
         RepeatUnion union = (RepeatUnion) rel;
         if (union.getTransientTable() == null) {
-            throw TarnException.internal("A recursive union without a work table");
+            throw TarnException.internal("recursive union has no work table");
         }
         int id = workTables.size();
         workTables.put(union.getTransientTable().getQualifiedName(), id);
@@ -44,8 +44,8 @@ final class RecursionPlanner {
                 PipePlanner.cast(step.plan(), types),
                 id,
                 !union.all,
-                seed.rows() + step.rows() * ROUNDS);
-        return new Candidate(plan, seed.cost() + step.cost() * ROUNDS, !wanted.hasOrder());
+                seed.rows() + step.rows() * ESTIMATED_ITERATIONS);
+        return new Candidate(plan, seed.cost() + step.cost() * ESTIMATED_ITERATIONS, !required.hasOrder());
     }
 
     Plan workTable(TableScan scan, double rows) {
@@ -53,7 +53,8 @@ final class RecursionPlanner {
         if (id == null) {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED,
-                    String.join(".", scan.getTable().getQualifiedName()) + " cannot be read here");
+                    "reference to \"" + String.join(".", scan.getTable().getQualifiedName())
+                            + "\" is not supported in this context");
         }
         return new WorkTableScan(id, PhysicalPlanner.types(scan), rows);
     }

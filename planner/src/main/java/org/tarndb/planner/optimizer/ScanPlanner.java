@@ -34,10 +34,11 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 
 /**
- * Chooses how to read a table: by key, through an index, or all of it. Each key offers a path: its leading parts bound to
- * values, the next one to an interval, and its order forwards and backwards. An index with a predicate does where the
- * conditions imply it. All other conditions are checked on the rows. Where an index has all columns that are used, no row is
- * fetched.
+ * The enumeration of access paths for a table.
+ *
+ * <p>The primary key and each active index can offer a path with equality bounds on the leading key parts, a range on
+ * the next part, and a scan direction. Remaining conditions become a filter. A partial index is usable only if the
+ * conditions imply its predicate. An index that covers all needed columns allows an index-only scan.
  */
 final class ScanPlanner {
     private final TableStatistics statistics;
@@ -52,12 +53,12 @@ final class ScanPlanner {
         this.choice = choice;
     }
 
-    /** What conditions on a table and orders of it may be about. */
+    /** Returns the columns and indexed expressions of a table. */
     TableTerms terms(CatalogTable table) {
         return statistics.terms(table.table());
     }
 
-    /** One request to read a table. */
+    /** The inputs shared by all access paths for one scan. */
     private record Request(
             CatalogTable source,
             TableDef table,
@@ -71,7 +72,7 @@ final class ScanPlanner {
             List<SortKey> order,
             double wantedRows,
             double resultRows) {
-        /** The columns, with none in the place of those that neither the filter nor anything above the scan reads. */
+        /** Returns the scan columns, with UNUSED in place of those that neither the filter nor the parent reads. */
         List<Integer> columnsUsed(List<RexNode> filter) {
             ImmutableBitSet needed = used.union(RexFields.used(filter));
             return IntStream.range(0, columns.size())
@@ -81,15 +82,15 @@ final class ScanPlanner {
         }
     }
 
-    /** A way to read the table, and how many leading parts of its key are bound; a lookup counts as bound most. */
+    /** An access path and the number of bounded key parts. A primary key lookup uses the maximum count. */
     private record Path(Candidate candidate, int boundParts) {}
 
     /**
-     * The cheapest plan that gives the rows for which all conjuncts are TRUE, and the cheapest in the wanted order.
+     * Returns a candidate for each usable access path.
      *
-     * @param fields the fields of the table to give, in order; the conjuncts may use these only
-     * @param used the fields of which more than the conjuncts is made
-     * @param wanted order in terms of the table
+     * @param fields the table fields to output, in order; must include all fields used by the conjuncts
+     * @param used the fields that the parent reads
+     * @param required the required properties, with the order expressed in {@link TableTerms} numbers
      */
     List<Candidate> plan(
             TableScan scan,
@@ -97,7 +98,7 @@ final class ScanPlanner {
             List<RexNode> conjuncts,
             List<Integer> fields,
             ImmutableBitSet used,
-            Wanted wanted,
+            Wanted required,
             Scope scope) {
         TableTerms terms = statistics.terms(table.table());
         Access access = Access.of(conjuncts, scope, terms);
@@ -115,8 +116,8 @@ final class ScanPlanner {
                 used,
                 fields.stream().map(table::column).toList(),
                 new RexToExpr(scope, fields::indexOf),
-                wanted.order(),
-                wanted.rows(),
+                required.order(),
+                required.rows(),
                 resultRows);
         List<Path> paths = new ArrayList<>();
         addPath(request, null, paths);
@@ -125,7 +126,7 @@ final class ScanPlanner {
                 addPath(request, index, paths);
             }
         }
-        // Of paths that cost the same, as all do while the table is empty, the first is chosen: the one most bound.
+        // Costs tie when the table is empty. The caller then takes the first path, so list the most selective first.
         return paths.stream()
                 .sorted(Comparator.comparingInt(Path::boundParts).reversed())
                 .map(Path::candidate)
@@ -159,13 +160,13 @@ final class ScanPlanner {
         }
         KeyOrder order = KeyOrder.of(request.table, index, bounds, request.order, request.terms);
         if (index == null || !bounds.isEmpty() || order != KeyOrder.NONE || !predicate.isEmpty()) {
-            covered.addAll(saidBy(predicate, request));
+            covered.addAll(impliedBy(predicate, request));
             paths.add(new Path(scan(request, index, bounds, covered, order), bounds.size()));
         }
     }
 
-    /** The conditions that are TRUE for every row with an entry. */
-    private static List<Access.Condition> saidBy(List<RexNode> predicate, Request request) {
+    /** Returns the conditions that a partial index predicate implies, which need not be checked again. */
+    private static List<Access.Condition> impliedBy(List<RexNode> predicate, Request request) {
         return predicate.isEmpty()
                 ? List.of()
                 : request.access.conditions().stream()
@@ -185,16 +186,16 @@ final class ScanPlanner {
         List<Expr> key =
                 bounds.stream().map(bound -> bound.points().get(0).value()).toList();
         Plan plan = request.source.at(KeyLookup.of(request.table, key, request.columns));
-        Expr rest = filter(request, covered);
-        if (rest != null) {
-            plan = new Filter(plan, ExprCompiler.compile(rest), Math.min(1, request.resultRows));
+        Expr residual = filter(request, covered);
+        if (residual != null) {
+            plan = new Filter(plan, ExprCompiler.compile(residual), Math.min(1, request.resultRows));
         }
         return new Candidate(plan, Cost.SEEK, true);
     }
 
     private static @Nullable Expr filter(Request request, List<Access.Condition> covered) {
-        List<RexNode> rest = request.access.without(covered);
-        return rest.isEmpty() ? null : Logical.and(request.toExpr.all(rest));
+        List<RexNode> residual = request.access.without(covered);
+        return residual.isEmpty() ? null : Logical.and(request.toExpr.all(residual));
     }
 
     private Candidate scan(
@@ -220,7 +221,7 @@ final class ScanPlanner {
                     request.table, request.columns, keyBounds, descending, filter, result);
         } else {
             List<Integer> used = request.columnsUsed(request.access.without(covered));
-            fetches = !areIn(request.table, index, used);
+            fetches = !covers(request.table, index, used);
             plan = fetches
                     ? IndexScan.of(request.table, index, request.columns, keyBounds, descending, filter, result)
                     : IndexOnlyScan.of(request.table, index, used, keyBounds, descending, filter, result);
@@ -230,8 +231,8 @@ final class ScanPlanner {
         return new Candidate(request.source.at(plan), cost, ordered);
     }
 
-    /** Whether the entries of an index have these columns. */
-    private static boolean areIn(TableDef table, IndexDef index, List<Integer> columns) {
+    /** Returns whether an index covers all of the columns. */
+    private static boolean covers(TableDef table, IndexDef index, List<Integer> columns) {
         return columns.stream()
                 .allMatch(column -> column == TableColumns.UNUSED || EntryColumns.contain(table, index, column));
     }

@@ -18,9 +18,8 @@ import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 
 /**
- * Reads published tables: only the columns that are used, and of the rows those that are in the ranges which the
- * conditions leave to columns. A range only leaves out what can be told from statistics, so every condition is checked on
- * the rows.
+ * The planner for table snapshot scans. It pushes column lists and value ranges down to the reader. The reader uses
+ * ranges only to skip data by its statistics, so every condition is also applied as a filter.
  */
 final class SnapshotPlanner {
     private final RowEstimator estimator;
@@ -30,16 +29,16 @@ final class SnapshotPlanner {
     }
 
     /**
-     * The plan for the rows for which all conjuncts are TRUE.
+     * Plans a filtered scan.
      *
-     * @param fields to give, in order; the conjuncts may use these only
+     * @param fields the fields to output, in order; must include all fields used by the conjuncts
      */
     Candidate plan(
             TableScan scan,
             SnapshotRelation table,
             List<RexNode> conjuncts,
             List<Integer> fields,
-            Wanted wanted,
+            Wanted required,
             Scope scope) {
         Plan plan = table.scan(fields, bounds(table, conjuncts, scope));
         double perRow = 1;
@@ -52,7 +51,7 @@ final class SnapshotPlanner {
             plan = new Filter(plan, ExprCompiler.compile(condition), rows);
             perRow += Cost.EVALUATE;
         }
-        return new Candidate(plan, Cost.REOPEN + table.rows() * perRow, !wanted.hasOrder());
+        return new Candidate(plan, Cost.REOPEN + table.rows() * perRow, !required.hasOrder());
     }
 
     private static List<SnapshotScan.ColumnBounds> bounds(

@@ -13,9 +13,9 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.optimizer.predicate.RexToExpr;
 import org.tarndb.planner.optimizer.predicate.Scope;
 
-/** ORDER BY, OFFSET and FETCH. Nothing is sorted that comes in order, and no more is kept than is fetched. */
+/** The planner for ORDER BY, OFFSET and FETCH. It omits the sort for ordered input and uses top-N for a limit. */
 final class SortPlanner {
-    /** What a parameter in LIMIT is taken for. */
+    /** The row count assumed when LIMIT is a parameter. */
     private static final double DEFAULT_FETCH = 100;
 
     private final PhysicalPlanner planner;
@@ -24,13 +24,13 @@ final class SortPlanner {
         this.planner = planner;
     }
 
-    Candidate plan(Sort sort, Wanted wanted, Scope scope) {
+    Candidate plan(Sort sort, Wanted required, Scope scope) {
         List<SortKey> keys = AggregateCalls.sortKeys(sort.getCollation().getFieldCollations());
-        double offset = number(sort.offset, 0);
-        double fetch = number(sort.fetch, Double.POSITIVE_INFINITY);
+        double offset = estimateCount(sort.offset, 0);
+        double fetch = estimateCount(sort.fetch, Double.POSITIVE_INFINITY);
         boolean limited = sort.offset != null || sort.fetch != null;
-        List<SortKey> order = keys.isEmpty() && !limited ? wanted.order() : keys;
-        double needed = Math.min(fetch, wanted.rows()) + offset;
+        List<SortKey> order = keys.isEmpty() && !limited ? required.order() : keys;
+        double needed = Math.min(fetch, required.rows()) + offset;
         Candidate input = planner.plan(sort.getInput(), new Wanted(order, needed), scope);
         double rows = Math.min(Math.max(input.rows() - offset, 0), fetch);
         RexToExpr toExpr = new RexToExpr(scope);
@@ -41,7 +41,7 @@ final class SortPlanner {
         if (!keys.isEmpty() && !input.ordered()) {
             if (fetchExpr != null) {
                 plan = TopN.of(plan, keys, offsetExpr, fetchExpr, false, rows);
-                return new Candidate(plan, cost + Cost.topN(input.rows(), fetch + offset), isPrefix(wanted, keys));
+                return new Candidate(plan, cost + Cost.topN(input.rows(), fetch + offset), isPrefix(required, keys));
             }
             plan = new org.tarndb.planner.exec.sort.Sort(plan, keys);
             cost += Cost.sort(input.rows());
@@ -49,21 +49,21 @@ final class SortPlanner {
         if (limited) {
             plan = Limit.of(plan, offsetExpr, fetchExpr, rows);
         }
-        boolean ordered = keys.isEmpty() && !limited ? input.ordered() : isPrefix(wanted, keys);
+        boolean ordered = keys.isEmpty() && !limited ? input.ordered() : isPrefix(required, keys);
         return new Candidate(plan, cost, ordered);
     }
 
-    private static boolean isPrefix(Wanted wanted, List<SortKey> keys) {
-        return wanted.order().size() <= keys.size()
-                && keys.subList(0, wanted.order().size()).equals(wanted.order());
+    private static boolean isPrefix(Wanted required, List<SortKey> keys) {
+        return required.order().size() <= keys.size()
+                && keys.subList(0, required.order().size()).equals(required.order());
     }
 
-    private static double number(@Nullable RexNode node, double absent) {
+    private static double estimateCount(@Nullable RexNode node, double defaultValue) {
         if (node == null) {
-            return absent;
+            return defaultValue;
         }
         return node instanceof RexLiteral literal && !literal.isNull()
                 ? RexLiteral.bigDecimalValue(literal).doubleValue()
-                : absent == 0 ? 0 : DEFAULT_FETCH;
+                : defaultValue == 0 ? 0 : DEFAULT_FETCH;
     }
 }

@@ -4,10 +4,10 @@ import java.util.List;
 import org.tarndb.planner.exec.sort.SortKey;
 
 /**
- * What is wanted of a plan besides its rows.
+ * The properties that a plan node requests from its input.
  *
- * @param order of the rows; empty when any will do
- * @param rows how many of them will be read, at most; a plan that gives the first rows early is cheap for few
+ * @param order the required sort order, or an empty list for any order
+ * @param rows the number of rows that the parent expects to read. A small number favors plans that start quickly.
  */
 record Wanted(List<SortKey> order, double rows) {
     static final Wanted NOTHING = new Wanted(List.of(), Double.POSITIVE_INFINITY);
@@ -20,7 +20,7 @@ record Wanted(List<SortKey> order, double rows) {
         return new Wanted(newOrder, rows);
     }
 
-    /** The same order; but all rows may have to be read, to give those wanted. */
+    /** Returns the same order with no row limit. */
     Wanted allRows() {
         return new Wanted(order, Double.POSITIVE_INFINITY);
     }

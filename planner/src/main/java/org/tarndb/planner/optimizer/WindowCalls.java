@@ -15,11 +15,10 @@ import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.optimizer.predicate.RexToExpr;
 import org.tarndb.storage.type.SqlType;
 
-/** Calcite's window calls as ours. */
 final class WindowCalls {
     private WindowCalls() {}
 
-    /** @param arguments the columns of the call's operands */
+    /** Converts a Calcite window call. {@code arguments} lists the input columns that hold its operands. */
     static WindowCall of(RexOver call, List<Integer> arguments, RexToExpr toExpr) {
         SqlType type = TypeMapping.fromCalcite(call.getType());
         WindowFunction function = function(call);

@@ -27,8 +27,8 @@ import org.tarndb.planner.optimizer.predicate.RexToExpr;
 import org.tarndb.planner.optimizer.predicate.Scope;
 
 /**
- * Projects with window functions: what the functions use is computed first, then each different PARTITION BY and ORDER BY
- * adds its functions' columns, then the rest of the expressions is computed.
+ * The planner for projections that contain window functions. The plan computes the arguments and keys, adds one window
+ * node per distinct PARTITION BY and ORDER BY, and then evaluates the enclosing expressions.
  */
 final class WindowPlanner {
     private final PhysicalPlanner planner;
@@ -37,37 +37,37 @@ final class WindowPlanner {
         this.planner = planner;
     }
 
-    /** One PARTITION BY and ORDER BY, in columns of the prepared input. */
+    /** A PARTITION BY and ORDER BY combination, expressed as columns of the window input. */
     private record Grouping(List<Integer> partition, List<SortKey> order) {}
 
-    Candidate plan(Project project, Wanted wanted, Scope scope) {
+    Candidate plan(Project project, Wanted required, Scope scope) {
         RexBuilder rexBuilder = project.getCluster().getRexBuilder();
         List<RexOver> calls = calls(project);
         Columns columns = new Columns(project);
         Map<Grouping, List<RexOver>> groups = new LinkedHashMap<>();
         for (RexOver call : calls) {
             columns.addAll(operands(call, rexBuilder));
-            groups.computeIfAbsent(grouping(call.getWindow(), columns), grouping -> new ArrayList<>())
+            groups.computeIfAbsent(windowSpec(call.getWindow(), columns), windowSpec -> new ArrayList<>())
                     .add(call);
         }
-        Project prepared = LogicalProject.create(
+        Project windowInput = LogicalProject.create(
                 project.getInput(), List.of(), columns.expressions, (List<String>) null, Set.of());
-        Candidate input = planner.plan(prepared, Wanted.NOTHING, scope);
+        Candidate input = planner.plan(windowInput, Wanted.NOTHING, scope);
         Plan plan = input.plan();
         double cost = input.cost();
-        Map<RexOver, Integer> places = new LinkedHashMap<>();
+        Map<RexOver, Integer> indexes = new LinkedHashMap<>();
         RexToExpr toExpr = new RexToExpr(scope);
         for (Map.Entry<Grouping, List<RexOver>> group : groups.entrySet()) {
             List<WindowCall> windowCalls = new ArrayList<>();
             for (RexOver call : group.getValue()) {
-                places.put(call, plan.outputTypes().size() + windowCalls.size());
+                indexes.put(call, plan.outputTypes().size() + windowCalls.size());
                 windowCalls.add(WindowCalls.of(call, columns.of(operands(call, rexBuilder)), toExpr));
             }
             plan = new Window(plan, group.getKey().partition, group.getKey().order, windowCalls);
             cost += Cost.sort(input.rows()) + input.rows() * windowCalls.size() * Cost.EVALUATE;
         }
-        List<Expr> results = toExpr.all(replaced(project, places));
-        return new Candidate(org.tarndb.planner.exec.Project.of(plan, results), cost, !wanted.hasOrder());
+        List<Expr> results = toExpr.all(replaceWindowCalls(project, indexes));
+        return new Candidate(org.tarndb.planner.exec.Project.of(plan, results), cost, !required.hasOrder());
     }
 
     private static List<RexOver> calls(Project project) {
@@ -85,23 +85,26 @@ final class WindowPlanner {
         return calls;
     }
 
-    /** What LAG and LEAD give where there is no row is cast to their type; a text is none too long. */
+    /**
+     * Returns the operands, casting the default of LAG and LEAD to the result type. Strings are not cast, because that
+     * could truncate them.
+     */
     private static List<RexNode> operands(RexOver call, RexBuilder rexBuilder) {
         SqlKind kind = call.getAggOperator().getKind();
         if ((kind != SqlKind.LAG && kind != SqlKind.LEAD) || call.getOperands().size() < 3) {
             return call.getOperands();
         }
-        RexNode otherwise = call.getOperands().get(2);
-        if (TypeMapping.fromCalcite(otherwise.getType()).kind().isCharacter()
+        RexNode defaultValue = call.getOperands().get(2);
+        if (TypeMapping.fromCalcite(defaultValue.getType()).kind().isCharacter()
                 && TypeMapping.fromCalcite(call.getType()).kind().isCharacter()) {
             return call.getOperands();
         }
         List<RexNode> operands = new ArrayList<>(call.getOperands());
-        operands.set(2, rexBuilder.makeAbstractCast(call.getType(), otherwise, false));
+        operands.set(2, rexBuilder.makeAbstractCast(call.getType(), defaultValue, false));
         return operands;
     }
 
-    private static Grouping grouping(RexWindow window, Columns columns) {
+    private static Grouping windowSpec(RexWindow window, Columns columns) {
         List<Integer> partition = columns.addAll(window.partitionKeys);
         List<SortKey> order = new ArrayList<>();
         for (RexFieldCollation key : window.orderKeys) {
@@ -116,12 +119,12 @@ final class WindowPlanner {
         return new Grouping(partition, order);
     }
 
-    private static List<RexNode> replaced(Project project, Map<RexOver, Integer> places) {
+    private static List<RexNode> replaceWindowCalls(Project project, Map<RexOver, Integer> indexes) {
         RexShuttle shuttle = new RexShuttle() {
             @Override
             public RexNode visitOver(RexOver over) {
-                Integer place = places.get(over);
-                return new RexInputRef(Objects.requireNonNull(place), over.getType());
+                Integer index = indexes.get(over);
+                return new RexInputRef(Objects.requireNonNull(index), over.getType());
             }
         };
         return project.getProjects().stream()
@@ -129,7 +132,7 @@ final class WindowPlanner {
                 .toList();
     }
 
-    /** The columns of the prepared input: all fields of the input, then what the windows compute. */
+    /** The columns of the window input: the original fields, followed by computed arguments and keys. */
     private static final class Columns {
         private final List<RexNode> expressions = new ArrayList<>();
 
@@ -140,18 +143,18 @@ final class WindowPlanner {
         }
 
         int add(RexNode expression) {
-            int place = expressions.indexOf(expression);
-            if (place < 0) {
-                place = expressions.size();
+            int index = expressions.indexOf(expression);
+            if (index < 0) {
+                index = expressions.size();
                 expressions.add(expression);
             }
-            return place;
+            return index;
         }
 
         List<Integer> addAll(List<RexNode> nodes) {
-            List<Integer> places = new ArrayList<>();
-            nodes.forEach(node -> places.add(add(node)));
-            return places;
+            List<Integer> indexes = new ArrayList<>();
+            nodes.forEach(node -> indexes.add(add(node)));
+            return indexes;
         }
 
         List<Integer> of(List<RexNode> nodes) {

@@ -1,7 +1,9 @@
 /**
- * From relational algebra to a plan of our operators, by cost.
+ * The cost-based optimizer, which chooses physical operators for a tree of relational algebra.
  *
- * <p>Calcite's Volcano planner is not used. Its memo explores many equal trees by matching rules, at a cost of milliseconds and of some hundred classes more to load; here each relation has a handful of ways to be run, the order of joins is chosen before ({@link org.tarndb.planner.optimizer.rewrite.JoinOrder}), and a bottom-up choice by cost with wanted orders finds the same plans by plain code that can be read and stepped through.
+ * <p>Calcite's Volcano planner is not used, because its rule-driven search adds milliseconds per statement and loads
+ * hundreds of classes. The join order is fixed beforehand by {@link org.tarndb.planner.optimizer.rewrite.JoinOrder},
+ * and each node has only a few implementations, so a memoized recursive search is sufficient.
  */
 @NullMarked
 package org.tarndb.planner.optimizer;

@@ -36,8 +36,8 @@ public final class Batch {
     }
 
     /** Returns a view that selects the first {@code count} positions in an ascending array. */
-    public Batch select(int[] chosen, int count) {
-        return new Batch(columns, positions, chosen, count);
+    public Batch select(int[] selection, int count) {
+        return new Batch(columns, positions, selection, count);
     }
 
     public ColumnVector column(int index) {

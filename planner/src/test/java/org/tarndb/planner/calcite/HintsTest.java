@@ -6,19 +6,19 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A hint names another name, and one that has something in common with what was written. */
+/** Tests the "Did you mean" hints for misspelled names. */
 class HintsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            NAM  | NAME  | ; did you mean NAME?
-            name | NAME  | ; did you mean NAME?
-            a    | A     | ; did you mean A?
-            AB   | AC    | ; did you mean AC?
-            NAME | NAME  | ''
-            A    | B     | ''
-            NAME | OTHER | ''
+            NAM  | NAME  | Did you mean "NAME"?
+            name | NAME  | Did you mean "NAME"?
+            a    | A     | Did you mean "A"?
+            AB   | AC    | Did you mean "AC"?
+            NAME | NAME  |
+            A    | B     |
+            NAME | OTHER |
             """)
-    void isNearAndAnother(String written, String there, String hint) {
-        assertEquals(hint, Hints.nearest(written, List.of(there)));
+    void suggestsOnlySimilarNames(String name, String existingName, String hint) {
+        assertEquals(hint, Hints.nearest(name, List.of(existingName)));
     }
 }

@@ -42,7 +42,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.view.VersionReadView;
 
-/** What is said to follow from conditions is TRUE for every row of a small domain that they are TRUE for. */
+/** Tests the implication prover, including its soundness over every row of a small value domain. */
 class ImplicationTest {
     private static final int CONDITIONS = 90;
     private static final long SEED = 20240301;
@@ -70,7 +70,7 @@ class ImplicationTest {
     private final Implication implication = new Implication(Scope.root(), terms);
     private final Batch rows = allRows();
     private final Map<String, List<RexNode>> converted = new HashMap<>();
-    private final Map<String, BitSet> truths = new HashMap<>();
+    private final Map<String, BitSet> matchingRowsCache = new HashMap<>();
 
     private static Object decimal(String text) {
         return new java.math.BigDecimal(text);
@@ -95,21 +95,21 @@ class ImplicationTest {
             PlanContext context = PlanContext.of(VersionReadView.of(DatabaseVersion.empty()), Catalog.DEFAULT_SCHEMA);
             Planning planning = new Planning(schema, context, TableTerms::ofColumns);
             Query query = (Query) new SqlParser().parse("SELECT TRUE FROM t WHERE " + sql);
-            RelNode rel = planning.toRel(each -> new QueryToSql(each).query(query));
+            RelNode rel = planning.toRel(compilation -> new QueryToSql(compilation).query(query));
             Filter filter = (Filter) ((Project) rel).getInput();
             return RelOptUtil.conjunctions(filter.getCondition());
         });
     }
 
-    /** The rows that a condition is TRUE for. */
-    private BitSet truth(String condition) {
-        return truths.computeIfAbsent(condition, sql -> {
+    /** Returns the rows for which a condition is TRUE. */
+    private BitSet matchingRows(String condition) {
+        return matchingRowsCache.computeIfAbsent(condition, sql -> {
             CompiledExpr compiled = ExprCompiler.compile(Logical.and(new RexToExpr(Scope.root()).all(conjuncts(sql))));
-            int[] chosen = new int[rows.positions()];
-            int count = compiled.select(rows, NoContext.INSTANCE, chosen);
-            BitSet truth = new BitSet();
-            Arrays.stream(chosen, 0, count).forEach(truth::set);
-            return truth;
+            int[] selection = new int[rows.positions()];
+            int count = compiled.select(rows, NoContext.INSTANCE, selection);
+            BitSet matchingRows = new BitSet();
+            Arrays.stream(selection, 0, count).forEach(matchingRows::set);
+            return matchingRows;
         });
     }
 
@@ -158,7 +158,7 @@ class ImplicationTest {
                 "a BETWEEN ? AND 1 | a < 2",
                 "b = 0.5 | b > 0",
             })
-    void follows(String condition, String conclusion) {
+    void provesValidImplication(String condition, String conclusion) {
         assertTrue(implies(condition, conclusion), condition + " implies " + conclusion);
     }
 
@@ -182,12 +182,12 @@ class ImplicationTest {
                 "f IS NOT FALSE | f",
                 "s = 'a' | c = 'a'",
             })
-    void doesNotFollow(String condition, String conclusion) {
+    void rejectsInvalidImplication(String condition, String conclusion) {
         assertFalse(implies(condition, conclusion), condition + " does not imply " + conclusion);
     }
 
     @Test
-    void isTrueForEveryRow() {
+    void provenImplicationsHoldForEveryRow() {
         long seed = Long.getLong("tarn.test.seed", SEED);
         Random random = new Random(seed);
         List<String> conditions = new ArrayList<>();
@@ -198,13 +198,14 @@ class ImplicationTest {
         }
         int proofs = 0;
         for (String condition : conditions) {
-            List<BitSet> whenTrue = values(condition).stream().map(this::truth).toList();
+            List<BitSet> whenTrue =
+                    bindParameters(condition).stream().map(this::matchingRows).toList();
             for (String conclusion : conclusions) {
                 if (implies(condition, conclusion)) {
                     proofs++;
-                    for (BitSet truth : whenTrue) {
-                        BitSet violating = (BitSet) truth.clone();
-                        violating.andNot(truth(conclusion));
+                    for (BitSet matchingRows : whenTrue) {
+                        BitSet violating = (BitSet) matchingRows.clone();
+                        violating.andNot(matchingRows(conclusion));
                         assertTrue(
                                 violating.isEmpty(),
                                 () -> "seed " + seed + ": " + condition + " does not imply " + conclusion);
@@ -212,12 +213,12 @@ class ImplicationTest {
                 }
             }
         }
-        int all = proofs;
-        assertTrue(proofs > 2 * CONDITIONS, () -> all + " proofs: the test says little");
+        int proofCount = proofs;
+        assertTrue(proofs > 2 * CONDITIONS, () -> "too few proofs for a meaningful test: " + proofCount);
     }
 
-    /** The condition with a value in the place of its parameters. */
-    private static List<String> values(String condition) {
+    /** Returns variants of a condition with sample values substituted for its parameters. */
+    private static List<String> bindParameters(String condition) {
         return condition.contains("?")
                 ? Stream.of("NULL", "0", "1", "2")
                         .map(value -> condition.replace("?", value))
@@ -275,8 +276,8 @@ class ImplicationTest {
     }
 
     @Test
-    void conditionsOfOneFormAreOne() {
-        assertEquals(truth("NOT (a < 2 AND f)"), truth("NOT (f AND a < 2)"));
+    void matchesConditionsWithSameNormalForm() {
+        assertEquals(matchingRows("NOT (a < 2 AND f)"), matchingRows("NOT (f AND a < 2)"));
         assertTrue(implies("NOT (a < 2 AND f)", "NOT (f AND 2 > a)"));
     }
 }

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.tarndb.planner.exec.Explainer;
 
 /**
- * A table with indexes of expressions, with predicates and covering ones gives what the same table without an index gives, and
- * what H2 gives, whatever is asked and whatever a transaction has changed; and each of the indexes is used.
+ * Runs random queries and updates on a table with expression, partial and covering indexes. Results must match both H2
+ * and an unindexed copy of the table, and every index must be used at least once.
  */
 class IndexKindsTest {
     private static final int ROUNDS = 6;
@@ -42,8 +42,8 @@ class IndexKindsTest {
     }
 
     @Test
-    void sameAsWithoutIndexesAndAsH2() throws SQLException {
-        Set<String> used = new HashSet<>();
+    void matchesUnindexedTableAndH2() throws SQLException {
+        Set<String> planWords = new HashSet<>();
         try (Queries tarn = new Queries();
                 Oracle h2 = new Oracle()) {
             create(tarn, h2);
@@ -51,23 +51,25 @@ class IndexKindsTest {
                 boolean rolledBack = round % 3 == 2;
                 tarn.run("BEGIN");
                 h2.begin();
-                changes(tarn, h2, 30);
+                applyRandomChanges(tarn, h2, 30);
                 for (int i = 0; i < QUERIES; i++) {
-                    compare(tarn, h2, query(), used);
+                    compare(tarn, h2, query(), planWords);
                 }
                 tarn.run(rolledBack ? "ROLLBACK" : "COMMIT");
                 h2.end(rolledBack);
                 for (int i = 0; i < QUERIES; i++) {
-                    compare(tarn, h2, query(), used);
+                    compare(tarn, h2, query(), planWords);
                 }
             }
             tarn.run("CHECK TABLE t");
         }
         for (String index : INDEXES) {
-            String name = index.replaceAll(".* INDEX (\\w+) .*", "$1").toUpperCase(java.util.Locale.ROOT);
-            assertTrue(used.contains(name), () -> "seed " + seed + ": " + name + " was never used, only " + used);
+            String name = index.replaceAll(".* INDEX (\\w+) .*", "$1");
+            assertTrue(
+                    planWords.contains(name),
+                    () -> "seed " + seed + ": " + name + " does not appear in any plan: " + planWords);
         }
-        assertTrue(used.contains("IndexOnlyScan"), "no scan was of an index only");
+        assertTrue(planWords.contains("IndexOnlyScan"), "no plan used an index-only scan");
     }
 
     private void create(Queries tarn, Oracle h2) throws SQLException {
@@ -81,7 +83,7 @@ class IndexKindsTest {
             tarn.run(index);
         }
         for (int id = 0; id < 150; id++) {
-            change(tarn, h2, "INSERT INTO t VALUES (" + row(id) + ")");
+            updateAll(tarn, h2, "INSERT INTO t VALUES (" + row(id) + ")");
         }
         for (String index : INDEXES.subList(5, INDEXES.size())) {
             tarn.run(index);
@@ -112,14 +114,14 @@ class IndexKindsTest {
         return random.nextInt(bound);
     }
 
-    private static void change(Queries tarn, Oracle h2, String sql) throws SQLException {
+    private static void updateAll(Queries tarn, Oracle h2, String sql) throws SQLException {
         long changed = tarn.change(sql);
         assertEquals(changed, tarn.change(sql.replace(" t ", " plain ")), sql);
         assertEquals(h2.update(sql), changed, sql);
     }
 
-    /** Some of them change what an index finds the rows by. */
-    private void changes(Queries tarn, Oracle h2, int count) throws SQLException {
+    /** Applies random changes, some of which modify the key of the index used to find the rows. */
+    private void applyRandomChanges(Queries tarn, Oracle h2, int count) throws SQLException {
         for (int i = 0; i < count; i++) {
             String sql = switch (number(8)) {
                 case 0 -> "UPDATE t SET a = a + 1 WHERE a + b = " + number(8);
@@ -131,7 +133,7 @@ class IndexKindsTest {
                 case 6 -> "UPDATE t SET b = " + orNull("1") + ", s = " + text() + " WHERE u = " + number(450);
                 default -> "UPDATE t SET d = d + 1 WHERE s IN ('ab', 'b') AND d < " + number(9);
             };
-            change(tarn, h2, sql);
+            updateAll(tarn, h2, sql);
         }
     }
 
@@ -147,10 +149,10 @@ class IndexKindsTest {
                 "lower(s), count(*)",
                 "id");
         String where = condition() + (number(3) == 0 ? " AND " + condition() : "");
-        String rest = columns.startsWith("a, count")
+        String suffix = columns.startsWith("a, count")
                 ? " GROUP BY a"
                 : columns.startsWith("lower") ? " GROUP BY lower(s)" : columns.contains("(") ? "" : order();
-        return "SELECT " + columns + " FROM t WHERE " + where + rest;
+        return "SELECT " + columns + " FROM t WHERE " + where + suffix;
     }
 
     private String order() {
@@ -194,31 +196,33 @@ class IndexKindsTest {
         };
     }
 
-    private void compare(Queries tarn, Oracle h2, String sql, Set<String> used) throws SQLException {
+    private void compare(Queries tarn, Oracle h2, String sql, Set<String> planWords) throws SQLException {
         PlannedQuery plan = tarn.plan(sql);
-        String explained = String.join("\n", Explainer.explain(plan.plan()));
+        String planText = String.join("\n", Explainer.explain(plan.plan()));
         boolean ordered = sql.contains("ORDER BY");
         assertEquals(
-                QueryResultsTest.sorted(unpadded(h2.rows(sql)), ordered),
-                QueryResultsTest.sorted(unpadded(QueryResultsTest.texts(tarn.rows(plan))), ordered),
-                () -> "seed " + seed + ": " + sql + "\n" + explained);
-        // The twin is compared exactly, with the sign of zero, the scale and the blanks.
-        String twin = sql.replace(" t ", " plain ");
+                QueryResultsTest.sorted(stripPadding(h2.rows(sql)), ordered),
+                QueryResultsTest.sorted(stripPadding(QueryResultsTest.texts(tarn.rows(plan))), ordered),
+                () -> "seed " + seed + ": " + sql + "\n" + planText);
+        // The unindexed copy must match exactly, including the sign of zero, decimal scale and trailing spaces.
+        String unindexedSql = sql.replace(" t ", " plain ");
         assertEquals(
-                exactly(tarn.rows(twin), ordered), exactly(tarn.rows(plan), ordered), () -> sql + "\n" + explained);
-        for (String word : explained.split("\\W+")) {
-            used.add(word);
+                formatExactly(tarn.rows(unindexedSql), ordered),
+                formatExactly(tarn.rows(plan), ordered),
+                () -> sql + "\n" + planText);
+        for (String word : planText.split("\\W+")) {
+            planWords.add(word);
         }
     }
 
-    /** H2 gives a CHAR without the blanks at its end. */
-    private static List<List<String>> unpadded(List<List<String>> rows) {
+    /** Strips trailing spaces, which H2 omits from CHAR values. */
+    private static List<List<String>> stripPadding(List<List<String>> rows) {
         return rows.stream()
                 .map(row -> row.stream().map(String::stripTrailing).toList())
                 .toList();
     }
 
-    private static List<String> exactly(List<? extends List<?>> rows, boolean ordered) {
+    private static List<String> formatExactly(List<? extends List<?>> rows, boolean ordered) {
         List<String> texts = new ArrayList<>();
         rows.forEach(row -> texts.add(row.toString()));
         if (!ordered) {

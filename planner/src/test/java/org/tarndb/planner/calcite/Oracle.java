@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** H2 in memory: says what a query should give. */
+/** An in-memory H2 database that supplies the expected results for differential tests. */
 final class Oracle implements AutoCloseable {
     private final Connection connection;
 
@@ -25,7 +25,7 @@ final class Oracle implements AutoCloseable {
         }
     }
 
-    /** The number of rows that a statement changes. */
+    /** Executes a statement and returns its update count. */
     long update(String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             return statement.executeUpdate(sql);
@@ -45,7 +45,7 @@ final class Oracle implements AutoCloseable {
         connection.setAutoCommit(true);
     }
 
-    /** The rows as {@link #text} of each value. */
+    /** Executes a query and formats each value with {@link #text}. */
     List<List<String>> rows(String sql) throws SQLException {
         List<List<String>> rows = new ArrayList<>();
         try (Statement statement = connection.createStatement();
@@ -62,7 +62,7 @@ final class Oracle implements AutoCloseable {
         return rows;
     }
 
-    /** Equal for equal values of any type: numbers to nine digits, since engines divide to different scales. */
+    /** Formats a value for comparison. Numbers are rounded to nine digits because division scales differ by engine. */
     static String text(@Nullable Object value) {
         if (value instanceof Number number) {
             BigDecimal decimal = new BigDecimal(number.toString()).round(new java.math.MathContext(9));

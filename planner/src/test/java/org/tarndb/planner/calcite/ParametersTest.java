@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.type.SqlType;
 
-/** The types that parameters get, and plans that are made without their values. */
+/** Tests parameter type inference and planning without parameter values. */
 class ParametersTest {
     private final Queries tarn = new Queries();
 
@@ -30,7 +30,7 @@ class ParametersTest {
     }
 
     @Test
-    void comparedWithAColumn() {
+    void infersTypeFromComparedColumn() {
         assertEquals(List.of(SqlType.BIGINT), types("SELECT * FROM t WHERE id = ?"));
         assertEquals(List.of(SqlType.VARCHAR), types("SELECT * FROM t WHERE v LIKE ?"));
         assertEquals(List.of(SqlType.DATE, SqlType.DATE), types("SELECT * FROM t WHERE at BETWEEN ? AND ?"));
@@ -40,13 +40,13 @@ class ParametersTest {
     }
 
     @Test
-    void assignedToAColumn() {
+    void infersTypeFromAssignedColumn() {
         assertEquals(List.of(SqlType.BIGINT, SqlType.VARCHAR), types("INSERT INTO t (id, v) VALUES (?, ?)"));
         assertEquals(List.of(SqlType.decimal(60, 20), SqlType.BIGINT), types("UPDATE t SET d = ? WHERE id = ?"));
     }
 
     @Test
-    void withNothingToTellTheType() {
+    void usesDefaultTypeWithoutContext() {
         assertEquals(List.of(SqlType.VARCHAR), types("SELECT ?"));
         assertEquals("[[x]]", tarn.text("SELECT ?", "x"));
         assertEquals(List.of(SqlType.VARCHAR), types("SELECT COALESCE(?, v) FROM t"));
@@ -59,21 +59,21 @@ class ParametersTest {
     }
 
     @Test
-    void knownTypesAreUsed() {
+    void usesDeclaredTypes() {
         PlannedQuery query = tarn.plan("SELECT ? + ?", tarn.context(Arrays.asList(SqlType.INTEGER, SqlType.INTEGER)));
         assertEquals(List.of(SqlType.INTEGER, SqlType.INTEGER), query.parameterTypes());
         assertEquals("[[3]]", tarn.rows(query, 1L, 2L).toString());
     }
 
     @Test
-    void inLimitAndOffset() {
+    void acceptsParametersInLimitAndOffset() {
         assertEquals("[[2]]", tarn.text("SELECT id FROM t ORDER BY id LIMIT ? OFFSET ?", 1L, 1L));
     }
 
     @Test
-    void keyLookupWithoutTheValue() {
+    void plansKeyLookupForParameter() {
         assertEquals(
-                List.of("KeyLookup T (ID, V, D, AT) key = [?1]  rows=1"), tarn.explain("SELECT * FROM t WHERE id = ?"));
+                List.of("KeyLookup t (id, v, d, at) key = [?1]  rows=1"), tarn.explain("SELECT * FROM t WHERE id = ?"));
         assertEquals("[[2, b, 2.50, null]]", tarn.text("SELECT * FROM t WHERE id = ?", 2L));
     }
 }

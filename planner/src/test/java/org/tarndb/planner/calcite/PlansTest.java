@@ -16,8 +16,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * The plans of a script: which access path, which join, which order. A case is a statement, a line {@code ----}, and what
- * EXPLAIN shows; {@code -Dtarn.test.update=true} writes the file anew, to be read before it is committed.
+ * Compares EXPLAIN output with a golden file. Each case is a statement, a {@code ----} line, and the expected plan. Run
+ * with {@code -Dtarn.test.update=true} to regenerate the file, and review the diff before committing it.
  */
 class PlansTest {
     private static final Path SCRIPT = Path.of("src/test/scripts/plans/access.txt");
@@ -27,7 +27,7 @@ class PlansTest {
 
     private record Case(String sql, List<String> plan) {}
 
-    /** 200 customers, ten orders each, in 50 days; the statistics see all of it. */
+    /** Loads 200 customers with ten orders each, spread over 50 days. */
     @BeforeAll
     static void load() {
         Queries queries = new Queries();
@@ -58,15 +58,18 @@ class PlansTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> plans() throws Exception {
+    Stream<DynamicTest> plansMatchGoldenFile() throws Exception {
         List<Case> cases = read();
         if (Boolean.getBoolean("tarn.test.update")) {
             write(cases);
         }
         return cases.stream()
-                .map(one -> DynamicTest.dynamicTest(
-                        one.sql,
-                        () -> assertEquals(String.join("\n", one.plan), String.join("\n", explain(one.sql)), one.sql)));
+                .map(testCase -> DynamicTest.dynamicTest(
+                        testCase.sql,
+                        () -> assertEquals(
+                                String.join("\n", testCase.plan),
+                                String.join("\n", explain(testCase.sql)),
+                                testCase.sql)));
     }
 
     private static List<String> explain(String sql) {
@@ -88,9 +91,9 @@ class PlansTest {
 
     private static void write(List<Case> cases) throws Exception {
         StringBuilder text = new StringBuilder();
-        for (Case one : cases) {
-            text.append(one.sql).append("\n").append(SEPARATOR).append("\n");
-            explain(one.sql).forEach(line -> text.append(line).append("\n"));
+        for (Case testCase : cases) {
+            text.append(testCase.sql).append("\n").append(SEPARATOR).append("\n");
+            explain(testCase.sql).forEach(line -> text.append(line).append("\n"));
             text.append("\n");
         }
         Files.writeString(SCRIPT, text.toString().stripTrailing() + "\n", StandardCharsets.UTF_8);

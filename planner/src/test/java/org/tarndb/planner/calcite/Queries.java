@@ -32,7 +32,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
 
-/** A database in memory whose queries all go through Calcite. */
+/** An in-memory database that plans every query with Calcite, bypassing the fast path for simple statements. */
 final class Queries implements AutoCloseable {
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
@@ -42,12 +42,12 @@ final class Queries implements AutoCloseable {
     private final DefaultSession session = engine.openSession();
     private final QueryPlanner planner = new QueryPlanner(database);
 
-    /** Runs DDL, or an INSERT of values. */
+    /** Executes a setup statement through a normal session. */
     void run(String sql) {
         session.execute(session.prepare(sql), new Parameters(0), 0);
     }
 
-    /** Runs a change of rows, and gives how many it changed. */
+    /** Executes a statement through a normal session and returns its update count. */
     long change(String sql) {
         return session.execute(session.prepare(sql), new Parameters(0), 0).updateCount();
     }
@@ -86,7 +86,7 @@ final class Queries implements AutoCloseable {
         return Explainer.explain(plan(sql).plan());
     }
 
-    /** @param values of the parameters, in internal form */
+    /** Runs a query with parameter values in their internal representation. */
     List<List<@Nullable Object>> rows(String sql, @Nullable Object... values) {
         return rows(plan(sql), values);
     }

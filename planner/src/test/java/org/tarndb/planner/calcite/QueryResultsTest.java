@@ -18,7 +18,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.tarndb.planner.optimizer.AccessChoice;
 
-/** Queries of a script give what H2 gives, with all access paths and with none but whole tables and primary keys. */
+/** Compares the results of the queries in a script with H2, with secondary indexes enabled and disabled. */
 class QueryResultsTest {
     private static final Path SCRIPT = Path.of("src/test/scripts/sql/compared.sql");
 
@@ -51,7 +51,7 @@ class QueryResultsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> sameAsH2() throws Exception {
+    Stream<DynamicTest> resultsMatchH2() throws Exception {
         return Files.readString(SCRIPT, StandardCharsets.UTF_8)
                 .lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("--"))
@@ -72,7 +72,7 @@ class QueryResultsTest {
         }
     }
 
-    /** Whether the last ORDER BY is the query's own and not inside parentheses. */
+    /** Returns whether the query has a top-level ORDER BY. */
     private static boolean isOrdered(String sql) {
         String rest = sql.substring(Math.max(0, sql.lastIndexOf("ORDER BY")));
         return sql.contains("ORDER BY")

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Random;
 
 /**
- * Makes queries over {@link SampleData} from a seed: joins, conditions, aggregates, sub-queries, set operations. Queries have
- * no ORDER BY, or one over all columns, so that their rows are determined as a bag.
+ * A seeded generator of queries over {@link SampleData}, with joins, aggregates, subqueries and set operations. Any
+ * ORDER BY covers all output columns, so results are deterministic.
  */
 final class RandomQueries {
     private record Column(String table, String name, char type) {
@@ -16,6 +16,7 @@ final class RandomQueries {
         }
     }
 
+    /** Each table's name and columns. The type codes are i (integer), s (string), d (decimal) and t (date). */
     private static final String[][] TABLES = {
         {"dept", "id:i", "name:s", "boss:i", "budget:d"},
         {"emp", "id:i", "dept_id:i", "name:s", "salary:d", "hired:t", "manager:i"},
@@ -35,7 +36,7 @@ final class RandomQueries {
         return switch (random.nextInt(8)) {
             case 0, 1 -> aggregate();
             case 2 -> setOperation();
-            case 3 -> ordered();
+            case 3 -> orderedQuery();
             default -> select(List.of(), random.nextInt(3) + 1, 1 + random.nextInt(3));
         };
     }
@@ -91,28 +92,31 @@ final class RandomQueries {
     }
 
     private Column ofType(List<Column> columns, char type) {
-        List<Column> fitting = columns.stream().filter(c -> c.type == type).toList();
-        return fitting.isEmpty() ? columns.get(0) : fitting.get(random.nextInt(fitting.size()));
+        List<Column> candidates = columns.stream().filter(c -> c.type == type).toList();
+        return candidates.isEmpty() ? columns.get(0) : candidates.get(random.nextInt(candidates.size()));
     }
 
-    private Column any(List<Column> columns) {
+    private Column randomColumn(List<Column> columns) {
         return columns.get(random.nextInt(columns.size()));
     }
 
-    /** @param outer columns of enclosing queries that may be referred to */
+    /** Generates a SELECT that may refer to the {@code outer} columns of enclosing queries. */
     private String select(List<Column> outer, int tables, int items) {
         List<Column> columns = new ArrayList<>();
         String from = from(columns, tables);
         List<String> list = new ArrayList<>();
         for (int i = 0; i < items; i++) {
-            list.add(random.nextInt(8) == 0 ? scalar(columns) : any(columns).sql());
+            list.add(
+                    random.nextInt(8) == 0
+                            ? scalarSubquery(columns)
+                            : randomColumn(columns).sql());
         }
         String where = random.nextInt(5) == 0 ? "" : " WHERE " + condition(columns, outer, 2);
         return "SELECT " + (random.nextInt(6) == 0 ? "DISTINCT " : "") + String.join(", ", list) + " FROM " + from
                 + where;
     }
 
-    private String scalar(List<Column> outer) {
+    private String scalarSubquery(List<Column> outer) {
         List<Column> inner = new ArrayList<>();
         String table = table(inner);
         String aggregate = pick(
@@ -128,35 +132,37 @@ final class RandomQueries {
             case 0 -> "NOT (" + condition(columns, outer, 0) + ")";
             case 1 -> "(" + condition(columns, outer, 0) + " OR " + condition(columns, outer, 0) + ")";
             case 2, 10 -> condition(columns, outer, depth - 1) + " AND " + condition(columns, outer, 0);
-            case 11 -> pick("EXISTS ", "NOT EXISTS ") + "(" + subQuery(columns, 1, depth) + ")";
-            case 12, 13 -> ofType(columns, 'i').sql() + pick(" IN ", " NOT IN ") + "(" + integers(columns, depth) + ")";
+            case 11 -> pick("EXISTS ", "NOT EXISTS ") + "(" + subquery(columns, 1, depth) + ")";
+            case 12, 13 ->
+                ofType(columns, 'i').sql() + pick(" IN ", " NOT IN ") + "(" + integerSubquery(columns, depth) + ")";
             case 14 ->
-                // H2 gets "= ALL" over no rows wrong: it is TRUE (ISO/IEC 9075-2, subclause 8.9).
+                // Avoid "= ALL": it must be TRUE for an empty subquery (ISO/IEC 9075-2, subclause 8.9), but H2
+                // disagrees.
                 ofType(columns, 'i').sql() + pick(" > ALL ", " <= ALL ", " = ANY ", " > ANY ", " < ANY ") + "("
-                        + integers(columns, depth) + ")";
-            case 15 -> ofType(columns, 'i').sql() + pick(" = ", " < ") + scalar(columns);
-            default -> simple(columns, outer);
+                        + integerSubquery(columns, depth) + ")";
+            case 15 -> ofType(columns, 'i').sql() + pick(" = ", " < ") + scalarSubquery(columns);
+            default -> simpleCondition(columns, outer);
         };
     }
 
-    private String subQuery(List<Column> outer, int items, int depth) {
+    private String subquery(List<Column> outer, int items, int depth) {
         return select(random.nextBoolean() ? outer : List.of(), 1 + random.nextInt(depth), items);
     }
 
-    private String integers(List<Column> outer, int depth) {
+    private String integerSubquery(List<Column> outer, int depth) {
         List<Column> columns = new ArrayList<>();
         String from = from(columns, 1 + random.nextInt(depth));
         return "SELECT " + ofType(columns, 'i').sql() + " FROM " + from + " WHERE "
                 + condition(columns, random.nextBoolean() ? outer : List.of(), depth - 1);
     }
 
-    private String simple(List<Column> columns, List<Column> outer) {
+    private String simpleCondition(List<Column> columns, List<Column> outer) {
         if (!outer.isEmpty() && random.nextBoolean()) {
             return ofType(columns, 'i').sql()
                     + pick(" = ", " = ", " < ")
                     + ofType(outer, 'i').sql();
         }
-        Column column = any(columns);
+        Column column = randomColumn(columns);
         String operator = pick(" = ", " = ", " < ", " >= ", " <> ", " > ");
         return switch (random.nextInt(7)) {
             case 0 -> column.sql() + pick(" IS NULL", " IS NOT NULL");
@@ -178,11 +184,11 @@ final class RandomQueries {
     private String aggregate() {
         List<Column> columns = new ArrayList<>();
         String from = from(columns, 1 + random.nextInt(2));
-        Column key = any(columns);
-        String list = "count(*), count(" + any(columns).sql() + "), min("
-                + any(columns).sql() + "), max("
-                + any(columns).sql() + "), sum(" + ofType(columns, 'i').sql() + "), count(DISTINCT "
-                + any(columns).sql() + ")";
+        Column key = randomColumn(columns);
+        String list = "count(*), count(" + randomColumn(columns).sql() + "), min("
+                + randomColumn(columns).sql() + "), max("
+                + randomColumn(columns).sql() + "), sum(" + ofType(columns, 'i').sql() + "), count(DISTINCT "
+                + randomColumn(columns).sql() + ")";
         String where = random.nextInt(3) == 0 ? "" : " WHERE " + condition(columns, List.of(), 2);
         if (random.nextInt(3) == 0) {
             return "SELECT " + list + " FROM " + from + where;
@@ -202,14 +208,14 @@ final class RandomQueries {
                 + condition(right, List.of(), 1);
     }
 
-    /** With a limit, and an order that leaves no choice but between equal rows. */
-    private String ordered() {
+    /** Generates a query that is ordered by all of its columns and may have a limit. */
+    private String orderedQuery() {
         List<Column> columns = new ArrayList<>();
         String from = from(columns, 1 + random.nextInt(2));
         List<String> list = new ArrayList<>();
         List<String> order = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
-            list.add(any(columns).sql());
+            list.add(randomColumn(columns).sql());
             order.add((i + 1) + pick("", " DESC", " ASC NULLS FIRST", " DESC NULLS LAST"));
         }
         String where = random.nextInt(2) == 0 ? "" : " WHERE " + condition(columns, List.of(), 1);

@@ -10,13 +10,13 @@ import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.optimizer.AccessChoice;
 import org.tarndb.storage.error.TarnException;
 
-/** Random queries give what H2 gives, whatever access paths may be chosen. */
+/** Compares the results of random queries with H2, with secondary indexes enabled and disabled. */
 class RandomQueriesTest {
     private static final int QUERIES = 120;
     private static final long SEED = 20240229;
 
     @Test
-    void sameAsH2() throws SQLException {
+    void resultsMatchH2() throws SQLException {
         int budget = Integer.getInteger("tarn.test.budget", 1);
         for (long round = 0; round < budget; round++) {
             long seed = Long.getLong("tarn.test.seed", SEED + round);

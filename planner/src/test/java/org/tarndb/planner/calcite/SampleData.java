@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 
-/** Tables with NULLs, duplicates and rows without a match, as statements that Tarn and H2 both take. */
+/** SQL for Tarn and H2 that creates sample tables with NULLs, duplicates and unmatched join keys. */
 final class SampleData {
     private SampleData() {}
 

@@ -14,7 +14,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** Where Calcite's own answers are not the standard's, or engines differ: expected values are from ISO/IEC 9075-2. */
+/** Tests SQL semantics on which Calcite or other engines deviate from the standard (ISO/IEC 9075-2). */
 class SemanticsTest {
     private final Queries tarn = new Queries();
 
@@ -33,31 +33,30 @@ class SemanticsTest {
         tarn.close();
     }
 
-    private void fails(ErrorCode code, String sql) {
+    private void assertFails(ErrorCode code, String sql) {
         TarnException e = assertThrows(TarnException.class, () -> tarn.rows(sql), sql);
         assertEquals(code, e.code(), () -> sql + ": " + e.getMessage());
     }
 
     @Test
-    void integerOverflowIsAnErrorAlsoBetweenConstants() {
-        fails(ErrorCode.NUMERIC_OUT_OF_RANGE, "SELECT i + 1 FROM t WHERE id = 1");
-        fails(ErrorCode.NUMERIC_OUT_OF_RANGE, "SELECT b * 2 FROM t WHERE id = 1");
-        fails(ErrorCode.NUMERIC_OUT_OF_RANGE, "SELECT 2147483647 + 1");
-        fails(ErrorCode.NUMERIC_OUT_OF_RANGE, "SELECT id FROM t WHERE 2147483647 + 1 > 0");
-        fails(ErrorCode.NUMERIC_OUT_OF_RANGE, "SELECT -CAST(-2147483648 AS INT)");
+    void rejectsIntegerOverflow() {
+        assertFails(ErrorCode.NUMERIC_OUT_OF_RANGE, "SELECT i + 1 FROM t WHERE id = 1");
+        assertFails(ErrorCode.NUMERIC_OUT_OF_RANGE, "SELECT b * 2 FROM t WHERE id = 1");
+        assertFails(ErrorCode.NUMERIC_OUT_OF_RANGE, "SELECT 2147483647 + 1");
+        assertFails(ErrorCode.NUMERIC_OUT_OF_RANGE, "SELECT id FROM t WHERE 2147483647 + 1 > 0");
+        assertFails(ErrorCode.NUMERIC_OUT_OF_RANGE, "SELECT -CAST(-2147483648 AS INT)");
     }
 
     @Test
-    void sumsWiden() {
+    void sumWidensResultType() {
         assertEquals("[[4294967294, 9223372036854775808]]", tarn.text("SELECT SUM(i), SUM(b) FROM t"));
         assertEquals(
                 List.of(SqlType.BIGINT, SqlType.decimal(39, 0)),
                 tarn.plan("SELECT SUM(i), SUM(b) FROM t").plan().outputTypes());
     }
 
-    /** The filter of an aggregate leaves rows out of the frame, whatever the frame is. */
     @Test
-    void windowAggregatesHaveFilters() {
+    void windowAggregatesSupportFilter() {
         tarn.run("CREATE TABLE w (id INT PRIMARY KEY, v INT)");
         tarn.run("INSERT INTO w VALUES (1, 10), (2, 20), (3, NULL), (4, 5), (5, 5), (6, 7)");
         assertEquals(
@@ -69,19 +68,19 @@ class SemanticsTest {
                 tarn.text("SELECT id, MIN(v) FILTER (WHERE id BETWEEN 4 AND 5)"
                         + " OVER (ORDER BY id ROWS BETWEEN 1 PRECEDING AND 1 FOLLOWING),"
                         + " COUNT(DISTINCT v) FILTER (WHERE v < 7) OVER () FROM w ORDER BY id"));
-        // What the filter leaves out is not computed.
+        // Filtered rows are not evaluated, so v = 5 does not cause a division by zero.
         assertEquals(
                 "[[1, 1], [2, null], [3, null], [4, null], [5, null], [6, null]]",
                 tarn.text(
                         "SELECT id, SUM(5 / (v - 5)) FILTER (WHERE v = 10) OVER (PARTITION BY v) FROM w ORDER BY id"));
-        fails(ErrorCode.SYNTAX_ERROR, "SELECT RANK() FILTER (WHERE v > 5) OVER (ORDER BY id) FROM w");
-        fails(ErrorCode.SYNTAX_ERROR, "SELECT FIRST_VALUE(v) FILTER (WHERE v > 5) OVER (ORDER BY id) FROM w");
-        fails(ErrorCode.DATATYPE_MISMATCH, "SELECT SUM(v) FILTER (WHERE v) OVER (ORDER BY id) FROM w");
+        assertFails(ErrorCode.SYNTAX_ERROR, "SELECT RANK() FILTER (WHERE v > 5) OVER (ORDER BY id) FROM w");
+        assertFails(ErrorCode.SYNTAX_ERROR, "SELECT FIRST_VALUE(v) FILTER (WHERE v > 5) OVER (ORDER BY id) FROM w");
+        assertFails(ErrorCode.DATATYPE_MISMATCH, "SELECT SUM(v) FILTER (WHERE v) OVER (ORDER BY id) FROM w");
     }
 
     @Test
-    void groupsFramesAreRefused() {
-        fails(ErrorCode.FEATURE_NOT_SUPPORTED, "SELECT SUM(id) OVER (ORDER BY i GROUPS 1 PRECEDING) FROM t");
+    void rejectsGroupsFrames() {
+        assertFails(ErrorCode.FEATURE_NOT_SUPPORTED, "SELECT SUM(id) OVER (ORDER BY i GROUPS 1 PRECEDING) FROM t");
     }
 
     @Test
@@ -91,24 +90,22 @@ class SemanticsTest {
     }
 
     @Test
-    void quotientsHaveTheScaleOfTheirType() {
+    void divisionUsesScaleOfResultType() {
         assertEquals("[[0.333333]]", tarn.text("SELECT 1.0 / 3.0"));
         assertEquals("[[3]]", tarn.text("SELECT 7 / 2"));
-        fails(ErrorCode.DIVISION_BY_ZERO, "SELECT 1 / 0");
-        fails(ErrorCode.DIVISION_BY_ZERO, "SELECT id FROM t WHERE id / (id - id) = 1");
+        assertFails(ErrorCode.DIVISION_BY_ZERO, "SELECT 1 / 0");
+        assertFails(ErrorCode.DIVISION_BY_ZERO, "SELECT id FROM t WHERE id / (id - id) = 1");
     }
 
     @Test
-    void decimalsHaveUpToAHundredDigits() {
+    void supportsHighPrecisionDecimals() {
         String digits = "1234567890".repeat(9);
         assertEquals("[[" + digits + "]]", tarn.text("SELECT " + digits));
-        assertEquals(
-                "[[" + digits.substring(0, 89) + "1.5]]",
-                tarn.text("SELECT " + digits + " + 1.5").replace("1.5]", "1.5]"));
+        assertEquals("[[" + digits.substring(0, 89) + "1.5]]", tarn.text("SELECT " + digits + " + 1.5"));
     }
 
     @Test
-    void charactersAreNotPadded() {
+    void stringLiteralsAreNotPadded() {
         assertEquals("[[1, a], [2, bcd]]", tarn.text("VALUES (1, 'a'), (2, 'bcd')"));
         assertEquals("[[a]]", tarn.text("SELECT CASE WHEN id = 1 THEN 'a' ELSE 'bcd' END FROM t WHERE id = 1"));
         assertEquals("[[a], [bcd]]", tarn.text("SELECT 'a' UNION ALL SELECT 'bcd'"));
@@ -124,10 +121,10 @@ class SemanticsTest {
     }
 
     @Test
-    void castsCutTextAndRefuseWhatTheyCannotRead() {
+    void castTruncatesStringsAndRejectsInvalidNumbers() {
         assertEquals("[[abc]]", tarn.text("SELECT CAST('abcdef' AS VARCHAR(3))"));
-        fails(ErrorCode.INVALID_CAST, "SELECT CAST('x1' AS INT)");
-        fails(ErrorCode.NUMERIC_OUT_OF_RANGE, "SELECT CAST(3000000000 AS INT)");
+        assertFails(ErrorCode.INVALID_CAST, "SELECT CAST('x1' AS INT)");
+        assertFails(ErrorCode.NUMERIC_OUT_OF_RANGE, "SELECT CAST(3000000000 AS INT)");
     }
 
     @Test
@@ -141,7 +138,7 @@ class SemanticsTest {
     }
 
     @Test
-    void aComparisonWithAnotherTypeOfNumberIsByValue() {
+    void comparesMixedNumericTypesExactly() {
         assertEquals("[]", tarn.text("SELECT id FROM t WHERE id = 1.5"));
         assertEquals("[[2]]", tarn.text("SELECT id FROM t WHERE id > 1.5 AND id < 2.5"));
         assertEquals("[]", tarn.text("SELECT id FROM t WHERE id IN (1.5, 2.5)"));
@@ -150,7 +147,7 @@ class SemanticsTest {
     }
 
     @Test
-    void longInListsStayLists() {
+    void longInListDoesNotBecomeJoin() {
         String list =
                 IntStream.range(0, 500).mapToObj(i -> String.valueOf(i * 2)).collect(Collectors.joining(", "));
         String sql = "SELECT id FROM t WHERE id IN (" + list + ")";
@@ -161,7 +158,7 @@ class SemanticsTest {
     }
 
     @Test
-    void quantifiersOverNoRows() {
+    void evaluatesQuantifiersOverEmptySubquery() {
         assertEquals(
                 "[[true, false]]",
                 tarn.text(
@@ -171,7 +168,7 @@ class SemanticsTest {
     }
 
     @Test
-    void notInWithNulls() {
+    void notInUsesThreeValuedLogic() {
         assertEquals("[]", tarn.text("SELECT id FROM t WHERE id NOT IN (SELECT i FROM t)"));
         assertEquals(
                 "[[1], [2], [3]]",
@@ -182,16 +179,16 @@ class SemanticsTest {
     }
 
     @Test
-    void aScalarSubQueryHasAtMostOneRow() {
-        fails(ErrorCode.MORE_THAN_ONE_ROW, "SELECT (SELECT id FROM t)");
+    void scalarSubqueryRejectsMultipleRows() {
+        assertFails(ErrorCode.MORE_THAN_ONE_ROW, "SELECT (SELECT id FROM t)");
         assertEquals("[[null]]", tarn.text("SELECT (SELECT id FROM t WHERE id > 9)"));
-        // Rows that no outer row asks for do not count.
+        // Duplicates are not an error unless an outer row matches them.
         assertEquals(
                 "[[null], [null]]", tarn.text("SELECT (SELECT u.id FROM t u WHERE u.i = t.id) FROM t WHERE id < 3"));
     }
 
     @Test
-    void countOfACorrelatedSubQueryIsZeroForNoRows() {
+    void correlatedCountIsZeroWithoutMatches() {
         assertEquals(
                 "[[1, 0], [2, 0], [3, 0]]",
                 tarn.text("SELECT id, (SELECT count(*) FROM t u WHERE u.i = t.id) FROM t ORDER BY id"));
@@ -205,7 +202,7 @@ class SemanticsTest {
     }
 
     @Test
-    void lateralSeesTheRowsBefore() {
+    void lateralSubqueryReadsPrecedingTables() {
         assertEquals(
                 "[[1, 1.25], [2, 2.50]]",
                 tarn.text("SELECT t.id, x.d FROM t, LATERAL (SELECT u.d FROM t u WHERE u.id = t.id AND u.d IS NOT NULL"
@@ -213,24 +210,24 @@ class SemanticsTest {
     }
 
     @Test
-    void groupingSets() {
+    void rollupAddsGrandTotal() {
         assertEquals(
                 "[[2147483647, 2, 0], [null, 1, 0], [null, 3, 1]]",
                 tarn.text("SELECT i, count(*), GROUPING(i) FROM t GROUP BY ROLLUP (i) ORDER BY 3, 1"));
     }
 
-    /** The label of a column is its alias or else its name, also when others have the same (ISO/IEC 9075-2, 7.16). */
+    /** A column's label is its alias or its name, even if that is not unique (ISO/IEC 9075-2, subclause 7.16). */
     @Test
-    void columnsMayShareALabel() {
+    void allowsDuplicateColumnLabels() {
         tarn.run("CREATE TABLE l (id INT PRIMARY KEY, id0 INT)");
-        assertEquals(List.of("ID", "ID0", "ID", "ID0"), labels("SELECT * FROM l JOIN l m ON l.id = m.id"));
-        assertEquals(List.of("ID", "ID0", "ID", "ID0"), labels("SELECT l.*, m.* FROM l LEFT JOIN l m ON l.id = m.id0"));
-        assertEquals(List.of("ID", "ID", "ID0"), labels("SELECT l.id, m.id, m.id AS id0 FROM l, l m"));
-        assertEquals(List.of("ID", "ID"), labels("SELECT * FROM (SELECT id FROM t) a, (SELECT DISTINCT id FROM t) b"));
+        assertEquals(List.of("id", "id0", "id", "id0"), labels("SELECT * FROM l JOIN l m ON l.id = m.id"));
+        assertEquals(List.of("id", "id0", "id", "id0"), labels("SELECT l.*, m.* FROM l LEFT JOIN l m ON l.id = m.id0"));
+        assertEquals(List.of("id", "id", "id0"), labels("SELECT l.id, m.id, m.id AS id0 FROM l, l m"));
+        assertEquals(List.of("id", "id"), labels("SELECT * FROM (SELECT id FROM t) a, (SELECT DISTINCT id FROM t) b"));
     }
 
     @Test
-    void aZoneInTheTextOfATimestampGivesItOne() {
+    void timestampLiteralWithOffsetHasTimeZone() {
         for (String text : List.of("2024-03-31 02:30:00.5+05:30", "2024-03-30 21:00:00.5+00:00")) {
             assertEquals(
                     "[[true]]",
@@ -245,15 +242,15 @@ class SemanticsTest {
     }
 
     @Test
-    void numbersOfColumnNamesStay() {
+    void labelsKeepTrailingDigits() {
         tarn.run("CREATE TABLE l (id INT PRIMARY KEY, id0 INT)");
-        assertEquals(List.of("ID", "ID0"), labels("SELECT * FROM (SELECT DISTINCT * FROM l) a"));
-        assertEquals(List.of("ID", "ID0"), labels("SELECT * FROM (VALUES (1, 2)) v (id, id0)"));
-        assertEquals(List.of("ID", "ID0"), labels("WITH c AS (SELECT * FROM l) SELECT * FROM c GROUP BY id, id0"));
+        assertEquals(List.of("id", "id0"), labels("SELECT * FROM (SELECT DISTINCT * FROM l) a"));
+        assertEquals(List.of("id", "id0"), labels("SELECT * FROM (VALUES (1, 2)) v (id, id0)"));
+        assertEquals(List.of("id", "id0"), labels("WITH c AS (SELECT * FROM l) SELECT * FROM c GROUP BY id, id0"));
     }
 
     @Test
-    void aTimeKeepsAllItsDigits() {
+    void timeKeepsNanosecondPrecision() {
         tarn.run("CREATE TABLE n (t TIME(9))");
         tarn.run("INSERT INTO n VALUES (TIME '23:59:59.123456789')");
         assertEquals("[[86399123456789]]", tarn.text("SELECT t FROM n WHERE t = TIME '23:59:59.123456789'"));
@@ -268,13 +265,13 @@ class SemanticsTest {
     }
 
     @Test
-    void aliasesAndOrdinals() {
+    void groupsAndSortsByAliasOrOrdinal() {
         assertEquals("[[0, 1], [1, 2]]", tarn.text("SELECT id % 2 AS m, count(*) FROM t GROUP BY m ORDER BY 1"));
         assertEquals("[[0, 1], [1, 2]]", tarn.text("SELECT id % 2, count(*) FROM t GROUP BY 1 ORDER BY 2"));
     }
 
     @Test
-    void commonColumnsNeedNoTable() {
+    void usingColumnsNeedNoQualifier() {
         tarn.run("CREATE TABLE u (id INT PRIMARY KEY, x VARCHAR(5))");
         tarn.run("INSERT INTO u VALUES (2, 'two'), (4, 'four')");
         assertEquals("[[2, two]]", tarn.text("SELECT id, x FROM t JOIN u USING (id) WHERE id > 1"));

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Errors of a query have the SQLSTATE of what is wrong, tell where, and say it without Calcite's words. */
+/** Tests that validation errors have the right SQLSTATE and a position, and expose no Calcite internals. */
 class ValidationErrorsTest {
     private final Queries tarn = new Queries();
 
@@ -58,7 +58,7 @@ class ValidationErrorsTest {
             FEATURE_NOT_SUPPORTED| SELECT * FROM nation LIMIT 1 OFFSET (SELECT 1)
             FEATURE_NOT_SUPPORTED| SELECT * FROM nation FETCH FIRST 1 ROW WITH TIES
             """)
-    void haveTheirCodeAndPlace(ErrorCode code, String sql) {
+    void reportsCodeAndPosition(ErrorCode code, String sql) {
         TarnException e = assertThrows(TarnException.class, () -> tarn.plan(sql), sql);
         String message = String.valueOf(e.getMessage());
         assertEquals(code, e.code(), message);
@@ -67,10 +67,20 @@ class ValidationErrorsTest {
     }
 
     @Test
-    void hintAtTheNearestName() {
+    void suggestsSimilarName() {
         TarnException column = assertThrows(TarnException.class, () -> tarn.plan("SELECT nam FROM nation"));
-        assertEquals("column NAM does not exist (line 1, column 8); did you mean NAME?", column.getMessage());
+        assertEquals(
+                "column \"nam\" does not exist (line 1, column 8)\n  Hint: Did you mean \"name\"?",
+                column.getMessage());
         TarnException table = assertThrows(TarnException.class, () -> tarn.plan("SELECT * FROM natoin"));
-        assertEquals("table NATOIN does not exist (line 1, column 15); did you mean NATION?", table.getMessage());
+        assertEquals(
+                "table \"natoin\" does not exist (line 1, column 15)\n  Hint: Did you mean \"nation\"?",
+                table.getMessage());
+    }
+
+    @Test
+    void reportsOperandTypesOfUndefinedOperator() {
+        TarnException error = assertThrows(TarnException.class, () -> tarn.plan("SELECT 1 + DATE '2020-01-01'"));
+        assertEquals("operator + is not defined for INTEGER and DATE", error.primaryMessage());
     }
 }

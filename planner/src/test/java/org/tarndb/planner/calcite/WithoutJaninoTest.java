@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** No query makes Java code at run time: a JVM of its own that plans and runs queries loads no class of Janino. */
+/** Runs queries in a child JVM and checks that Janino, Calcite's run-time Java compiler, is never loaded. */
 class WithoutJaninoTest {
     private static final List<String> QUERIES = List.of(
             "SELECT e.name, d.name FROM emp e JOIN dept d ON e.dept_id = d.id WHERE e.salary > 10 ORDER BY 1",
@@ -19,11 +19,11 @@ class WithoutJaninoTest {
             "SELECT CAST('1' AS INT) + 1, upper('a' || 'b'), CASE WHEN 1 = 1 THEN DATE '2024-01-01' END",
             "SELECT id FROM dept UNION SELECT dept_id FROM emp WHERE id IN (1, 2, 3) ORDER BY 1 LIMIT 3");
 
-    /** What generates code, and what loads all rules of Calcite, which takes longer than the rest. */
-    private static final List<String> UNWANTED =
+    /** Janino, and CoreRules, which slows startup by loading every Calcite rule. */
+    private static final List<String> FORBIDDEN_CLASSES =
             List.of("org.codehaus.janino.", "org.apache.calcite.rel.rules.CoreRules ");
 
-    /** Run in the other JVM. */
+    /** Runs the queries. This is the entry point of the child JVM. */
     public static void main(String[] args) {
         try (Queries tarn = new Queries()) {
             SampleData.schema().forEach(tarn::run);
@@ -33,7 +33,7 @@ class WithoutJaninoTest {
     }
 
     @Test
-    void noneIsLoaded() throws Exception {
+    void queriesLoadNeitherJaninoNorCoreRules() throws Exception {
         Process process = new ProcessBuilder(
                         System.getProperty("java.home") + File.separator + "bin" + File.separator + "java",
                         "-Xlog:class+load",
@@ -54,7 +54,7 @@ class WithoutJaninoTest {
         assertEquals(
                 List.of(),
                 lines.stream()
-                        .filter(line -> UNWANTED.stream().anyMatch(line::contains))
+                        .filter(line -> FORBIDDEN_CLASSES.stream().anyMatch(line::contains))
                         .toList());
     }
 }

@@ -1,4 +1,4 @@
-/** Tests of planning: which plans are chosen, and that all of them give the rows the standard asks for. */
+/** Tests of query validation, plan selection and query results. */
 @NullMarked
 package org.tarndb.planner.calcite;
 

@@ -18,7 +18,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.TableView;
 
-/** Running plans in tests. */
+/** Utilities for running plans in tests. */
 public final class Execution {
     private static final ReadView NO_TABLES = new ReadView() {
         @Override
@@ -33,7 +33,7 @@ public final class Execution {
 
         @Override
         public TableView table(TableDef table) {
-            throw new AssertionError("there are no tables");
+            throw new AssertionError("unexpected table access");
         }
     };
 
@@ -60,7 +60,7 @@ public final class Execution {
                 Versions.CURRENT);
     }
 
-    /** All rows; checks that no batch is empty and that closing gives all memory back. */
+    /** Returns all rows of a plan. Also checks that no batch is empty and that closing releases all memory. */
     public static List<List<@Nullable Object>> run(Plan plan) {
         return run(plan, context());
     }
@@ -72,7 +72,7 @@ public final class Execution {
             Batch batch;
             while ((batch = operator.next()) != null) {
                 if (batch.size() == 0) {
-                    throw new AssertionError("an empty batch of " + plan.describe());
+                    throw new AssertionError("empty batch from " + plan.describe());
                 }
                 for (int row = 0; row < batch.size(); row++) {
                     rows.add(list(batch.row(row)));
@@ -83,7 +83,7 @@ public final class Execution {
             operator.close();
         }
         if (context.memory().usedBytes() != 0) {
-            throw new AssertionError(context.memory().usedBytes() + " bytes are still taken by " + plan.describe());
+            throw new AssertionError(context.memory().usedBytes() + " bytes were not released by " + plan.describe());
         }
         return rows;
     }
@@ -92,7 +92,7 @@ public final class Execution {
         return Collections.unmodifiableList(new ArrayList<>(Arrays.asList(values)));
     }
 
-    /** For comparing as multisets. */
+    /** Formats and sorts rows for an order-insensitive comparison. */
     public static List<String> sorted(List<List<@Nullable Object>> rows) {
         return rows.stream().map(Execution::text).sorted().toList();
     }

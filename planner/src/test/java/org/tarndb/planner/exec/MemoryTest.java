@@ -19,7 +19,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** What operators hold is counted. */
+/** Tests that operators charge their memory to the query's budget. */
 class MemoryTest {
     private static final long KIB = 1 << 10;
     private static final List<SortKey> BY_FIRST = List.of(new SortKey(0, false, true));
@@ -32,7 +32,7 @@ class MemoryTest {
         return TestRows.of(List.of(SqlType.BIGINT), rows);
     }
 
-    /** Texts of 1000 characters. */
+    /** Returns rows with descending keys and 1000-character strings. */
     private static TestRows texts(int count, String filler) {
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -52,9 +52,9 @@ class MemoryTest {
         assertFalse(String.valueOf(e.getMessage()).contains("limit of the query"), e.getMessage());
     }
 
-    /** 8 bytes a row for the value, and while sorting 16 more. */
+    /** Each row needs 8 bytes for its value and 16 bytes of working memory. */
     @Test
-    void sortingNeedsMoreThanTheRows() {
+    void sortChargesWorkingMemory() {
         TestRows rows = numbers(100 << 10);
         Plan sort = new Sort(rows, BY_FIRST);
         assertFails(sort, 23 * 100 * KIB);
@@ -62,23 +62,23 @@ class MemoryTest {
     }
 
     @Test
-    void textOutsideLatinTakesTwoBytesAChar() {
+    void nonLatin1TextCostsTwoBytesPerCharacter() {
         Plan latin = new Sort(texts(1000, "\u00e4"), BY_FIRST);
-        Plan other = new Sort(texts(1000, "\u0416"), BY_FIRST);
+        Plan cyrillic = new Sort(texts(1000, "\u0416"), BY_FIRST);
         assertEquals(1000, run(latin, 1500 * KIB).size());
-        assertFails(other, 1500 * KIB);
-        assertEquals(1000, run(other, 2500 * KIB).size());
+        assertFails(cyrillic, 1500 * KIB);
+        assertEquals(1000, run(cyrillic, 2500 * KIB).size());
     }
 
-    /** Each row comes before all earlier ones, so each is kept for a while. */
+    /** The input is in reverse order, so every row enters the heap. */
     @Test
-    void theFirstRowsAreCountedAndNoOthers() {
-        Plan few = topN(texts(5000, "x"), 100);
-        Plan many = topN(texts(5000, "x"), 4000);
-        assertEquals(100, run(few, 300 * KIB).size());
-        assertFails(many, 300 * KIB);
-        assertFails(many, 3900 * KIB);
-        assertEquals(4000, run(many, 5000 * KIB).size());
+    void topNChargesOnlyRetainedRows() {
+        Plan smallLimit = topN(texts(5000, "x"), 100);
+        Plan largeLimit = topN(texts(5000, "x"), 4000);
+        assertEquals(100, run(smallLimit, 300 * KIB).size());
+        assertFails(largeLimit, 300 * KIB);
+        assertFails(largeLimit, 3900 * KIB);
+        assertEquals(4000, run(largeLimit, 5000 * KIB).size());
         assertFails(topN(texts(1, "x"), 100_000), 300 * KIB);
     }
 
@@ -87,7 +87,7 @@ class MemoryTest {
     }
 
     @Test
-    void wideNumbersTakeMoreThanNarrowOnes() {
+    void decimalSizeGrowsWithPrecision() {
         BigDecimal wide = new BigDecimal(BigInteger.TEN.pow(999));
         assertTrue(Footprint.of(wide) >= 999 * Math.log(10) / Math.log(2) / 8);
         assertTrue(Footprint.of(wide) > Footprint.of(BigDecimal.ONE));

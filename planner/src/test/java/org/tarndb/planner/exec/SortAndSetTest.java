@@ -40,7 +40,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.Values;
 
-/** Sorting, limits, set operations and recursion against lists and maps. */
+/** Compares sorting, limits, set operations and recursion with models built from Java collections. */
 class SortAndSetTest {
     private static final List<SqlType> TYPES = List.of(SqlType.INTEGER, SqlType.VARCHAR, SqlType.DOUBLE);
 
@@ -94,7 +94,7 @@ class SortAndSetTest {
     }
 
     @Test
-    void sortsAndTopNsAreStableAndOrderNulls() {
+    void sortAndTopNAreStableAndOrderNulls() {
         for (long seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
             TestRows input = rows(random, random.nextInt(4) == 0 ? 0 : random.nextInt(300));
@@ -124,13 +124,11 @@ class SortAndSetTest {
         }
     }
 
-    /** Rows whose first key differs late, early or not at all, of every kind of value. */
+    /** Uses keys that are equal, differ within the 64-bit sort prefix, or differ only after it. */
     @ParameterizedTest
-    @EnumSource(TypeKind.class)
-    void everyTypeSortsAsItCompares(TypeKind kind) {
-        if (kind == TypeKind.NULL) {
-            return;
-        }
+    @EnumSource(names = "NULL", mode = EnumSource.Mode.EXCLUDE)
+    void sortOrderMatchesComparisonForEveryType(TypeKind kind) {
+
         SqlType type = kind == TypeKind.DECIMAL
                 ? SqlType.decimal(40, 3)
                 : kind == TypeKind.CHAR ? SqlType.character(6) : new SqlType(kind, SqlType.UNSPECIFIED, 0);
@@ -173,7 +171,7 @@ class SortAndSetTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 1023, 1024, 1025, 2048, 3000})
-    void batchBoundaries(int count) {
+    void handlesRowCountsAtBatchBoundaries(int count) {
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             rows.add(new @Nullable Object[] {(long) (count - i)});
@@ -193,7 +191,7 @@ class SortAndSetTest {
     }
 
     @Test
-    void limitsMustNotBeNegative() {
+    void rejectsNegativeLimitAndIgnoresNullLimit() {
         TestRows input = rows(new Random(1), 3);
         TarnException e = assertThrows(TarnException.class, () -> Execution.run(Limit.of(input, null, number(-1), 1)));
         assertEquals(ErrorCode.INVALID_LIMIT, e.code());
@@ -209,7 +207,7 @@ class SortAndSetTest {
 
     @ParameterizedTest
     @CsvSource({"UNION, true", "UNION, false", "INTERSECT, true", "INTERSECT, false", "EXCEPT, true", "EXCEPT, false"})
-    void setOperationsFollowTheMultiplicities(SetKind kind, boolean all) {
+    void setOperationsMatchMultisetModel(SetKind kind, boolean all) {
         for (long seed = 0; seed < 100; seed++) {
             Random random = new Random(seed);
             List<TestRows> inputs = new ArrayList<>();
@@ -225,7 +223,7 @@ class SortAndSetTest {
             }
             Map<String, Integer> actual = new LinkedHashMap<>();
             Execution.run(new SetOperation(kind, all, List.copyOf(inputs), 1))
-                    .forEach(row -> actual.merge(normalized(row), 1, Integer::sum));
+                    .forEach(row -> actual.merge(normalize(row), 1, Integer::sum));
             counts.values().removeIf(count -> count == 0);
             assertEquals(counts, actual, "seed " + seed);
         }
@@ -247,17 +245,17 @@ class SortAndSetTest {
 
     private static Map<String, Integer> counts(TestRows rows) {
         Map<String, Integer> counts = new LinkedHashMap<>();
-        lists(rows).forEach(row -> counts.merge(normalized(row), 1, Integer::sum));
+        lists(rows).forEach(row -> counts.merge(normalize(row), 1, Integer::sum));
         return counts;
     }
 
-    /** 0.0 and -0.0 are one value. */
-    private static String normalized(List<@Nullable Object> row) {
+    /** Formats a row so that 0.0 and -0.0 are equal. */
+    private static String normalize(List<@Nullable Object> row) {
         return row.toString().replace("-0.0", "0.0");
     }
 
     @Test
-    void recursionEndsWhenARoundIsEmpty() {
+    void recursionEndsAfterEmptyIteration() {
         List<SqlType> types = List.of(SqlType.BIGINT);
         Expr column = new org.tarndb.planner.expr.ColumnRef(0, SqlType.BIGINT, false);
         Plan next = Project.of(
@@ -279,12 +277,12 @@ class SortAndSetTest {
     }
 
     @Test
-    void operatorsThatHoldRowsStopAtTheBudget() {
-        List<@Nullable Object[]> many = new ArrayList<>();
+    void bufferingOperatorsEnforceMemoryBudget() {
+        List<@Nullable Object[]> rows = new ArrayList<>();
         for (int i = 0; i < 20_000; i++) {
-            many.add(new @Nullable Object[] {(long) i, "text " + i, 0.5});
+            rows.add(new @Nullable Object[] {(long) i, "text " + i, 0.5});
         }
-        TestRows input = TestRows.of(TYPES, many);
+        TestRows input = TestRows.of(TYPES, rows);
         List<Plan> plans = List.of(
                 new Sort(input, List.of(new SortKey(1, false, false))),
                 Aggregate.of(input, List.of(1), List.of(), 1),
@@ -300,10 +298,10 @@ class SortAndSetTest {
     }
 
     @Test
-    void aCancelledExecutionStops() {
+    void cancellationStopsExecution() {
         TestRows input = rows(new Random(1), 100);
         Cancellation cancellation = new Cancellation();
-        cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "cancelled"));
+        cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "canceled"));
         ExecutionContext context =
                 Execution.context(Execution.context().view(), new Parameters(0), 1 << 20, cancellation);
         for (Plan plan : List.of(

@@ -7,8 +7,9 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Given rows in batches of a given size. With gaps, every row is followed by a position that is not selected and holds
- * what no operator may read.
+ * A plan node that produces fixed rows.
+ *
+ * @param gaps whether to put an unselected position after each row, to catch operators that ignore the selection
  */
 public record TestRows(List<SqlType> outputTypes, List<@Nullable Object[]> rows, int batchSize, boolean gaps)
         implements Plan {

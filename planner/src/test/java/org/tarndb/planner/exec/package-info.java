@@ -1,4 +1,4 @@
-/** Tests of operators against plain models. */
+/** Executor tests and their shared fixtures. */
 @NullMarked
 package org.tarndb.planner.exec;
 

@@ -20,9 +20,10 @@ import org.junit.jupiter.api.TestFactory;
 import org.tarndb.planner.function.Function;
 
 /**
- * Runs {@code functions.txt}: a line is {@code FUNCTION | result type | arguments | outcome}, where arguments are {@code
- * TYPE:text} separated by semicolons, and the outcome is the printed value, NULL or a SQLSTATE. Each is evaluated as a constant and
- * over columns.
+ * Runs the cases in {@code functions.txt}, once with constant arguments and once with column arguments.
+ *
+ * <p>Each line has the form {@code FUNCTION | result type | arguments | expected}. Arguments are written as
+ * {@code TYPE:text} and separated by semicolons. The expected result is a formatted value, NULL or a SQLSTATE.
  */
 class FunctionTableTest {
     private record Line(int number, Call call, String expected) {}
@@ -46,7 +47,7 @@ class FunctionTableTest {
     }
 
     @TestFactory
-    List<DynamicTest> everyLine() throws IOException {
+    List<DynamicTest> functionsReturnExpectedResults() throws IOException {
         return lines().stream()
                 .map(line -> DynamicTest.dynamicTest("line " + line.number + ": " + line.call, () -> {
                     assertEquals(line.expected, Sql.outcome(line.call), "as a constant");
@@ -56,7 +57,7 @@ class FunctionTableTest {
     }
 
     @Test
-    void everyFunctionHasALine() throws IOException {
+    void everyFunctionHasTestCase() throws IOException {
         Set<Function> untested = EnumSet.allOf(Function.class);
         lines().forEach(line -> untested.remove(line.call.function()));
         untested.removeAll(EnumSet.of(
@@ -65,7 +66,7 @@ class FunctionTableTest {
     }
 
     @Test
-    void everyStrictFunctionGivesNullForANullArgument() throws IOException {
+    void strictFunctionsPropagateNull() throws IOException {
         for (Line line : lines()) {
             Call call = line.call;
             boolean hasNull = call.arguments().stream().anyMatch(argument -> ((Literal) argument).value() == null);
@@ -83,7 +84,7 @@ class FunctionTableTest {
     }
 
     @Test
-    void volatileFunctionsDifferFromRowToRow() {
+    void volatileFunctionsAreNotFolded() {
         CompiledExpr random = ExprCompiler.compile(Call.of(Function.RANDOM, Sql.type("DOUBLE")));
         CompiledExpr uuid = ExprCompiler.compile(Call.of(Function.RANDOM_UUID, Sql.type("UUID")));
         TestContext context = new TestContext();

@@ -14,13 +14,13 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.Values;
 
-/** Writing expressions in tests as short text, and evaluating them in every way there is. */
+/** Utilities for parsing and evaluating the compact expression notation used in tests. */
 final class Sql {
     private static final Pattern TYPE = Pattern.compile("([A-Z_ ]+)(?:\\((\\d+)(?:,\\s*(\\d+))?\\))?");
 
     private Sql() {}
 
-    /** A type by its short name, as {@code INTEGER}, {@code DECIMAL(5,2)}, {@code VARCHAR}. */
+    /** Parses a type name such as {@code INTEGER} or {@code DECIMAL(5,2)}. */
     static SqlType type(String text) {
         Matcher matcher = TYPE.matcher(text.strip());
         if (!matcher.matches()) {
@@ -38,7 +38,7 @@ final class Sql {
         return new SqlType(kind, precision, scale);
     }
 
-    /** A literal written as {@code TYPE:text}; {@code TYPE:NULL} is NULL. */
+    /** Parses a literal written as {@code TYPE:text} or {@code TYPE:NULL}. */
     static Literal literal(String typed) {
         int colon = typed.indexOf(':');
         SqlType type = type(typed.substring(0, colon));
@@ -49,7 +49,7 @@ final class Sql {
         return new Literal(type, Casts.cast(text, SqlType.VARCHAR, type, TestContext.ZONE));
     }
 
-    /** A call whose arguments are written as typed literals, separated by {@code ;}. */
+    /** Builds a call from typed literals separated by semicolons. */
     static Call call(Function function, String resultType, String arguments) {
         List<Expr> literals = new ArrayList<>();
         for (String argument : arguments.isEmpty() ? new String[0] : arguments.split(";", -1)) {
@@ -58,7 +58,7 @@ final class Sql {
         return Call.of(function, type(resultType), literals);
     }
 
-    /** The printed value, NULL, or the SQLSTATE of the error. */
+    /** Evaluates an expression and returns the formatted value, or the SQLSTATE if it fails. */
     static String outcome(Expr expr) {
         try {
             return print(expr.type(), ExprCompiler.compile(expr).value(new TestContext()));
@@ -68,8 +68,8 @@ final class Sql {
     }
 
     /**
-     * The outcome with the arguments in columns, of the middle one of five rows of which every other one is selected; the
-     * rows that are not selected would fail.
+     * Evaluates a call like {@link #outcome}, with its arguments in columns. Only two of five positions are selected,
+     * and the rest are left uninitialized to catch evaluators that ignore the selection.
      */
     static String outcomeOverColumns(Call call) {
         List<Expr> columns = new ArrayList<>();

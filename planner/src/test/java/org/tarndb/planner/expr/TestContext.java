@@ -10,7 +10,7 @@ import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.TransactionQueries;
 import org.tarndb.storage.env.Entropy;
 
-/** An execution at a fixed time. */
+/** An evaluation context with a fixed time, time zone and random seed. */
 final class TestContext implements EvaluationContext {
     static final Instant NOW = Instant.parse("2024-02-29T22:30:15.123456789Z");
     static final ZoneId ZONE = ZoneId.of("Europe/Berlin");

@@ -5,7 +5,7 @@ import org.apache.calcite.sql.SqlFunctionCategory;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.type.SqlTypeTransforms;
 
-/** COALESCE kept as it is: Calcite's own becomes a CASE that evaluates its operands twice. */
+/** A COALESCE operator. Calcite's own is rewritten to a CASE that evaluates each operand twice. */
 public final class CoalesceOperator extends SqlFunction {
     public static final CoalesceOperator INSTANCE = new CoalesceOperator();
 

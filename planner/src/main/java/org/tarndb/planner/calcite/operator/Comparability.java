@@ -4,10 +4,10 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.type.SqlTypeFamily;
 import org.apache.calcite.sql.type.SqlTypeUtil;
 
-/** Which types {@code =} takes side by side. A text is converted to the other's type. */
 final class Comparability {
     private Comparability() {}
 
+    /** Returns whether {@code =} accepts two types. A string can be compared with any type. */
     static boolean comparable(RelDataType a, RelDataType b) {
         if (!OperandShape.isKnown(a)
                 || !OperandShape.isKnown(b)

@@ -11,8 +11,8 @@ import org.apache.calcite.sql.validate.SqlValidator;
 import org.apache.calcite.sql.validate.SqlValidatorScope;
 
 /**
- * {@code x IN (a, b, ...)} as one call. Calcite's own becomes an OR in which each value is cast to the type of {@code x},
- * so that 5.5 would be found among integers.
+ * An operator for {@code x IN (a, b, ...)}. Calcite's own is rewritten to an OR that casts each item to the type of
+ * {@code x}, which would make 5.5 match an integer.
  */
 public final class InListOperator extends SqlFunction {
     public static final InListOperator INSTANCE = new InListOperator();

@@ -12,7 +12,7 @@ import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.tarndb.planner.calcite.schema.TypeMapping;
 import org.tarndb.storage.type.SqlType;
 
-/** Subtraction, also of one date or timestamp from another, which gives an INTERVAL DAY TO SECOND. */
+/** A subtraction operator that also accepts two datetimes, whose difference is an INTERVAL DAY TO SECOND. */
 public final class MinusOperator extends SqlBinaryOperator {
     public static final MinusOperator INSTANCE = new MinusOperator();
 

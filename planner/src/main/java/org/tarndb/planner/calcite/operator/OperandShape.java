@@ -16,25 +16,27 @@ import org.tarndb.planner.calcite.schema.TypeMapping;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * What operands a function takes: the families of their types, the last ones optional; and with that the type of a
- * parameter that stands for an operand.
+ * The operand signature of a function, used to check arguments and to infer parameter types.
+ *
+ * @param families the type family of each operand
+ * @param required the number of leading operands that are mandatory
  */
 record OperandShape(List<SqlTypeFamily> families, int required) {
     static OperandShape of(SqlTypeFamily... families) {
         return new OperandShape(List.of(families), families.length);
     }
 
-    /** With the last {@code count} operands optional. */
+    /** Returns a copy in which the last {@code count} operands are optional. */
     OperandShape optional(int count) {
         return new OperandShape(families, families.size() - count);
     }
 
-    /** At least so many operands, all of one family. */
+    /** Returns a variadic signature whose operands all belong to one family. */
     static OperandShape repeated(SqlTypeFamily family, int required) {
         return new OperandShape(Collections.nCopies(100, family), required);
     }
 
-    /** More operands than anyone writes. */
+    /** The maximum number of operands of a variadic function. */
     static final int MANY = 10_000;
 
     SqlOperandTypeChecker checker() {
@@ -61,7 +63,7 @@ record OperandShape(List<SqlTypeFamily> families, int required) {
         return TypeMapping.toCalcite(factory, type, true);
     }
 
-    /** Parameters take the type of the first operand whose type is known; VARCHAR when there is none. */
+    /** Returns a rule that gives parameters the type of the first typed operand, or VARCHAR if there is none. */
     static SqlOperandTypeInference firstKnown() {
         return (binding, returnType, operandTypes) -> {
             RelDataTypeFactory factory = binding.getTypeFactory();
@@ -77,9 +79,9 @@ record OperandShape(List<SqlTypeFamily> families, int required) {
         };
     }
 
-    /** So many operands of any type. */
-    static SqlOperandTypeChecker anyTypes(int least, int most) {
-        return OperandTypes.variadic(SqlOperandCountRanges.between(least, most));
+    /** Returns a checker that restricts only the number of operands. */
+    static SqlOperandTypeChecker anyTypes(int minCount, int maxCount) {
+        return OperandTypes.variadic(SqlOperandCountRanges.between(minCount, maxCount));
     }
 
     static boolean isKnown(RelDataType type) {

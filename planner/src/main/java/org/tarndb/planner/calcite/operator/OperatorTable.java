@@ -14,7 +14,7 @@ import org.apache.calcite.sql.SqlSyntax;
 import org.apache.calcite.sql.validate.SqlNameMatcher;
 import org.jspecify.annotations.Nullable;
 
-/** Operators by name. A function is found whatever its syntax: COUNT takes a star, and is called like all others. */
+/** A lookup of operators by name. A function call also finds functions with special syntax, such as COUNT. */
 final class OperatorTable implements SqlOperatorTable {
     private final List<SqlOperator> operators;
     private final Map<String, List<SqlOperator>> byName = new HashMap<>();
@@ -39,8 +39,8 @@ final class OperatorTable implements SqlOperatorTable {
         }
         // SQL identifiers fold to lower case, but Calcite names its operators in upper case.
         for (SqlOperator operator : byName.getOrDefault(name.getSimple().toUpperCase(Locale.ROOT), List.of())) {
-            boolean called = syntax.family == SqlSyntax.FUNCTION && operator instanceof SqlFunction;
-            if (called || operator.getSyntax().family == syntax.family) {
+            boolean functionCall = syntax.family == SqlSyntax.FUNCTION && operator instanceof SqlFunction;
+            if (functionCall || operator.getSyntax().family == syntax.family) {
                 found.add(operator);
             }
         }

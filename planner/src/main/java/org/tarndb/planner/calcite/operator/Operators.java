@@ -14,9 +14,9 @@ import org.apache.calcite.sql.type.SqlTypeName;
 import org.tarndb.planner.calcite.schema.TypeMapping;
 import org.tarndb.storage.type.SqlType;
 
-/** The operators and functions of the dialect: what Calcite's validator knows, and nothing else. */
+/** The registry of all operators and functions that Calcite's validator accepts. */
 public final class Operators {
-    /** Names no statement can write: these are called by the translation of their own syntax. */
+    /** An internal function name for special syntax. The three names here are not valid unquoted identifiers. */
     public static final String EXTRACT = "EXTRACT(FIELD)";
 
     public static final String EXTRACT_SECONDS = "EXTRACT(SECOND)";
@@ -39,7 +39,7 @@ public final class Operators {
         return operators;
     }
 
-    /** Of the functions that a statement can call. */
+    /** Returns the names of the callable functions, for spelling hints. */
     public static List<String> functionNames() {
         return all().stream()
                 .map(operator -> operator.getName().toLowerCase(Locale.ROOT))
@@ -50,7 +50,9 @@ public final class Operators {
                 .toList();
     }
 
-    /** All syntax that is not a function call; what the grammar does not know cannot come. */
+    /**
+     * Returns Calcite's non-function operators. Those missing from Tarn's grammar are harmless, as they never occur.
+     */
     private static List<SqlOperator> standard() {
         List<SqlOperator> operators = new ArrayList<>();
         for (SqlOperator operator : SqlStdOperatorTable.instance().getOperatorList()) {
@@ -101,7 +103,7 @@ public final class Operators {
                 SqlStdOperatorTable.NTH_VALUE);
     }
 
-    /** A zone gives a time without zone one, and takes it from a time that has one (ISO/IEC 9075-2, subclause 6.43). */
+    /** Infers the type of AT TIME ZONE, which adds or removes the zone (ISO/IEC 9075-2, subclause 6.43). */
     static RelDataType atTimeZone(SqlOperatorBinding binding) {
         boolean zoned = binding.getOperandType(0).getSqlTypeName() == SqlTypeName.TIMESTAMP_TZ;
         return TypeMapping.toCalcite(binding.getTypeFactory(), zoned ? SqlType.TIMESTAMP : SqlType.TIMESTAMP_TZ, false);

@@ -13,12 +13,12 @@ import org.tarndb.planner.function.Function;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** The types that functions give. */
+/** Rules for inferring the return types of functions. */
 public final class Returns {
-    /** DECIMAL digits of a value in seconds with microseconds. */
+    /** The type of a number of seconds with microsecond precision. */
     static final SqlType SECONDS = new SqlType(TypeKind.DECIMAL, 20, 6);
 
-    /** For a number of which nothing is known: 40 digits before the point and 20 after it. */
+    /** The type of a numeric parameter of unknown precision: 40 integer digits and 20 fractional digits. */
     public static final SqlType ANY_NUMBER = new SqlType(TypeKind.DECIMAL, 60, 20);
 
     private Returns() {}
@@ -27,7 +27,7 @@ public final class Returns {
         return binding -> TypeMapping.toCalcite(binding.getTypeFactory(), type, false);
     }
 
-    /** The type of the first operand, CHAR and BINARY without their fixed length. */
+    /** VARBINARY if the first operand is binary, otherwise VARCHAR. */
     static final SqlReturnTypeInference TEXT_OF_FIRST = binding -> {
         boolean binary = binding.getOperandType(0).getSqlTypeName() == SqlTypeName.BINARY
                 || binding.getOperandType(0).getSqlTypeName() == SqlTypeName.VARBINARY;
@@ -36,7 +36,7 @@ public final class Returns {
 
     static final SqlReturnTypeInference FIRST = binding -> binding.getOperandType(0);
 
-    /** Whole numbers: DECIMAL without digits after the point, with one more before it for the carry. */
+    /** The rule for CEIL and FLOOR. A DECIMAL result has scale 0 and one extra digit for a carry. */
     static final SqlReturnTypeInference WHOLE = binding -> {
         RelDataType type = binding.getOperandType(0);
         if (type.getSqlTypeName() != SqlTypeName.DECIMAL) {
@@ -45,7 +45,7 @@ public final class Returns {
         return decimal(binding, Math.max(1, type.getPrecision() - type.getScale()) + 1, 0);
     };
 
-    /** ROUND and TRUNCATE: a scale that is a literal bounds the scale of the result. */
+    /** The rule for ROUND and TRUNCATE. A literal digit count limits the scale of the result. */
     static final SqlReturnTypeInference ROUNDED = binding -> {
         RelDataType type = binding.getOperandType(0);
         if (type.getSqlTypeName() != SqlTypeName.DECIMAL) {
@@ -66,21 +66,21 @@ public final class Returns {
                 .createSqlType(SqlTypeName.DECIMAL, Math.min(precision, SqlType.MAX_DECIMAL_PRECISION), scale);
     }
 
-    /** The type that all operands fit; parameters and NULL do not count. */
+    /** The common supertype of the operands, ignoring untyped parameters and NULLs. */
     static final SqlReturnTypeInference COMMON = binding -> {
         RelDataTypeFactory factory = binding.getTypeFactory();
-        List<RelDataType> known = IntStream.range(0, binding.getOperandCount())
+        List<RelDataType> knownTypes = IntStream.range(0, binding.getOperandCount())
                 .mapToObj(binding::getOperandType)
                 .filter(OperandShape::isKnown)
                 .toList();
-        if (known.isEmpty()) {
+        if (knownTypes.isEmpty()) {
             return TypeMapping.toCalcite(factory, SqlType.VARCHAR, true);
         }
-        RelDataType common = factory.leastRestrictive(known);
-        return common == null ? known.get(0) : common;
+        RelDataType common = factory.leastRestrictive(knownTypes);
+        return common == null ? knownTypes.get(0) : common;
     };
 
-    /** NULL when the function says so. */
+    /** Applies a function's null policy to its return type. */
     static SqlReturnTypeInference nullability(SqlReturnTypeInference type, Function.Nullness nullness) {
         return switch (nullness) {
             case STRICT -> type.andThen(SqlTypeTransforms.TO_NULLABLE);

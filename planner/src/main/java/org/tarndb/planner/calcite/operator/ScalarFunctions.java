@@ -20,7 +20,7 @@ import org.apache.calcite.sql.type.SqlTypeFamily;
 import org.tarndb.planner.function.Function;
 import org.tarndb.storage.type.SqlType;
 
-/** The functions that are called by name, each with the names it has, the operands it takes and the type it gives. */
+/** The SQL names, operand types and return types of the scalar functions. */
 final class ScalarFunctions {
     private static final SqlReturnTypeInference TEXT = fixed(SqlType.VARCHAR);
     private static final SqlReturnTypeInference BIGINT = fixed(SqlType.BIGINT);
@@ -31,22 +31,22 @@ final class ScalarFunctions {
     private final List<ScalarOperator> operators = new ArrayList<>();
 
     private ScalarFunctions() {
-        strings();
-        numbers();
-        datesAndTimes();
-        others();
+        addStringFunctions();
+        addNumericFunctions();
+        addDateTimeFunctions();
+        addMiscFunctions();
     }
 
     static List<ScalarOperator> all() {
         return new ScalarFunctions().operators;
     }
 
-    private void add(Function function, SqlReturnTypeInference returns, OperandShape operands, String... names) {
+    private void add(Function function, SqlReturnTypeInference returnType, OperandShape operands, String... names) {
         for (String name : names) {
             operators.add(new ScalarOperator(
                     name,
                     function,
-                    Returns.nullability(returns, function.nullness()),
+                    Returns.nullability(returnType, function.nullness()),
                     operands.parameterTypes(),
                     operands.checker()));
         }
@@ -56,7 +56,7 @@ final class ScalarFunctions {
         return OperandShape.of(families);
     }
 
-    private void strings() {
+    private void addStringFunctions() {
         add(Function.UPPER, TEXT, operands(CHARACTER), "UPPER", "UCASE");
         add(Function.LOWER, TEXT, operands(CHARACTER), "LOWER", "LCASE");
         add(Function.INITCAP, TEXT, operands(CHARACTER), "INITCAP");
@@ -109,21 +109,22 @@ final class ScalarFunctions {
                 TEXT,
                 operands(CHARACTER, CHARACTER, CHARACTER).optional(1),
                 "REGEXP_SUBSTR");
-        variadic(Function.CONCAT_SKIPPING_NULLS, TEXT, 0, "CONCAT");
-        variadic(Function.CONCAT_WS, TEXT, 1, "CONCAT_WS");
+        addVariadic(Function.CONCAT_SKIPPING_NULLS, TEXT, 0, "CONCAT");
+        addVariadic(Function.CONCAT_WS, TEXT, 1, "CONCAT_WS");
     }
 
-    private void numbers() {
+    private void addNumericFunctions() {
         add(Function.ABS, FIRST, operands(NUMERIC), "ABS");
         add(Function.SIGN, INT, operands(NUMERIC), "SIGN");
         add(Function.CEIL, WHOLE, operands(NUMERIC), "CEIL", "CEILING");
         add(Function.FLOOR, WHOLE, operands(NUMERIC), "FLOOR");
         add(Function.ROUND, ROUNDED, operands(NUMERIC, INTEGER).optional(1), "ROUND");
         add(Function.TRUNCATE, ROUNDED, operands(NUMERIC, INTEGER).optional(1), "TRUNCATE", "TRUNC");
-        doubles(1, Function.SQRT, Function.CBRT, Function.EXP, Function.LN, Function.LOG10, Function.LOG2);
-        doubles(1, Function.SIN, Function.COS, Function.TAN, Function.COT, Function.ASIN, Function.ACOS);
-        doubles(1, Function.ATAN, Function.SINH, Function.COSH, Function.TANH, Function.DEGREES, Function.RADIANS);
-        doubles(2, Function.POWER, Function.ATAN2, Function.LOG);
+        addDoubleFunctions(1, Function.SQRT, Function.CBRT, Function.EXP, Function.LN, Function.LOG10, Function.LOG2);
+        addDoubleFunctions(1, Function.SIN, Function.COS, Function.TAN, Function.COT, Function.ASIN, Function.ACOS);
+        addDoubleFunctions(
+                1, Function.ATAN, Function.SINH, Function.COSH, Function.TANH, Function.DEGREES, Function.RADIANS);
+        addDoubleFunctions(2, Function.POWER, Function.ATAN2, Function.LOG);
         add(Function.POWER, DOUBLE, operands(NUMERIC, NUMERIC), "POW");
         add(Function.PI, DOUBLE, operands(), "PI");
         add(Function.RANDOM, DOUBLE, operands(), "RANDOM", "RAND");
@@ -135,13 +136,13 @@ final class ScalarFunctions {
         add(Function.SHIFT_RIGHT, FIRST, operands(INTEGER, INTEGER), "RSHIFT");
     }
 
-    private void doubles(int operands, Function... functions) {
+    private void addDoubleFunctions(int operands, Function... functions) {
         for (Function function : functions) {
             add(function, DOUBLE, operands == 1 ? operands(NUMERIC) : operands(NUMERIC, NUMERIC), function.name());
         }
     }
 
-    private void datesAndTimes() {
+    private void addDateTimeFunctions() {
         add(Function.DATE_TRUNC, binding -> binding.getOperandType(1), operands(CHARACTER, DATETIME), "DATE_TRUNC");
         add(
                 Function.TIMESTAMP_ADD,
@@ -167,34 +168,35 @@ final class ScalarFunctions {
         add(Function.AT_TIME_ZONE, Operators::atTimeZone, operands(DATETIME, ANY), Operators.AT_TIME_ZONE);
     }
 
-    private void others() {
+    private void addMiscFunctions() {
         add(Function.CURRENT_USER, TEXT, operands(), "CURRENT_USER", "SESSION_USER", "USER");
         add(Function.CURRENT_SCHEMA, TEXT, operands(), "CURRENT_SCHEMA");
         add(Function.CURRENT_CATALOG, TEXT, operands(), "CURRENT_CATALOG");
         add(Function.RANDOM_UUID, fixed(SqlType.UUID), operands(), "RANDOM_UUID", "GEN_RANDOM_UUID");
         add(Function.TARN_TRANSACTION_ID, TEXT, operands(), "TARN_TRANSACTION_ID");
         add(Function.TARN_TRANSACTION_STATUS, TEXT, operands(CHARACTER), "TARN_TRANSACTION_STATUS");
-        common(Function.NULLIF, FIRST, 2, 2, "NULLIF");
-        common(Function.GREATEST, COMMON, 1, OperandShape.MANY, "GREATEST");
-        common(Function.LEAST, COMMON, 1, OperandShape.MANY, "LEAST");
+        addPolymorphic(Function.NULLIF, FIRST, 2, 2, "NULLIF");
+        addPolymorphic(Function.GREATEST, COMMON, 1, OperandShape.MANY, "GREATEST");
+        addPolymorphic(Function.LEAST, COMMON, 1, OperandShape.MANY, "LEAST");
     }
 
-    private void variadic(Function function, SqlReturnTypeInference returns, int required, String name) {
+    private void addVariadic(Function function, SqlReturnTypeInference returnType, int required, String name) {
         OperandShape shape = OperandShape.repeated(CHARACTER, required);
         operators.add(new ScalarOperator(
                 name,
                 function,
-                Returns.nullability(returns, function.nullness()),
+                Returns.nullability(returnType, function.nullness()),
                 shape.parameterTypes(),
                 OperandShape.anyTypes(required, OperandShape.MANY)));
     }
 
-    private void common(Function function, SqlReturnTypeInference returns, int least, int most, String name) {
+    private void addPolymorphic(
+            Function function, SqlReturnTypeInference returnType, int minCount, int maxCount, String name) {
         operators.add(new ScalarOperator(
                 name,
                 function,
-                Returns.nullability(returns, function.nullness()),
+                Returns.nullability(returnType, function.nullness()),
                 OperandShape.firstKnown(),
-                OperandShape.anyTypes(least, most)));
+                OperandShape.anyTypes(minCount, maxCount)));
     }
 }

@@ -8,20 +8,20 @@ import org.apache.calcite.sql.type.SqlOperandTypeInference;
 import org.apache.calcite.sql.type.SqlReturnTypeInference;
 import org.tarndb.planner.function.Function;
 
-/** One of our functions, under one of its names. */
+/** A Calcite operator for one SQL name of a built-in function. */
 public final class ScalarOperator extends SqlFunction {
     private final Function function;
 
     ScalarOperator(
             String name,
             Function function,
-            SqlReturnTypeInference returns,
+            SqlReturnTypeInference returnType,
             SqlOperandTypeInference parameterTypes,
             SqlOperandTypeChecker operands) {
         super(
                 name,
                 SqlKind.OTHER_FUNCTION,
-                returns,
+                returnType,
                 parameterTypes,
                 operands,
                 SqlFunctionCategory.USER_DEFINED_FUNCTION);

@@ -18,8 +18,8 @@ import org.tarndb.planner.calcite.schema.TypeMapping;
 import org.tarndb.planner.expr.Literal;
 
 /**
- * A literal that Calcite carries without looking into it: an operator without operands. Calcite's own literals would pad
- * strings with blanks, cut times to milliseconds and drop time zones.
+ * A literal wrapped in an operator without operands, which makes it opaque to Calcite. Calcite's own literals pad
+ * strings with spaces, truncate times to milliseconds and drop time zones.
  */
 public final class TypedLiteral extends SqlSpecialOperator {
     private final Literal literal;

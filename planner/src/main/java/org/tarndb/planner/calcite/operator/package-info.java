@@ -1,5 +1,6 @@
 /**
- * The operators and functions of the dialect as Calcite's validator sees them. Each stands for a {@link org.tarndb.planner.function.Function} or an aggregate that can be run: what is not here is an undefined function.
+ * Declarations of Tarn's operators and functions for Calcite's validator. A function that is not declared here is
+ * reported as undefined.
  */
 @NullMarked
 package org.tarndb.planner.calcite.operator;

@@ -30,7 +30,7 @@ public abstract class Accumulator {
     }
 
     /** Writes the result for a group to a vector position. */
-    public abstract void result(int group, ColumnVector into, int position);
+    public abstract void result(int group, ColumnVector destination, int position);
 
     /** Releases any memory reserved from the budget. */
     public void release() {}

@@ -21,8 +21,8 @@ public final class Accumulators {
             case SUM -> sum(types.get(0), call.type(), false);
             case SUM0 -> sum(types.get(0), call.type(), true);
             case AVG -> new AverageAccumulator(sumState(types.get(0)), call.type());
-            case MIN -> extreme(types.get(0), -1);
-            case MAX -> extreme(types.get(0), 1);
+            case MIN -> minMax(types.get(0), -1);
+            case MAX -> minMax(types.get(0), 1);
             case STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP -> new VarianceAccumulator(call.function(), call.type());
             case COVAR_POP, COVAR_SAMP, CORR, REGR_SLOPE, REGR_INTERCEPT ->
                 new CovarianceAccumulator(call.function(), call.type());
@@ -35,8 +35,8 @@ public final class Accumulators {
         };
     }
 
-    private static Accumulator sum(SqlType argument, SqlType result, boolean zeroForNone) {
-        return new SumAccumulator(sumState(argument), result, zeroForNone);
+    private static Accumulator sum(SqlType argument, SqlType result, boolean zeroIfEmpty) {
+        return new SumAccumulator(sumState(argument), result, zeroIfEmpty);
     }
 
     private static SumState sumState(SqlType argument) {
@@ -47,7 +47,7 @@ public final class Accumulators {
         };
     }
 
-    private static Accumulator extreme(SqlType argument, int sign) {
+    private static Accumulator minMax(SqlType argument, int sign) {
         return argument.representation() == Representation.LONG
                 ? new LongExtremeAccumulator(sign)
                 : new ExtremeAccumulator(argument, sign);

@@ -40,15 +40,15 @@ public record AggregateCall(
 
     /** Returns the input columns passed to the accumulator: the arguments, then the sort keys if order matters. */
     public int[] stateColumns() {
-        IntStream own = arguments.stream().mapToInt(Integer::intValue);
+        IntStream argumentColumns = arguments.stream().mapToInt(Integer::intValue);
         boolean ordered = switch (function) {
             case LISTAGG, PERCENTILE_CONT, PERCENTILE_DISC, MODE -> true;
             default -> false;
         };
         return ordered
-                ? IntStream.concat(own, order.stream().mapToInt(SortKey::column))
+                ? IntStream.concat(argumentColumns, order.stream().mapToInt(SortKey::column))
                         .toArray()
-                : own.toArray();
+                : argumentColumns.toArray();
     }
 
     @Override

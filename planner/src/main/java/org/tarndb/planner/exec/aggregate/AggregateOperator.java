@@ -15,7 +15,7 @@ final class AggregateOperator implements Operator {
     private final ExecutionContext context;
     private final Operator input;
     private final List<GroupTable> tables = new ArrayList<>();
-    private boolean read;
+    private boolean inputConsumed;
     private int currentSet;
     private int nextGroup;
 
@@ -30,8 +30,8 @@ final class AggregateOperator implements Operator {
 
     @Override
     public @Nullable Batch next() {
-        if (!read) {
-            read = true;
+        if (!inputConsumed) {
+            inputConsumed = true;
             readInput();
         }
         while (currentSet < tables.size()) {
@@ -76,12 +76,12 @@ final class AggregateOperator implements Operator {
         return Batch.of(columns, count);
     }
 
-    private void writeCall(GroupTable table, int index, int count, ColumnVector into) {
+    private void writeCall(GroupTable table, int index, int count, ColumnVector destination) {
         AggregateCall call = plan.calls().get(index);
         switch (call.function()) {
-            case GROUPING -> Arrays.fill(longs(into), grouping(call));
-            case GROUP_ID -> Arrays.fill(longs(into), repetitions());
-            default -> table.results(index, nextGroup, count, into);
+            case GROUPING -> Arrays.fill(longs(destination), grouping(call));
+            case GROUP_ID -> Arrays.fill(longs(destination), groupId());
+            default -> table.results(index, nextGroup, count, destination);
         }
     }
 
@@ -101,7 +101,7 @@ final class AggregateOperator implements Operator {
     }
 
     /** Computes GROUP_ID: the number of earlier grouping sets that equal the current one. */
-    private long repetitions() {
+    private long groupId() {
         List<List<Integer>> sets = plan.groupingSets();
         return sets.subList(0, currentSet).stream()
                 .filter(sets.get(currentSet)::equals)

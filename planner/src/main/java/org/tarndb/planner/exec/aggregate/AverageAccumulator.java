@@ -29,16 +29,16 @@ final class AverageAccumulator extends Accumulator {
     }
 
     @Override
-    public void result(int group, ColumnVector into, int position) {
+    public void result(int group, ColumnVector destination, int position) {
         long count = state.count(group);
         if (count == 0) {
-            into.setNull(position);
+            destination.setNull(position);
         } else if (type.kind().isApproximate()) {
-            NumericResult.set(state.doubleSum(group) / count, type, into, position);
+            NumericResult.set(state.doubleSum(group) / count, type, destination, position);
         } else {
             RoundingMode mode = type.kind() == TypeKind.DECIMAL ? RoundingMode.HALF_UP : RoundingMode.DOWN;
             BigDecimal average = state.exactSum(group).divide(BigDecimal.valueOf(count), type.scale(), mode);
-            NumericResult.set(average, type, into, position);
+            NumericResult.set(average, type, destination, position);
         }
     }
 }

@@ -24,7 +24,7 @@ final class CountAccumulator extends Accumulator {
     }
 
     @Override
-    public void result(int group, ColumnVector into, int position) {
-        ((LongVector) into).values()[position] = counts[group];
+    public void result(int group, ColumnVector destination, int position) {
+        ((LongVector) destination).values()[position] = counts[group];
     }
 }

@@ -8,8 +8,8 @@ import org.tarndb.storage.type.SqlType;
 final class CovarianceAccumulator extends Accumulator {
     private final AggregateFunction function;
     private final SqlType type;
-    private final Moments ofY = new Moments();
-    private final Moments ofX = new Moments();
+    private final Moments momentsY = new Moments();
+    private final Moments momentsX = new Moments();
     /** For each group, the sum of {@code (x - mean(x)) * (y - mean(y))}. */
     private double[] products = new double[0];
 
@@ -22,8 +22,8 @@ final class CovarianceAccumulator extends Accumulator {
 
     @Override
     void grow(int groups) {
-        ofY.grow(groups);
-        ofX.grow(groups);
+        momentsY.grow(groups);
+        momentsX.grow(groups);
         products = Arrays.copyOf(products, groups);
         counts = Arrays.copyOf(counts, groups);
     }
@@ -36,17 +36,17 @@ final class CovarianceAccumulator extends Accumulator {
         double y = Moments.number(arguments[0], position);
         double x = Moments.number(arguments[1], position);
         long count = ++counts[group];
-        double differenceOfX = ofX.add(x, count, group);
-        ofY.add(y, count, group);
-        products[group] += differenceOfX * (y - ofY.mean(group));
+        double deviationX = momentsX.add(x, count, group);
+        momentsY.add(y, count, group);
+        products[group] += deviationX * (y - momentsY.mean(group));
     }
 
     @Override
-    public void result(int group, ColumnVector into, int position) {
+    public void result(int group, ColumnVector destination, int position) {
         if (isDefined(group)) {
-            NumericResult.set(compute(group), type, into, position);
+            NumericResult.set(compute(group), type, destination, position);
         } else {
-            into.setNull(position);
+            destination.setNull(position);
         }
     }
 
@@ -54,19 +54,19 @@ final class CovarianceAccumulator extends Accumulator {
         return switch (function) {
             case COVAR_POP -> counts[group] > 0;
             case COVAR_SAMP -> counts[group] > 1;
-            case CORR -> counts[group] > 0 && ofX.squares(group) != 0 && ofY.squares(group) != 0;
-            default -> counts[group] > 0 && ofX.squares(group) != 0;
+            case CORR -> counts[group] > 0 && momentsX.squares(group) != 0 && momentsY.squares(group) != 0;
+            default -> counts[group] > 0 && momentsX.squares(group) != 0;
         };
     }
 
     private double compute(int group) {
-        double slope = products[group] / ofX.squares(group);
+        double slope = products[group] / momentsX.squares(group);
         return switch (function) {
             case COVAR_POP -> products[group] / counts[group];
             case COVAR_SAMP -> products[group] / (counts[group] - 1);
-            case CORR -> products[group] / Math.sqrt(ofX.squares(group) * ofY.squares(group));
+            case CORR -> products[group] / Math.sqrt(momentsX.squares(group) * momentsY.squares(group));
             case REGR_SLOPE -> slope;
-            default -> ofY.mean(group) - slope * ofX.mean(group);
+            default -> momentsY.mean(group) - slope * momentsX.mean(group);
         };
     }
 }

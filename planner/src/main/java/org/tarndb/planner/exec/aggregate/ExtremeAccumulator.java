@@ -8,13 +8,13 @@ import org.tarndb.storage.type.SqlType;
 
 /** MIN and MAX for boxed values. */
 final class ExtremeAccumulator extends Accumulator {
-    private final CommonForm form;
+    private final CommonForm commonType;
     private final int sign;
     private @Nullable Object[] values = new @Nullable Object[0];
 
     /** Creates an accumulator for MAX if {@code sign} is 1, or for MIN if it is -1. */
     ExtremeAccumulator(SqlType type, int sign) {
-        this.form = CommonForm.of(type, type);
+        this.commonType = CommonForm.of(type, type);
         this.sign = sign;
     }
 
@@ -27,13 +27,13 @@ final class ExtremeAccumulator extends Accumulator {
     public void add(ColumnVector[] arguments, int position, int group) {
         Object value = arguments[0].get(position);
         Object best = values[group];
-        if (value != null && (best == null || sign * Integer.signum(form.compare(value, best)) > 0)) {
+        if (value != null && (best == null || sign * Integer.signum(commonType.compare(value, best)) > 0)) {
             values[group] = value;
         }
     }
 
     @Override
-    public void result(int group, ColumnVector into, int position) {
-        into.set(position, values[group]);
+    public void result(int group, ColumnVector destination, int position) {
+        destination.set(position, values[group]);
     }
 }

@@ -8,12 +8,12 @@ import org.tarndb.storage.error.TarnException;
 
 /** ANY_VALUE, which keeps the first non-NULL value, and SINGLE_VALUE, which rejects a second row. */
 final class FirstValueAccumulator extends Accumulator {
-    private final boolean onlyOne;
+    private final boolean requireSingleRow;
     private @Nullable Object[] values = new @Nullable Object[0];
     private boolean[] present = new boolean[0];
 
-    FirstValueAccumulator(boolean onlyOne) {
-        this.onlyOne = onlyOne;
+    FirstValueAccumulator(boolean requireSingleRow) {
+        this.requireSingleRow = requireSingleRow;
     }
 
     @Override
@@ -24,19 +24,19 @@ final class FirstValueAccumulator extends Accumulator {
 
     @Override
     public void add(ColumnVector[] arguments, int position, int group) {
-        if (onlyOne && present[group]) {
+        if (requireSingleRow && present[group]) {
             throw new TarnException(
                     ErrorCode.MORE_THAN_ONE_ROW, "more than one row returned by a subquery used as an expression");
         }
         Object value = arguments[0].get(position);
-        if (!present[group] && (value != null || onlyOne)) {
+        if (!present[group] && (value != null || requireSingleRow)) {
             values[group] = value;
             present[group] = true;
         }
     }
 
     @Override
-    public void result(int group, ColumnVector into, int position) {
-        into.set(position, values[group]);
+    public void result(int group, ColumnVector destination, int position) {
+        destination.set(position, values[group]);
     }
 }

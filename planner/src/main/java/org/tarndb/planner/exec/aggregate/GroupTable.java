@@ -53,7 +53,7 @@ final class GroupTable implements AutoCloseable {
             AggregateCall call = plan.calls().get(i);
             if (call.function() != AggregateFunction.GROUPING && call.function() != AggregateFunction.GROUP_ID) {
                 accumulators[i] = Accumulators.of(call, inputTypes, memory);
-                distinct[i] = call.distinct() ? KeyTable.of(distinctForms(call), memory, NAME) : null;
+                distinct[i] = call.distinct() ? KeyTable.of(distinctKeyTypes(call), memory, NAME) : null;
             }
         }
         if (keys == null) {
@@ -61,7 +61,7 @@ final class GroupTable implements AutoCloseable {
         }
     }
 
-    private List<CommonForm> distinctForms(AggregateCall call) {
+    private List<CommonForm> distinctKeyTypes(AggregateCall call) {
         List<SqlType> types = new ArrayList<>(List.of(SqlType.BIGINT));
         for (int column : call.distinctColumns()) {
             types.add(inputTypes.get(column));
@@ -74,12 +74,12 @@ final class GroupTable implements AutoCloseable {
     }
 
     void add(Batch batch) {
-        int[] groupOf = assign(batch);
+        int[] groupOf = assignGroups(batch);
         for (int i = 0; i < accumulators.length; i++) {
             Accumulator accumulator = accumulators[i];
             if (accumulator != null) {
                 AggregateCall call = plan.calls().get(i);
-                Batch rows = filtered(batch, call);
+                Batch rows = applyFilter(batch, call);
                 KeyTable seen = distinct[i];
                 rows = seen == null ? rows : distinct(rows, call, seen, groupOf);
                 accumulator.addAll(rows, select(rows, call.stateColumns()), groupOf);
@@ -88,7 +88,7 @@ final class GroupTable implements AutoCloseable {
     }
 
     /** Finds or creates the group of each selected row. Returns the group numbers by vector position. */
-    private int[] assign(Batch batch) {
+    private int[] assignGroups(Batch batch) {
         int[] groupOf = new int[batch.positions()];
         if (keys == null) {
             return groupOf;
@@ -126,20 +126,20 @@ final class GroupTable implements AutoCloseable {
         return selected;
     }
 
-    private static Batch filtered(Batch batch, AggregateCall call) {
+    private static Batch applyFilter(Batch batch, AggregateCall call) {
         if (call.filter() == AggregateCall.NO_FILTER) {
             return batch;
         }
         BooleanVector filter = (BooleanVector) batch.column(call.filter());
-        int[] chosen = new int[batch.size()];
+        int[] selection = new int[batch.size()];
         int count = 0;
         for (int row = 0; row < batch.size(); row++) {
             int position = batch.position(row);
             if (!filter.isNull(position) && filter.values()[position]) {
-                chosen[count++] = position;
+                selection[count++] = position;
             }
         }
-        return batch.select(chosen, count);
+        return batch.select(selection, count);
     }
 
     /** Selects the rows whose arguments are non-NULL and have not occurred in their group before. */
@@ -151,17 +151,17 @@ final class GroupTable implements AutoCloseable {
         for (int i = 0; i < arguments.length; i++) {
             key[i + 1] = rows.column(arguments[i]);
         }
-        int[] chosen = new int[rows.size()];
+        int[] selection = new int[rows.size()];
         int count = 0;
         for (int row = 0; row < rows.size(); row++) {
             int position = rows.position(row);
             group.values()[position] = groupOf[position];
-            int known = seen.size();
-            if (!hasNull(key, position) && seen.add(key, position) == known) {
-                chosen[count++] = position;
+            int previousSize = seen.size();
+            if (!hasNull(key, position) && seen.add(key, position) == previousSize) {
+                selection[count++] = position;
             }
         }
-        return rows.select(chosen, count);
+        return rows.select(selection, count);
     }
 
     private static boolean hasNull(ColumnVector[] vectors, int position) {
@@ -174,17 +174,17 @@ final class GroupTable implements AutoCloseable {
     }
 
     /** Copies one key column for a range of groups. */
-    void keyColumn(int columnOfSet, int from, int count, ColumnVector into) {
+    void keyColumn(int columnOfSet, int from, int count, ColumnVector destination) {
         for (int i = 0; i < count; i++) {
-            into.copy(i, keyRows.vector(from + i, columnOfSet), RowBuffer.position(from + i));
+            destination.copy(i, keyRows.vector(from + i, columnOfSet), RowBuffer.position(from + i));
         }
     }
 
     /** Writes the results of an aggregate call for a range of groups. The call must have an accumulator. */
-    void results(int call, int from, int count, ColumnVector into) {
+    void results(int call, int from, int count, ColumnVector destination) {
         Accumulator accumulator = Objects.requireNonNull(accumulators[call]);
         for (int i = 0; i < count; i++) {
-            accumulator.result(from + i, into, i);
+            accumulator.result(from + i, destination, i);
         }
     }
 

@@ -34,7 +34,7 @@ final class LongExtremeAccumulator extends Accumulator {
     }
 
     @Override
-    public void result(int group, ColumnVector into, int position) {
-        into.set(position, present[group] ? values[group] : null);
+    public void result(int group, ColumnVector destination, int position) {
+        destination.set(position, present[group] ? values[group] : null);
     }
 }

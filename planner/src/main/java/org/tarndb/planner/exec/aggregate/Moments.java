@@ -19,10 +19,10 @@ final class Moments {
 
     /** Adds a value and returns its deviation from the previous mean. {@code count} includes the new value. */
     double add(double value, long count, int group) {
-        double before = value - means[group];
-        means[group] += before / count;
-        squares[group] += before * (value - means[group]);
-        return before;
+        double deviation = value - means[group];
+        means[group] += deviation / count;
+        squares[group] += deviation * (value - means[group]);
+        return deviation;
     }
 
     double mean(int group) {

@@ -10,15 +10,15 @@ import org.tarndb.storage.type.SqlType;
 final class NumericResult {
     private NumericResult() {}
 
-    static void set(Number value, SqlType type, ColumnVector into, int position) {
-        into.set(position, of(value, type));
+    static void set(Number value, SqlType type, ColumnVector destination, int position) {
+        destination.set(position, of(value, type));
     }
 
     static Object of(Number value, SqlType type) {
         return switch (type.representation()) {
             case DOUBLE -> Numbers.toApproximate(value.doubleValue(), type);
             case LONG -> {
-                long integer = value instanceof Long given ? given : toLong(exact(value), type);
+                long integer = value instanceof Long longValue ? longValue : toLong(exact(value), type);
                 yield type.kind().isInteger() ? Numbers.checkRange(integer, type) : integer;
             }
             default -> Numbers.round(exact(value), type);

@@ -25,7 +25,7 @@ final class OrderedAccumulator extends Accumulator {
 
     private final AggregateCall call;
     private final List<SqlType> argumentTypes;
-    private final List<CommonForm> keyForms;
+    private final List<CommonForm> keyTypes;
     private final MemoryBudget memory;
     private @Nullable List<Entry>[] groups = newGroups(0);
 
@@ -38,7 +38,7 @@ final class OrderedAccumulator extends Accumulator {
     OrderedAccumulator(AggregateCall call, List<SqlType> inputTypes, MemoryBudget memory) {
         this.call = call;
         this.argumentTypes = call.arguments().stream().map(inputTypes::get).toList();
-        this.keyForms = KeyTable.formsOf(
+        this.keyTypes = KeyTable.formsOf(
                 call.order().stream().map(key -> inputTypes.get(key.column())).toList());
         this.memory = memory;
     }
@@ -84,14 +84,14 @@ final class OrderedAccumulator extends Accumulator {
     }
 
     @Override
-    public void result(int group, ColumnVector into, int position) {
+    public void result(int group, ColumnVector destination, int position) {
         List<Entry> entries = groups[group];
         if (entries == null) {
-            into.setNull(position);
+            destination.setNull(position);
             return;
         }
         entries.sort(this::compareEntries);
-        into.set(
+        destination.set(
                 position,
                 switch (call.function()) {
                     case LISTAGG -> join(entries);
@@ -108,7 +108,7 @@ final class OrderedAccumulator extends Accumulator {
     }
 
     private int compareEntries(Entry a, Entry b) {
-        for (int i = 0; i < keyForms.size(); i++) {
+        for (int i = 0; i < keyTypes.size(); i++) {
             SortKey key = call.order().get(i);
             Object x = a.keys[i];
             Object y = b.keys[i];
@@ -116,7 +116,7 @@ final class OrderedAccumulator extends Accumulator {
             if (x == null || y == null) {
                 order = x == y ? 0 : (x == null) == key.nullsFirst() ? -1 : 1;
             } else {
-                order = Integer.signum(keyForms.get(i).compare(x, y));
+                order = Integer.signum(keyTypes.get(i).compare(x, y));
                 order = key.descending() ? -order : order;
             }
             if (order != 0) {
@@ -157,11 +157,11 @@ final class OrderedAccumulator extends Accumulator {
     }
 
     private double fraction(List<Entry> entries) {
-        Object given = entries.get(0).arguments[0];
-        double fraction = given instanceof Number number ? number.doubleValue() : Double.NaN;
+        Object argument = entries.get(0).arguments[0];
+        double fraction = argument instanceof Number number ? number.doubleValue() : Double.NaN;
         if (!(fraction >= 0 && fraction <= 1)) {
             throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE, "percentile value " + given + " is not between 0 and 1");
+                    ErrorCode.INVALID_PARAMETER_VALUE, "percentile value " + argument + " is not between 0 and 1");
         }
         return fraction;
     }
@@ -173,10 +173,10 @@ final class OrderedAccumulator extends Accumulator {
 
     /** Computes a percentile by linear interpolation between the two nearest values. */
     private Object continuousPercentile(List<Entry> entries) {
-        double place = fraction(entries) * (entries.size() - 1);
-        double low = keyNumber(entries.get((int) Math.floor(place)));
-        double high = keyNumber(entries.get((int) Math.ceil(place)));
-        double value = low + (high - low) * (place - Math.floor(place));
+        double rank = fraction(entries) * (entries.size() - 1);
+        double low = keyNumber(entries.get((int) Math.floor(rank)));
+        double high = keyNumber(entries.get((int) Math.ceil(rank)));
+        double value = low + (high - low) * (rank - Math.floor(rank));
         return NumericResult.of(value, call.type());
     }
 

@@ -7,12 +7,12 @@ import org.tarndb.storage.type.SqlType;
 final class SumAccumulator extends Accumulator {
     private final SumState state;
     private final SqlType type;
-    private final boolean zeroForNone;
+    private final boolean zeroIfEmpty;
 
-    SumAccumulator(SumState state, SqlType type, boolean zeroForNone) {
+    SumAccumulator(SumState state, SqlType type, boolean zeroIfEmpty) {
         this.state = state;
         this.type = type;
-        this.zeroForNone = zeroForNone;
+        this.zeroIfEmpty = zeroIfEmpty;
     }
 
     @Override
@@ -28,11 +28,11 @@ final class SumAccumulator extends Accumulator {
     }
 
     @Override
-    public void result(int group, ColumnVector into, int position) {
-        if (state.count(group) == 0 && !zeroForNone) {
-            into.setNull(position);
+    public void result(int group, ColumnVector destination, int position) {
+        if (state.count(group) == 0 && !zeroIfEmpty) {
+            destination.setNull(position);
         } else {
-            NumericResult.set(state.sum(group), type, into, position);
+            NumericResult.set(state.sum(group), type, destination, position);
         }
     }
 }

@@ -30,7 +30,7 @@ final class TruthAccumulator extends Accumulator {
     }
 
     @Override
-    public void result(int group, ColumnVector into, int position) {
-        into.set(position, present[group] ? decided[group] != every : null);
+    public void result(int group, ColumnVector destination, int position) {
+        destination.set(position, present[group] ? decided[group] != every : null);
     }
 }

@@ -30,15 +30,15 @@ final class VarianceAccumulator extends Accumulator {
     }
 
     @Override
-    public void result(int group, ColumnVector into, int position) {
+    public void result(int group, ColumnVector destination, int position) {
         boolean sample = function == AggregateFunction.VAR_SAMP || function == AggregateFunction.STDDEV_SAMP;
         boolean root = function == AggregateFunction.STDDEV_POP || function == AggregateFunction.STDDEV_SAMP;
         long divisor = sample ? counts[group] - 1 : counts[group];
         if (divisor <= 0) {
-            into.setNull(position);
+            destination.setNull(position);
             return;
         }
         double variance = moments.squares(group) / divisor;
-        NumericResult.set(root ? Math.sqrt(variance) : variance, type, into, position);
+        NumericResult.set(root ? Math.sqrt(variance) : variance, type, destination, position);
     }
 }

@@ -78,12 +78,12 @@ final class CorrelateOperator implements Operator {
     }
 
     private void finishRow() {
-        boolean givesLeft = switch (plan.kind()) {
+        boolean emitLeft = switch (plan.kind()) {
             case LEFT, ANTI -> !matched;
             case SEMI -> matched;
             default -> false;
         };
-        if (givesLeft) {
+        if (emitLeft) {
             addLeft();
             for (int i = leftColumns; i < plan.outputTypes().size(); i++) {
                 output.set(i, null);

@@ -26,7 +26,7 @@ final class HashCandidates implements CandidateRows {
     /** The first right row for each key number. */
     private int[] heads = new int[16];
     /** For each right row, the next row with the same key, or NONE. */
-    private int[] nexts = new int[0];
+    private int[] nextRows = new int[0];
 
     private int rightRows;
     /** The head of the chain of right rows that have a NULL key. Used by null-aware anti joins. */
@@ -54,7 +54,7 @@ final class HashCandidates implements CandidateRows {
     public void build(RowBuffer right) {
         rightRows = right.size();
         reserve(4L * rightRows);
-        nexts = new int[rightRows];
+        nextRows = new int[rightRows];
         Arrays.fill(heads, NONE);
         int row = 0;
         for (int chunk = 0; chunk < right.chunkCount(); chunk++) {
@@ -73,30 +73,30 @@ final class HashCandidates implements CandidateRows {
     /** Appends the rows with a NULL key to every chain, so that every probe visits them. */
     private void linkToNullRows() {
         BitSet withNull = new BitSet();
-        for (int row = nullRows; row != NONE; row = nexts[row]) {
+        for (int row = nullRows; row != NONE; row = nextRows[row]) {
             withNull.set(row);
         }
         for (int row = 0; row < rightRows; row++) {
-            if (nexts[row] == NONE && !withNull.get(row)) {
-                nexts[row] = nullRows;
+            if (nextRows[row] == NONE && !withNull.get(row)) {
+                nextRows[row] = nullRows;
             }
         }
     }
 
     private void add(ColumnVector[] keys, int position, int row) {
         if (hasUnmatchableNull(keys, position)) {
-            nexts[row] = nullRows;
+            nextRows[row] = nullRows;
             nullRows = row;
             return;
         }
         int key = table.add(keys, position);
         if (key >= heads.length) {
             reserve(4L * heads.length);
-            int known = heads.length;
-            heads = Arrays.copyOf(heads, known * 2);
-            Arrays.fill(heads, known, heads.length, NONE);
+            int previousSize = heads.length;
+            heads = Arrays.copyOf(heads, previousSize * 2);
+            Arrays.fill(heads, previousSize, heads.length, NONE);
         }
-        nexts[row] = heads[key];
+        nextRows[row] = heads[key];
         heads[key] = row;
     }
 
@@ -137,7 +137,7 @@ final class HashCandidates implements CandidateRows {
         if (nullAware && hasUnmatchableNull(leftVectors, leftPosition)) {
             return candidate + 1 < rightRows ? candidate + 1 : NONE;
         }
-        return nexts[candidate];
+        return nextRows[candidate];
     }
 
     private void reserve(long bytes) {

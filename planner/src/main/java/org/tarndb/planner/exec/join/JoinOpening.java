@@ -26,26 +26,26 @@ final class JoinOpening {
         boolean nullAware = join.kind() == JoinKind.NULL_AWARE_ANTI;
         List<CompiledExpr> leftKeys = new ArrayList<>();
         List<CompiledExpr> rightKeys = new ArrayList<>();
-        List<CommonForm> forms = new ArrayList<>();
+        List<CommonForm> commonTypes = new ArrayList<>();
         boolean[] nullsMatch = new boolean[join.keys().size()];
         for (int i = 0; i < nullsMatch.length; i++) {
             HashJoin.Key key = join.keys().get(i);
-            CommonForm form = CommonForm.of(leftTypes.get(key.left()), rightTypes.get(key.right()));
-            leftKeys.add(ExprCompiler.compileInForm(column(key.left(), leftTypes), form));
-            rightKeys.add(ExprCompiler.compileInForm(column(key.right(), rightTypes), form));
-            forms.add(form);
+            CommonForm commonType = CommonForm.of(leftTypes.get(key.left()), rightTypes.get(key.right()));
+            leftKeys.add(ExprCompiler.compileInForm(column(key.left(), leftTypes), commonType));
+            rightKeys.add(ExprCompiler.compileInForm(column(key.right(), rightTypes), commonType));
+            commonTypes.add(commonType);
             nullsMatch[i] = key.nullsMatch();
         }
-        KeyTable table = KeyTable.of(forms, context.memory(), "HashJoin");
+        KeyTable table = KeyTable.of(commonTypes, context.memory(), "HashJoin");
         CandidateRows candidates = new HashCandidates(leftKeys, rightKeys, nullsMatch, nullAware, table, context);
         CompiledExpr condition = nullAware ? notFalse(join) : join.condition();
         return open(join.left(), join.right(), join.kind(), condition, candidates, context);
     }
 
     static Operator open(NestedLoopJoin join, ExecutionContext context) {
-        CompiledExpr given = join.condition();
+        CompiledExpr original = join.condition();
         CompiledExpr condition =
-                given != null && join.kind() == JoinKind.NULL_AWARE_ANTI ? notFalse(given.source()) : given;
+                original != null && join.kind() == JoinKind.NULL_AWARE_ANTI ? notFalse(original.source()) : original;
         return open(join.left(), join.right(), join.kind(), condition, new AllCandidates(), context);
     }
 

@@ -118,7 +118,7 @@ final class JoinOperator implements Operator {
                 rowStarted = true;
             }
             if (!kind.givesRight()) {
-                skipWhereDecided(position);
+                skipIfMatched(position);
             }
             while (candidate != CandidateRows.NONE && pairs < Batch.CAPACITY) {
                 pairLeft[pairs] = position;
@@ -133,7 +133,7 @@ final class JoinOperator implements Operator {
     }
 
     /** Skips the remaining candidates of a matched left row. Semi and anti joins need only one match. */
-    private void skipWhereDecided(int position) {
+    private void skipIfMatched(int position) {
         if (condition == null && candidate != CandidateRows.NONE) {
             leftMatched[position] = true;
         }
@@ -152,8 +152,8 @@ final class JoinOperator implements Operator {
         Batch matched = all;
         if (condition != null) {
             gather(current, all, true, columns);
-            int[] chosen = new int[pairs];
-            matched = all.select(chosen, condition.select(all, context, chosen));
+            int[] selection = new int[pairs];
+            matched = all.select(selection, condition.select(all, context, selection));
         }
         for (int row = 0; row < matched.size(); row++) {
             int pair = matched.position(row);
@@ -169,9 +169,9 @@ final class JoinOperator implements Operator {
         return matched;
     }
 
-    private void gather(Batch current, Batch selected, boolean ofCondition, ColumnVector[] columns) {
+    private void gather(Batch current, Batch selected, boolean usedByCondition, ColumnVector[] columns) {
         for (int c = 0; c < columns.length; c++) {
-            if (conditionColumns.get(c) == ofCondition) {
+            if (conditionColumns.get(c) == usedByCondition) {
                 columns[c] = c < leftTypes.size()
                         ? gatherLeft(current.column(c), selected)
                         : gatherRight(c - leftTypes.size(), selected);
@@ -221,15 +221,15 @@ final class JoinOperator implements Operator {
     }
 
     private Batch selectLeft(Batch current, boolean matched) {
-        int[] chosen = new int[current.size()];
+        int[] selection = new int[current.size()];
         int count = 0;
         for (int row = 0; row < current.size(); row++) {
             int position = current.position(row);
             if (leftMatched[position] == matched) {
-                chosen[count++] = position;
+                selection[count++] = position;
             }
         }
-        return current.select(chosen, count);
+        return current.select(selection, count);
     }
 
     private static ColumnVector nulls(SqlType type, int positions) {
@@ -240,11 +240,11 @@ final class JoinOperator implements Operator {
         if (!kind.keepsRight()) {
             return null;
         }
-        int[] chosen = new int[Batch.CAPACITY];
+        int[] selection = new int[Batch.CAPACITY];
         int count = 0;
-        while (count < chosen.length && unmatchedRight < rightRows.size()) {
+        while (count < selection.length && unmatchedRight < rightRows.size()) {
             if (!rightMatched.get(unmatchedRight)) {
-                chosen[count++] = unmatchedRight;
+                selection[count++] = unmatchedRight;
             }
             unmatchedRight++;
         }
@@ -252,7 +252,7 @@ final class JoinOperator implements Operator {
             return null;
         }
         ColumnVector[] columns = new ColumnVector[leftTypes.size() + rightTypes.size()];
-        Batch rightPart = rightRows.batch(chosen, 0, count);
+        Batch rightPart = rightRows.batch(selection, 0, count);
         for (int c = 0; c < columns.length; c++) {
             columns[c] = c < leftTypes.size() ? nulls(leftTypes.get(c), count) : rightPart.column(c - leftTypes.size());
         }

@@ -90,12 +90,12 @@ public record LockRows(
      */
     public Rows run(RowLocker locker, List<ResultColumn> columns, ExecutionContext context) {
         long toSkip = RowCount.offset(offset, context);
-        long toGive = RowCount.fetch(fetch, context);
+        long remaining = RowCount.fetch(fetch, context);
         BufferedRows locked = new BufferedRows(columns, outputTypes(), context);
-        context.setRowGoal(RowCount.add(toSkip, toGive));
+        context.setRowGoal(RowCount.add(toSkip, remaining));
         try (Operator rows = input.open(context)) {
-            for (Batch batch; toGive > 0 && (batch = rows.next()) != null; ) {
-                for (int i = 0; i < batch.size() && toGive > 0; i++) {
+            for (Batch batch; remaining > 0 && (batch = rows.next()) != null; ) {
+                for (int i = 0; i < batch.size() && remaining > 0; i++) {
                     int position = batch.position(i);
                     context.cancellation().throwIfCancelled();
                     if (!lock(locker, batch, position)) {
@@ -105,7 +105,7 @@ public record LockRows(
                         toSkip--;
                     } else {
                         locked.add(batch, position);
-                        toGive--;
+                        remaining--;
                     }
                 }
             }

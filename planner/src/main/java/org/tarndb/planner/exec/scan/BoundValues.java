@@ -23,31 +23,31 @@ final class BoundValues {
         }
         Object low = Objects.requireNonNull(lower.value());
         Object high = Objects.requireNonNull(upper.value());
-        boolean one = lower.inclusive() && upper.inclusive() && Values.compare(low, high) == 0;
-        return one ? low : null;
+        boolean singleValue = lower.inclusive() && upper.inclusive() && Values.compare(low, high) == 0;
+        return singleValue ? low : null;
     }
 
     /** Returns the bound for {@code key >= value} or {@code key > value}. */
     static Bound lower(SqlType part, SqlType from, Object value, boolean inclusive) {
         if (isExact(part)) {
-            return fromUnits(part, first(part, from, value, inclusive), true);
+            return fromUnits(part, firstMatchingUnit(part, from, value, inclusive), true);
         }
         if (part.kind() == TypeKind.CHAR) {
             return ofPadded(part.precision(), (String) value, inclusive, true);
         }
-        return Bound.at(converted(part, value), inclusive);
+        return Bound.at(convertInexact(part, value), inclusive);
     }
 
     /** Returns the bound for {@code key <= value} or {@code key < value}. */
     static Bound upper(SqlType part, SqlType from, Object value, boolean inclusive) {
         if (isExact(part)) {
-            BigInteger firstAbove = first(part, from, value, !inclusive);
+            BigInteger firstAbove = firstMatchingUnit(part, from, value, !inclusive);
             return fromUnits(part, firstAbove.subtract(BigInteger.ONE), false);
         }
         if (part.kind() == TypeKind.CHAR) {
             return ofPadded(part.precision(), (String) value, inclusive, false);
         }
-        return Bound.at(converted(part, value), inclusive);
+        return Bound.at(convertInexact(part, value), inclusive);
     }
 
     private static boolean isExact(SqlType part) {
@@ -61,7 +61,7 @@ final class BoundValues {
      * Returns the smallest key value that satisfies a lower bound. The result is a count of the key type's smallest
      * unit: its last decimal digit, a day or a microsecond.
      */
-    private static BigInteger first(SqlType part, SqlType from, Object value, boolean inclusive) {
+    private static BigInteger firstMatchingUnit(SqlType part, SqlType from, Object value, boolean inclusive) {
         if (value instanceof Double number && !Double.isFinite(number)) {
             // NaN sorts above all other numbers.
             return number < 0
@@ -116,7 +116,7 @@ final class BoundValues {
                 : BigInteger.valueOf(part.kind() == TypeKind.DATE ? Integer.MAX_VALUE : Numbers.max(part.kind()));
     }
 
-    private static Object converted(SqlType part, Object value) {
+    private static Object convertInexact(SqlType part, Object value) {
         return part.kind().isApproximate() ? (Object) ((Number) value).doubleValue() : value;
     }
 
@@ -125,16 +125,16 @@ final class BoundValues {
      * to n characters, and the truncated part determines whether the bound is inclusive.
      */
     private static Bound ofPadded(int length, String value, boolean inclusive, boolean lower) {
-        int given = value.codePointCount(0, value.length());
-        if (given <= length) {
-            return Bound.at(value + " ".repeat(length - given), inclusive);
+        int valueLength = value.codePointCount(0, value.length());
+        if (valueLength <= length) {
+            return Bound.at(value + " ".repeat(length - valueLength), inclusive);
         }
-        int cut = value.offsetByCodePoints(0, length);
-        int restAgainstBlanks = 0;
-        for (int i = cut; i < value.length() && restAgainstBlanks == 0; i++) {
-            restAgainstBlanks = Character.compare(value.charAt(i), ' ');
+        int prefixEnd = value.offsetByCodePoints(0, length);
+        int tailOrder = 0;
+        for (int i = prefixEnd; i < value.length() && tailOrder == 0; i++) {
+            tailOrder = Character.compare(value.charAt(i), ' ');
         }
-        boolean includesCut = restAgainstBlanks == 0 ? inclusive : lower == (restAgainstBlanks < 0);
-        return Bound.at(value.substring(0, cut), includesCut);
+        boolean includesPrefix = tailOrder == 0 ? inclusive : lower == (tailOrder < 0);
+        return Bound.at(value.substring(0, prefixEnd), includesPrefix);
     }
 }

@@ -39,8 +39,8 @@ final class EntryDecoder implements ScanDecoder {
         this.indexParts = index.columns().size();
         this.sources = new @Nullable Source[columns.size()];
         this.representations = new Representation[columns.size()];
-        int[] places = new int[columns.size()];
-        int walked = 0;
+        int[] ordinals = new int[columns.size()];
+        int partsNeeded = 0;
         for (int i = 0; i < sources.length; i++) {
             int column = columns.get(i);
             Source source = column == TableColumns.UNUSED ? null : EntryColumns.source(table, index, column);
@@ -48,13 +48,13 @@ final class EntryDecoder implements ScanDecoder {
                 throw TarnException.internal("index \"" + index.name() + "\" does not cover column " + column);
             }
             sources[i] = source;
-            places[i] = source == null ? TableColumns.UNUSED : source.position();
+            ordinals[i] = source == null ? TableColumns.UNUSED : source.position();
             representations[i] = TableColumns.type(table, column).representation();
-            walked = Math.max(walked, source == null ? 0 : partOf(source) + 1);
+            partsNeeded = Math.max(partsNeeded, source == null ? 0 : partOf(source) + 1);
         }
-        this.parts = walked;
+        this.parts = partsNeeded;
         RowLayout layout = table.entries(index).includedLayout();
-        this.included = layout == null ? null : new RowDecoder(layout, places, representations);
+        this.included = layout == null ? null : new RowDecoder(layout, ordinals, representations);
     }
 
     /** Returns the part number of a column in the combined index and row key, or -1 for an INCLUDE column. */
@@ -84,11 +84,13 @@ final class EntryDecoder implements ScanDecoder {
         }
         for (int i = 0; i < count; i++) {
             byte[] entry = keys[i];
-            int at = 0;
+            int offset = 0;
             for (int part = 0; part < parts; part++) {
-                starts[i * parts + part] = at;
+                starts[i * parts + part] = offset;
                 if (part < parts - 1) {
-                    at = part < indexParts ? indexKey.next(part, entry, at) : rowKey.next(part - indexParts, entry, at);
+                    offset = part < indexParts
+                            ? indexKey.next(part, entry, offset)
+                            : rowKey.next(part - indexParts, entry, offset);
                 }
             }
         }
@@ -105,41 +107,42 @@ final class EntryDecoder implements ScanDecoder {
     }
 
     @Override
-    public void decode(int output, Batch selected, byte[][] keys, byte[][] rows, ColumnVector into) {
+    public void decode(int output, Batch selected, byte[][] keys, byte[][] rows, ColumnVector destination) {
         Source source = sources[output];
         if (source == null) {
             return;
         }
         switch (source.place()) {
-            case INDEX_KEY -> decode(indexKey, source, selected, keys, into);
-            case ROW_KEY -> decode(rowKey, source, selected, keys, into);
+            case INDEX_KEY -> decode(indexKey, source, selected, keys, destination);
+            case ROW_KEY -> decode(rowKey, source, selected, keys, destination);
             case INCLUDED -> {
                 if (included != null) {
-                    included.decode(output, selected, keys, rows, into);
+                    included.decode(output, selected, keys, rows, destination);
                 }
             }
         }
     }
 
-    private void decode(KeyReader reader, Source source, Batch selected, byte[][] keys, ColumnVector into) {
-        int place = partOf(source);
-        if (into instanceof LongVector longs) {
-            decodeLongs(reader, source.position(), place, selected, keys, longs);
+    private void decode(KeyReader reader, Source source, Batch selected, byte[][] keys, ColumnVector destination) {
+        int entryPart = partOf(source);
+        if (destination instanceof LongVector longs) {
+            decodeLongs(reader, source.position(), entryPart, selected, keys, longs);
             return;
         }
         for (int n = 0; n < selected.size(); n++) {
             int i = selected.position(n);
-            into.set(i, reader.get(source.position(), keys[i], starts[i * parts + place]));
+            destination.set(i, reader.get(source.position(), keys[i], starts[i * parts + entryPart]));
         }
     }
 
-    private void decodeLongs(KeyReader reader, int part, int place, Batch selected, byte[][] keys, LongVector into) {
-        long[] longs = into.values();
+    private void decodeLongs(
+            KeyReader reader, int part, int entryPart, Batch selected, byte[][] keys, LongVector destination) {
+        long[] longs = destination.values();
         for (int n = 0; n < selected.size(); n++) {
             int i = selected.position(n);
-            int start = starts[i * parts + place];
+            int start = starts[i * parts + entryPart];
             if (reader.isNull(part, keys[i], start)) {
-                into.setNull(i);
+                destination.setNull(i);
             } else {
                 longs[i] = reader.getLong(part, keys[i], start);
             }

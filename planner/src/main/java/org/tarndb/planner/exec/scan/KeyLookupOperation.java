@@ -16,7 +16,7 @@ final class KeyLookupOperation {
     static @Nullable Batch find(KeyLookup lookup, ExecutionContext context) {
         TableDef table = lookup.table();
         TableView view = context.table(table);
-        byte[] key = key(table.keyCodec(), lookup.key(), context);
+        byte[] key = encodeKey(table.keyCodec(), lookup.key(), context);
         byte[] row = key == null ? null : view.get(key);
         if (key == null || row == null) {
             return null;
@@ -34,14 +34,14 @@ final class KeyLookupOperation {
     }
 
     /** Evaluates and encodes the key. Returns null if no row can match. */
-    private static byte @Nullable [] key(KeyCodec codec, List<CompiledExpr> exprs, ExecutionContext context) {
+    private static byte @Nullable [] encodeKey(KeyCodec codec, List<CompiledExpr> exprs, ExecutionContext context) {
         @Nullable Object[] values = new @Nullable Object[exprs.size()];
         for (int i = 0; i < values.length; i++) {
             CompiledExpr expr = exprs.get(i);
-            Object given = expr.value(context);
-            values[i] = given == null
+            Object rawValue = expr.value(context);
+            values[i] = rawValue == null
                     ? null
-                    : BoundValues.equal(codec.part(i).type(), expr.source().type(), given);
+                    : BoundValues.equal(codec.part(i).type(), expr.source().type(), rawValue);
             if (values[i] == null) {
                 return null;
             }

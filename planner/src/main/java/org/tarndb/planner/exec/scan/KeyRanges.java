@@ -58,13 +58,13 @@ public final class KeyRanges {
         for (int i = 0; i < count; i++) {
             List<@Nullable Object[]> extended = new ArrayList<>();
             for (KeyBounds.Point point : bounds.points().get(i)) {
-                Object given = point.value().value(context);
-                Object value = given == null
+                Object rawValue = point.value().value(context);
+                Object value = rawValue == null
                         ? null
                         : BoundValues.equal(
-                                codec.part(i).type(), point.value().source().type(), given);
+                                codec.part(i).type(), point.value().source().type(), rawValue);
                 if (value == null
-                        && !(given == null
+                        && !(rawValue == null
                                 && point.matchesNull()
                                 && codec.part(i).nullable())) {
                     continue;
@@ -82,7 +82,8 @@ public final class KeyRanges {
                 .toList();
     }
 
-    private void addInterval(List<byte[]> prefixes, KeyPart part, KeyBounds.Interval interval, List<KeyRange> into) {
+    private void addInterval(
+            List<byte[]> prefixes, KeyPart part, KeyBounds.Interval interval, List<KeyRange> destination) {
         Bound lower = bound(part, interval.lower(), interval.lowerInclusive(), true);
         Bound upper = bound(part, interval.upper(), interval.upperInclusive(), false);
         if (lower.kind() == Bound.Kind.EMPTY || upper.kind() == Bound.Kind.EMPTY) {
@@ -92,7 +93,7 @@ public final class KeyRanges {
             byte[] from = part.descending() ? start(prefix, part, upper) : start(prefix, part, lower);
             byte[] to = part.descending() ? end(prefix, part, lower) : end(prefix, part, upper);
             if (from != null && (to == null || Arrays.compareUnsigned(from, to) < 0)) {
-                into.add(new KeyRange(from, true, to, false));
+                destination.add(new KeyRange(from, true, to, false));
             }
         }
     }

@@ -62,67 +62,67 @@ final class RowDecoder implements ScanDecoder {
     }
 
     @Override
-    public void decode(int output, Batch selected, byte[][] keys, byte[][] rows, ColumnVector into) {
+    public void decode(int output, Batch selected, byte[][] keys, byte[][] rows, ColumnVector destination) {
         int column = columns[output];
         if (column < 0) {
-            copyReferences(selected, column == TableColumns.KEY ? keys : rows, (ObjectVector) into);
+            copyReferences(selected, column == TableColumns.KEY ? keys : rows, (ObjectVector) destination);
             return;
         }
         switch (representations[output]) {
-            case LONG -> decodeLongs(column, selected, rows, (LongVector) into);
-            case DOUBLE -> decodeDoubles(column, selected, rows, (DoubleVector) into);
-            case BOOLEAN -> decodeBooleans(column, selected, rows, (BooleanVector) into);
-            case OBJECT -> decodeObjects(column, selected, rows, (ObjectVector) into);
+            case LONG -> decodeLongs(column, selected, rows, (LongVector) destination);
+            case DOUBLE -> decodeDoubles(column, selected, rows, (DoubleVector) destination);
+            case BOOLEAN -> decodeBooleans(column, selected, rows, (BooleanVector) destination);
+            case OBJECT -> decodeObjects(column, selected, rows, (ObjectVector) destination);
         }
     }
 
-    private static void copyReferences(Batch selected, byte[][] from, ObjectVector into) {
+    private static void copyReferences(Batch selected, byte[][] from, ObjectVector destination) {
         for (int n = 0; n < selected.size(); n++) {
             int i = selected.position(n);
-            into.values()[i] = from[i];
+            destination.values()[i] = from[i];
         }
     }
 
-    private void decodeLongs(int column, Batch selected, byte[][] rows, LongVector into) {
-        long[] values = into.values();
+    private void decodeLongs(int column, Batch selected, byte[][] rows, LongVector destination) {
+        long[] values = destination.values();
         for (int n = 0; n < selected.size(); n++) {
             int i = selected.position(n);
             if (reader.isNull(rows[i], column)) {
-                into.setNull(i);
+                destination.setNull(i);
             } else {
                 values[i] = reader.getLong(rows[i], column);
             }
         }
     }
 
-    private void decodeDoubles(int column, Batch selected, byte[][] rows, DoubleVector into) {
-        double[] values = into.values();
+    private void decodeDoubles(int column, Batch selected, byte[][] rows, DoubleVector destination) {
+        double[] values = destination.values();
         for (int n = 0; n < selected.size(); n++) {
             int i = selected.position(n);
             if (reader.isNull(rows[i], column)) {
-                into.setNull(i);
+                destination.setNull(i);
             } else {
                 values[i] = reader.getDouble(rows[i], column);
             }
         }
     }
 
-    private void decodeBooleans(int column, Batch selected, byte[][] rows, BooleanVector into) {
-        boolean[] values = into.values();
+    private void decodeBooleans(int column, Batch selected, byte[][] rows, BooleanVector destination) {
+        boolean[] values = destination.values();
         for (int n = 0; n < selected.size(); n++) {
             int i = selected.position(n);
             if (reader.isNull(rows[i], column)) {
-                into.setNull(i);
+                destination.setNull(i);
             } else {
                 values[i] = reader.getBoolean(rows[i], column);
             }
         }
     }
 
-    private void decodeObjects(int column, Batch selected, byte[][] rows, ObjectVector into) {
+    private void decodeObjects(int column, Batch selected, byte[][] rows, ObjectVector destination) {
         for (int n = 0; n < selected.size(); n++) {
             int i = selected.position(n);
-            into.set(i, reader.isNull(rows[i], column) ? null : reader.getObject(rows[i], column));
+            destination.set(i, reader.isNull(rows[i], column) ? null : reader.getObject(rows[i], column));
         }
     }
 }

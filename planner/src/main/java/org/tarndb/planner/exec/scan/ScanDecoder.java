@@ -17,5 +17,5 @@ interface ScanDecoder {
     ColumnVector empty(int output, int positions);
 
     /** Decodes an output column for the selected rows only. */
-    void decode(int output, Batch selected, byte[][] keys, byte[][] rows, ColumnVector into);
+    void decode(int output, Batch selected, byte[][] keys, byte[][] rows, ColumnVector destination);
 }

@@ -50,9 +50,9 @@ final class ScanOperator implements Operator {
         this.cursors = cursors;
         this.decoder = decoder;
         this.filter = filter;
-        boolean exact = context.view().notesReads() && context.rowGoal() < FIRST_BLOCK;
-        int firstBlock = exact ? Math.max(1, (int) context.rowGoal()) : FIRST_BLOCK;
-        this.growth = exact ? 2 : GROWTH;
+        boolean avoidReadAhead = context.view().notesReads() && context.rowGoal() < FIRST_BLOCK;
+        int firstBlock = avoidReadAhead ? Math.max(1, (int) context.rowGoal()) : FIRST_BLOCK;
+        this.growth = avoidReadAhead ? 2 : GROWTH;
         this.needsKeys = decoder.needsKeys();
         this.keys = new byte[needsKeys ? firstBlock : 0][];
         this.rows = new byte[firstBlock][];
@@ -106,16 +106,16 @@ final class ScanOperator implements Operator {
         Batch kept = all;
         if (filter != null) {
             decode(all, true, columns);
-            int[] chosen = new int[count];
-            kept = all.select(chosen, filter.select(all, context, chosen));
+            int[] selection = new int[count];
+            kept = all.select(selection, filter.select(all, context, selection));
         }
         decode(kept, false, columns);
         return kept;
     }
 
-    private void decode(Batch selected, boolean ofFilter, ColumnVector[] columns) {
+    private void decode(Batch selected, boolean usedByFilter, ColumnVector[] columns) {
         for (int i = 0; i < columns.length; i++) {
-            if (filterColumns.get(i) == ofFilter) {
+            if (filterColumns.get(i) == usedByFilter) {
                 decoder.decode(i, selected, keys, rows, columns[i]);
             }
         }

@@ -37,9 +37,10 @@ final class SnapshotRanges {
     static @Nullable List<ColumnRange> of(
             List<ColumnBounds> bounds, List<SnapshotColumn> table, EvaluationContext context) {
         List<ColumnRange> ranges = new ArrayList<>();
-        for (ColumnBounds each : bounds) {
-            SnapshotRanges hull = new SnapshotRanges(table.get(each.column()).type(), context);
-            hull.add(each.bounds());
+        for (ColumnBounds columnBounds : bounds) {
+            SnapshotRanges hull =
+                    new SnapshotRanges(table.get(columnBounds.column()).type(), context);
+            hull.add(columnBounds.bounds());
             Bound low = hull.lower;
             Bound high = hull.upper;
             if (hull.allowsNull) {
@@ -49,8 +50,8 @@ final class SnapshotRanges {
                 return null;
             }
             if (low.value() != null || high.value() != null) {
-                ranges.add(
-                        new ColumnRange(each.column(), low.value(), low.inclusive(), high.value(), high.inclusive()));
+                ranges.add(new ColumnRange(
+                        columnBounds.column(), low.value(), low.inclusive(), high.value(), high.inclusive()));
             }
         }
         return ranges;
@@ -62,12 +63,12 @@ final class SnapshotRanges {
     }
 
     private void add(KeyBounds.Point point) {
-        Object given = point.value().value(context);
-        if (given == null) {
+        Object rawValue = point.value().value(context);
+        if (rawValue == null) {
             allowsNull |= point.matchesNull();
             return;
         }
-        Object value = BoundValues.equal(type, point.value().source().type(), given);
+        Object value = BoundValues.equal(type, point.value().source().type(), rawValue);
         if (value != null) {
             add(Bound.at(value, true), Bound.at(value, true));
         }
@@ -97,8 +98,8 @@ final class SnapshotRanges {
         if (isEmpty(low, high)) {
             return;
         }
-        lower = lower == null ? low : outer(lower, low, -1);
-        upper = upper == null ? high : outer(upper, high, 1);
+        lower = lower == null ? low : widest(lower, low, -1);
+        upper = upper == null ? high : widest(upper, high, 1);
     }
 
     private static boolean isEmpty(Bound low, Bound high) {
@@ -113,7 +114,7 @@ final class SnapshotRanges {
     }
 
     /** Returns the less restrictive bound. {@code side} is -1 for lower bounds and 1 for upper bounds. */
-    private static Bound outer(Bound a, Bound b, int side) {
+    private static Bound widest(Bound a, Bound b, int side) {
         if (a.value() == null || b.value() == null) {
             return Bound.OPEN;
         }

@@ -49,8 +49,8 @@ public record SnapshotScan(
      * Returns whether this plan is valid for an opened snapshot. The columns are compared too, because version numbers
      * restart at 1 when a table is dropped and recreated.
      */
-    public boolean isFor(SnapshotTable opened) {
-        return opened.version() == version && opened.columns().equals(table);
+    public boolean isFor(SnapshotTable snapshot) {
+        return snapshot.version() == version && snapshot.columns().equals(table);
     }
 
     @Override
@@ -67,7 +67,7 @@ public record SnapshotScan(
     public String describe() {
         String names = columns.stream().map(this::name).collect(Collectors.joining(", "));
         String ranges = bounds.stream()
-                .map(each -> " " + name(each.column()) + " " + each.bounds())
+                .map(bound -> " " + name(bound.column()) + " " + bound.bounds())
                 .collect(Collectors.joining(","));
         return "SnapshotScan " + uri + " version " + version + " (" + names + ")"
                 + (ranges.isEmpty() ? "" : " range" + ranges);
@@ -80,8 +80,8 @@ public record SnapshotScan(
     /** Evaluates the bounds while correlation variables are still bound. Rows are not read until first requested. */
     @Override
     public Operator open(ExecutionContext context) {
-        SnapshotTable opened = context.published(source);
-        if (!isFor(opened)) {
+        SnapshotTable snapshot = context.published(source);
+        if (!isFor(snapshot)) {
             throw new TarnException(
                             ErrorCode.SCHEMA_CHANGED,
                             "table snapshot \"" + uri + "\" changed after the statement was planned")
@@ -89,7 +89,7 @@ public record SnapshotScan(
         }
         @Nullable List<ColumnRange> ranges = SnapshotRanges.of(bounds, table, context);
         return new SnapshotScanOperator(
-                ranges == null ? null : () -> opened.scan(columns, ranges),
+                ranges == null ? null : () -> snapshot.scan(columns, ranges),
                 columns.stream().map(table::get).toList(),
                 uri,
                 context);

@@ -70,7 +70,7 @@ final class SnapshotScanOperator implements Operator {
             }
             long bytes = 0;
             for (int i = 0; i < vectors.length; i++) {
-                bytes += take(source.value(i), i, vectors[i], size);
+                bytes += store(source.value(i), i, vectors[i], size);
             }
             reserve(bytes);
             size++;
@@ -80,7 +80,7 @@ final class SnapshotScanOperator implements Operator {
     }
 
     /** Stores a value in a vector and returns its estimated size in bytes. */
-    private long take(@Nullable Object value, int column, ColumnVector into, int position) {
+    private long store(@Nullable Object value, int column, ColumnVector destination, int position) {
         if (value == null && !columns.get(column).isNullable()) {
             // The plan may have been optimized on the assumption that the column has no NULLs.
             throw new TarnException(
@@ -89,8 +89,8 @@ final class SnapshotScanOperator implements Operator {
                                     + columns.get(column).name() + "\"")
                     .withHint("Publish the table again.");
         }
-        into.set(position, value);
-        return into.representation() == Representation.OBJECT ? Footprint.of(value) : Long.BYTES;
+        destination.set(position, value);
+        return destination.representation() == Representation.OBJECT ? Footprint.of(value) : Long.BYTES;
     }
 
     private void reserve(long bytes) {

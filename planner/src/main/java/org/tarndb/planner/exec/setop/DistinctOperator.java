@@ -25,9 +25,9 @@ final class DistinctOperator implements Operator {
         Batch batch;
         while ((batch = input.next()) != null) {
             context.cancellation().throwIfCancelled();
-            Batch fresh = seen.addAll(batch);
-            if (fresh.size() > 0) {
-                return fresh;
+            Batch newRows = seen.addAll(batch);
+            if (newRows.size() > 0) {
+                return newRows;
             }
         }
         return null;

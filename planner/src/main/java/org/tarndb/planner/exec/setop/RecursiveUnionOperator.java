@@ -13,7 +13,7 @@ final class RecursiveUnionOperator implements Operator {
     private final RecursiveUnion plan;
     private final ExecutionContext context;
     private final @Nullable KeyTable seen;
-    private Operator round;
+    private Operator iteration;
     private RowBuffer collected;
     private @Nullable RowBuffer workTable;
 
@@ -22,7 +22,7 @@ final class RecursiveUnionOperator implements Operator {
         this.context = context;
         this.seen = plan.distinct() ? KeyTable.of(KeyTable.formsOf(plan.outputTypes()), context.memory(), NAME) : null;
         this.collected = newBuffer();
-        this.round = plan.seed().open(context);
+        this.iteration = plan.seed().open(context);
     }
 
     private RowBuffer newBuffer() {
@@ -33,39 +33,39 @@ final class RecursiveUnionOperator implements Operator {
     public @Nullable Batch next() {
         while (true) {
             context.cancellation().throwIfCancelled();
-            Batch batch = round.next();
+            Batch batch = iteration.next();
             if (batch == null) {
-                if (!startRound()) {
+                if (!startIteration()) {
                     return null;
                 }
                 continue;
             }
-            Batch fresh = seen == null ? batch : seen.addAll(batch);
-            if (fresh.size() > 0) {
-                collected.append(fresh);
-                return fresh;
+            Batch newRows = seen == null ? batch : seen.addAll(batch);
+            if (newRows.size() > 0) {
+                collected.append(newRows);
+                return newRows;
             }
         }
     }
 
-    private boolean startRound() {
+    private boolean startIteration() {
         if (collected.size() == 0) {
             return false;
         }
-        round.close();
+        iteration.close();
         if (workTable != null) {
             workTable.close();
         }
         workTable = collected;
         collected = newBuffer();
         context.setWorkTable(plan.workTableId(), workTable);
-        round = plan.step().open(context);
+        iteration = plan.step().open(context);
         return true;
     }
 
     @Override
     public void close() {
-        round.close();
+        iteration.close();
         collected.close();
         if (workTable != null) {
             workTable.close();

@@ -21,7 +21,7 @@ final class SetOperator implements Operator {
     /** For each key number, how many more copies INTERSECT may emit or EXCEPT must drop. */
     private int[] counts = new int[16];
     /** The rows emitted so far, for duplicate elimination. */
-    private final KeyTable given;
+    private final KeyTable emitted;
 
     private boolean counted;
 
@@ -32,7 +32,7 @@ final class SetOperator implements Operator {
         this.context = context;
         String name = operation.kind().name();
         this.keys = KeyTable.of(KeyTable.formsOf(operation.outputTypes()), context.memory(), name);
-        this.given = KeyTable.of(KeyTable.formsOf(operation.outputTypes()), context.memory(), name);
+        this.emitted = KeyTable.of(KeyTable.formsOf(operation.outputTypes()), context.memory(), name);
         this.first = operation.inputs().get(0).open(context);
     }
 
@@ -45,31 +45,31 @@ final class SetOperator implements Operator {
         Batch batch;
         while ((batch = first.next()) != null) {
             context.cancellation().throwIfCancelled();
-            int[] chosen = new int[batch.size()];
+            int[] selection = new int[batch.size()];
             int count = 0;
             for (int row = 0; row < batch.size(); row++) {
-                if (lets(batch.columns(), batch.position(row))) {
-                    chosen[count++] = batch.position(row);
+                if (accept(batch.columns(), batch.position(row))) {
+                    selection[count++] = batch.position(row);
                 }
             }
             if (count > 0) {
-                return batch.select(chosen, count);
+                return batch.select(selection, count);
             }
         }
         return null;
     }
 
-    private boolean lets(ColumnVector[] columns, int position) {
+    private boolean accept(ColumnVector[] columns, int position) {
         int key = keys.find(columns, position);
-        boolean counts = key >= 0 && this.counts[key] > 0;
+        boolean inOthers = key >= 0 && this.counts[key] > 0;
         if (!all) {
-            int known = given.size();
-            return counts == intersect && given.add(columns, position) == known;
+            int previousSize = emitted.size();
+            return inOthers == intersect && emitted.add(columns, position) == previousSize;
         }
-        if (counts) {
+        if (inOthers) {
             this.counts[key]--;
         }
-        return counts == intersect;
+        return inOthers == intersect;
     }
 
     private void countOthers() {
@@ -105,6 +105,6 @@ final class SetOperator implements Operator {
     public void close() {
         first.close();
         keys.close();
-        given.close();
+        emitted.close();
     }
 }

@@ -44,11 +44,11 @@ public record Limit(
     @Override
     public Operator open(ExecutionContext context) {
         long skipped = RowCount.offset(offset, context);
-        long wanted = RowCount.fetch(fetch, context);
+        long limit = RowCount.fetch(fetch, context);
         long outerGoal = context.rowGoal();
-        context.setRowGoal(RowCount.add(skipped, wanted));
+        context.setRowGoal(RowCount.add(skipped, limit));
         try {
-            return new LimitOperator(input.open(context), skipped, wanted);
+            return new LimitOperator(input.open(context), skipped, limit);
         } finally {
             context.setRowGoal(outerGoal);
         }

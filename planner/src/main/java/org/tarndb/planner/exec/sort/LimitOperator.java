@@ -7,20 +7,20 @@ import org.tarndb.planner.vector.Batch;
 final class LimitOperator implements Operator {
     private final Operator input;
     private long toSkip;
-    private long toGive;
+    private long remaining;
 
     LimitOperator(Operator input, long offset, long fetch) {
         this.input = input;
         this.toSkip = offset;
-        this.toGive = fetch;
+        this.remaining = fetch;
     }
 
     @Override
     public @Nullable Batch next() {
-        while (toGive > 0) {
+        while (remaining > 0) {
             Batch batch = input.next();
             if (batch == null) {
-                toGive = 0;
+                remaining = 0;
                 return null;
             }
             if (toSkip >= batch.size()) {
@@ -28,20 +28,20 @@ final class LimitOperator implements Operator {
                 continue;
             }
             int from = (int) toSkip;
-            int count = (int) Math.min(batch.size() - from, toGive);
+            int count = (int) Math.min(batch.size() - from, remaining);
             toSkip = 0;
-            toGive -= count;
-            return count == batch.size() ? batch : part(batch, from, count);
+            remaining -= count;
+            return count == batch.size() ? batch : slice(batch, from, count);
         }
         return null;
     }
 
-    private static Batch part(Batch batch, int from, int count) {
-        int[] chosen = new int[count];
+    private static Batch slice(Batch batch, int from, int count) {
+        int[] selection = new int[count];
         for (int i = 0; i < count; i++) {
-            chosen[i] = batch.position(from + i);
+            selection[i] = batch.position(from + i);
         }
-        return batch.select(chosen, count);
+        return batch.select(selection, count);
     }
 
     @Override

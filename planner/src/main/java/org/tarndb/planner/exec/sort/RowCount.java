@@ -22,10 +22,10 @@ public final class RowCount {
         return value(expr, Long.MAX_VALUE, "LIMIT", context);
     }
 
-    private static long value(@Nullable CompiledExpr expr, long absent, String clause, ExecutionContext context) {
+    private static long value(@Nullable CompiledExpr expr, long defaultValue, String clause, ExecutionContext context) {
         Object value = expr == null ? null : expr.value(context);
         if (expr == null || value == null) {
-            return absent;
+            return defaultValue;
         }
         SqlType type = expr.source().type();
         long count = value instanceof BigDecimal decimal

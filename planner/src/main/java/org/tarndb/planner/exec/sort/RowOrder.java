@@ -13,11 +13,11 @@ import org.tarndb.storage.type.Values;
 /** A comparator of rows by a list of sort keys. */
 public final class RowOrder {
     private final SortKey[] keys;
-    private final CommonForm[] forms;
+    private final CommonForm[] commonTypes;
 
     public RowOrder(List<SortKey> keys, List<SqlType> types) {
         this.keys = keys.toArray(new SortKey[0]);
-        this.forms = keys.stream()
+        this.commonTypes = keys.stream()
                 .map(key -> CommonForm.of(types.get(key.column()), types.get(key.column())))
                 .toArray(CommonForm[]::new);
     }
@@ -55,7 +55,7 @@ public final class RowOrder {
         Object left = Objects.requireNonNull(a.get(positionA));
         Object right = Objects.requireNonNull(b.get(positionB));
         // Normalize to -1, 0 or 1 so that the caller can negate the result safely.
-        return Integer.signum(forms[key].compare(left, right));
+        return Integer.signum(commonTypes[key].compare(left, right));
     }
 
     int keyCount() {

@@ -7,7 +7,7 @@ import org.tarndb.storage.type.SqlType;
 
 /** A stable merge sort of the row numbers of a buffer. Most comparisons need only a 64-bit prefix of the first key. */
 public final class RowSorter {
-    private static final int SMALL = 16;
+    private static final int INSERTION_SORT_THRESHOLD = 16;
     private static final int CHECK_INTERVAL = 1 << 14;
 
     /** Bytes per row for the sorted row numbers, which outlive the sort. */
@@ -20,7 +20,7 @@ public final class RowSorter {
     private final RowOrder order;
     private final ExecutionContext context;
     private final long[] prefixes;
-    private int merged;
+    private int rowsSinceCancelCheck;
 
     /** Creates a sorter and charges its working memory to the buffer. */
     public RowSorter(RowBuffer rows, List<SortKey> keys, List<SqlType> types, ExecutionContext context) {
@@ -39,53 +39,53 @@ public final class RowSorter {
 
     /** Returns the row numbers in sorted order. May be called only once. */
     public int[] sort() {
-        int[] numbers = new int[rows.size()];
-        for (int i = 0; i < numbers.length; i++) {
-            numbers[i] = i;
+        int[] rowNumbers = new int[rows.size()];
+        for (int i = 0; i < rowNumbers.length; i++) {
+            rowNumbers[i] = i;
         }
-        sort(numbers, 0, numbers.length, new int[numbers.length]);
+        sort(rowNumbers, 0, rowNumbers.length, new int[rowNumbers.length]);
         rows.release(SORTING_BYTES * rows.size());
-        return numbers;
+        return rowNumbers;
     }
 
-    private void sort(int[] numbers, int from, int to, int[] scratch) {
-        if (to - from <= SMALL) {
-            insertionSort(numbers, from, to);
+    private void sort(int[] rowNumbers, int from, int to, int[] scratch) {
+        if (to - from <= INSERTION_SORT_THRESHOLD) {
+            insertionSort(rowNumbers, from, to);
             return;
         }
         int middle = (from + to) >>> 1;
-        sort(numbers, from, middle, scratch);
-        sort(numbers, middle, to, scratch);
-        if (compare(numbers[middle - 1], numbers[middle]) > 0) {
-            merge(numbers, from, middle, to, scratch);
+        sort(rowNumbers, from, middle, scratch);
+        sort(rowNumbers, middle, to, scratch);
+        if (compare(rowNumbers[middle - 1], rowNumbers[middle]) > 0) {
+            merge(rowNumbers, from, middle, to, scratch);
         }
-        merged += to - from;
-        if (merged > CHECK_INTERVAL) {
-            merged = 0;
+        rowsSinceCancelCheck += to - from;
+        if (rowsSinceCancelCheck > CHECK_INTERVAL) {
+            rowsSinceCancelCheck = 0;
             context.cancellation().throwIfCancelled();
         }
     }
 
-    private void insertionSort(int[] numbers, int from, int to) {
+    private void insertionSort(int[] rowNumbers, int from, int to) {
         for (int i = from + 1; i < to; i++) {
-            int moving = numbers[i];
-            int at = i;
-            while (at > from && compare(numbers[at - 1], moving) > 0) {
-                numbers[at] = numbers[at - 1];
-                at--;
+            int row = rowNumbers[i];
+            int slot = i;
+            while (slot > from && compare(rowNumbers[slot - 1], row) > 0) {
+                rowNumbers[slot] = rowNumbers[slot - 1];
+                slot--;
             }
-            numbers[at] = moving;
+            rowNumbers[slot] = row;
         }
     }
 
-    private void merge(int[] numbers, int from, int middle, int to, int[] scratch) {
-        System.arraycopy(numbers, from, scratch, from, middle - from);
+    private void merge(int[] rowNumbers, int from, int middle, int to, int[] scratch) {
+        System.arraycopy(rowNumbers, from, scratch, from, middle - from);
         int left = from;
         int right = middle;
         int out = from;
         while (left < middle && right < to) {
-            numbers[out++] = compare(scratch[left], numbers[right]) <= 0 ? scratch[left++] : numbers[right++];
+            rowNumbers[out++] = compare(scratch[left], rowNumbers[right]) <= 0 ? scratch[left++] : rowNumbers[right++];
         }
-        System.arraycopy(scratch, left, numbers, out, middle - left);
+        System.arraycopy(scratch, left, rowNumbers, out, middle - left);
     }
 }

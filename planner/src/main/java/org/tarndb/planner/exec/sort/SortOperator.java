@@ -17,7 +17,7 @@ final class SortOperator implements Operator {
     private final List<SortKey> keys;
     private final ExecutionContext context;
     private int @Nullable [] sorted;
-    private int given;
+    private int emitted;
 
     SortOperator(Operator input, List<SqlType> types, List<SortKey> keys, ExecutionContext context) {
         this.input = input;
@@ -33,12 +33,12 @@ final class SortOperator implements Operator {
             sorted = sortInput();
         }
         context.cancellation().throwIfCancelled();
-        int count = Math.min(Batch.CAPACITY, sorted.length - given);
+        int count = Math.min(Batch.CAPACITY, sorted.length - emitted);
         if (count == 0) {
             return null;
         }
-        Batch batch = rows.batch(sorted, given, count);
-        given += count;
+        Batch batch = rows.batch(sorted, emitted, count);
+        emitted += count;
         return batch;
     }
 

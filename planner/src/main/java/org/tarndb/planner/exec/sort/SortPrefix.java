@@ -56,8 +56,8 @@ final class SortPrefix {
         if (value instanceof UUID uuid) {
             return uuid.getMostSignificantBits() ^ Long.MIN_VALUE;
         }
-        if (value instanceof OffsetDateTime at) {
-            return Values.toMicros(at.toInstant());
+        if (value instanceof OffsetDateTime dateTime) {
+            return Values.toMicros(dateTime.toInstant());
         }
         return Boolean.TRUE.equals(value) ? 1 : 0;
     }

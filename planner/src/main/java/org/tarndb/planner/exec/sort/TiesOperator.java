@@ -13,7 +13,7 @@ final class TiesOperator implements Operator {
     private final List<SqlType> types;
     private final RowOrder order;
     private long toSkip;
-    private long toGive;
+    private long remaining;
     private @Nullable Batch last;
     private boolean done;
 
@@ -22,7 +22,7 @@ final class TiesOperator implements Operator {
         this.types = types;
         this.order = new RowOrder(keys, types);
         this.toSkip = offset;
-        this.toGive = fetch;
+        this.remaining = fetch;
         this.done = fetch == 0;
     }
 
@@ -42,24 +42,24 @@ final class TiesOperator implements Operator {
     }
 
     private Batch keep(Batch batch) {
-        int[] chosen = new int[batch.size()];
+        int[] selection = new int[batch.size()];
         int count = 0;
         for (int row = 0; row < batch.size() && !done; row++) {
             int position = batch.position(row);
             if (toSkip > 0) {
                 toSkip--;
-            } else if (toGive > 0) {
-                chosen[count++] = position;
-                if (--toGive == 0) {
+            } else if (remaining > 0) {
+                selection[count++] = position;
+                if (--remaining == 0) {
                     last = copy(batch, position);
                 }
             } else if (equalsLast(batch, position)) {
-                chosen[count++] = position;
+                selection[count++] = position;
             } else {
                 done = true;
             }
         }
-        return batch.select(chosen, count);
+        return batch.select(selection, count);
     }
 
     private Batch copy(Batch batch, int position) {

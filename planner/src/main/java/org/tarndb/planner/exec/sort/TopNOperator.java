@@ -30,7 +30,7 @@ final class TopNOperator implements Operator {
     private final int offset;
     private final int capacity;
     private final ExecutionContext context;
-    private final ColumnVector[] kept;
+    private final ColumnVector[] heapRows;
     /** The input sequence number of the row in each slot. It breaks ties to keep the sort stable. */
     private final long[] arrivals;
 
@@ -40,7 +40,7 @@ final class TopNOperator implements Operator {
     private final int[] heap;
     private long reservedBytes;
     private int size;
-    private long arrived;
+    private long nextArrival;
     private boolean done;
 
     TopNOperator(
@@ -52,7 +52,7 @@ final class TopNOperator implements Operator {
         this.capacity = fetch == 0 ? 0 : offset + fetch;
         this.context = context;
         reserve((long) capacity * (VALUE_BYTES * types.size() + ROW_BYTES));
-        this.kept = types.stream()
+        this.heapRows = types.stream()
                 .map(type -> ColumnVector.of(type.representation(), capacity))
                 .toArray(ColumnVector[]::new);
         this.arrivals = new long[capacity];
@@ -77,18 +77,18 @@ final class TopNOperator implements Operator {
     }
 
     private @Nullable Batch result() {
-        Integer[] places = new Integer[size];
-        Arrays.setAll(places, i -> heap[i]);
-        Arrays.sort(places, this::compareKept);
+        Integer[] slots = new Integer[size];
+        Arrays.setAll(slots, i -> heap[i]);
+        Arrays.sort(slots, this::compareSlots);
         int count = size - Math.min(offset, size);
         if (count == 0) {
             return null;
         }
-        ColumnVector[] columns = new ColumnVector[kept.length];
+        ColumnVector[] columns = new ColumnVector[heapRows.length];
         for (int c = 0; c < columns.length; c++) {
             columns[c] = ColumnVector.of(types.get(c).representation(), count);
             for (int i = 0; i < count; i++) {
-                columns[c].copy(i, kept[c], places[offset + i]);
+                columns[c].copy(i, heapRows[c], slots[offset + i]);
             }
         }
         return Batch.of(columns, count);
@@ -109,7 +109,7 @@ final class TopNOperator implements Operator {
     private boolean comesBeforeLast(Batch batch, int position) {
         for (int key = 0; key < order.keyCount(); key++) {
             int column = order.column(key);
-            int comparison = order.compare(key, batch.column(column), position, kept[column], heap[0]);
+            int comparison = order.compare(key, batch.column(column), position, heapRows[column], heap[0]);
             if (comparison != 0) {
                 return comparison < 0;
             }
@@ -117,17 +117,17 @@ final class TopNOperator implements Operator {
         return false;
     }
 
-    private void store(int place, Batch batch, int position) {
+    private void store(int slot, Batch batch, int position) {
         long bytes = 0;
-        for (int c = 0; c < kept.length; c++) {
-            kept[c].replace(place, batch.column(c), position);
-            if (kept[c].representation() == Representation.OBJECT) {
-                bytes += Footprint.of(kept[c].get(place));
+        for (int c = 0; c < heapRows.length; c++) {
+            heapRows[c].replace(slot, batch.column(c), position);
+            if (heapRows[c].representation() == Representation.OBJECT) {
+                bytes += Footprint.of(heapRows[c].get(slot));
             }
         }
-        reserve(bytes - objectBytes[place]);
-        objectBytes[place] = bytes;
-        arrivals[place] = arrived++;
+        reserve(bytes - objectBytes[slot]);
+        objectBytes[slot] = bytes;
+        arrivals[slot] = nextArrival++;
     }
 
     /** Reserves memory, or releases it if {@code bytes} is negative. */
@@ -136,9 +136,9 @@ final class TopNOperator implements Operator {
         reservedBytes += bytes;
     }
 
-    private int compareKept(int a, int b) {
+    private int compareSlots(int a, int b) {
         for (int key = 0; key < order.keyCount(); key++) {
-            ColumnVector column = kept[order.column(key)];
+            ColumnVector column = heapRows[order.column(key)];
             int comparison = order.compare(key, column, a, column, b);
             if (comparison != 0) {
                 return comparison;
@@ -148,34 +148,34 @@ final class TopNOperator implements Operator {
     }
 
     private void siftUp(int from) {
-        int at = from;
-        while (at > 0 && compareKept(heap[at], heap[(at - 1) / 2]) > 0) {
-            swap(at, (at - 1) / 2);
-            at = (at - 1) / 2;
+        int node = from;
+        while (node > 0 && compareSlots(heap[node], heap[(node - 1) / 2]) > 0) {
+            swap(node, (node - 1) / 2);
+            node = (node - 1) / 2;
         }
     }
 
     private void siftDown() {
-        int at = 0;
+        int node = 0;
         while (true) {
-            int largest = at;
-            for (int child = 2 * at + 1; child <= 2 * at + 2 && child < size; child++) {
-                if (compareKept(heap[child], heap[largest]) > 0) {
+            int largest = node;
+            for (int child = 2 * node + 1; child <= 2 * node + 2 && child < size; child++) {
+                if (compareSlots(heap[child], heap[largest]) > 0) {
                     largest = child;
                 }
             }
-            if (largest == at) {
+            if (largest == node) {
                 return;
             }
-            swap(at, largest);
-            at = largest;
+            swap(node, largest);
+            node = largest;
         }
     }
 
     private void swap(int a, int b) {
-        int place = heap[a];
+        int slot = heap[a];
         heap[a] = heap[b];
-        heap[b] = place;
+        heap[b] = slot;
     }
 
     @Override

@@ -50,20 +50,20 @@ final class FrameAggregate {
     }
 
     private Accumulator newAccumulator() {
-        Accumulator fresh = Accumulators.of(call, inputTypes, context.memory());
-        fresh.ensure(1);
+        Accumulator created = Accumulators.of(call, inputTypes, context.memory());
+        created.ensure(1);
         if (call.distinct()) {
-            List<CommonForm> forms = KeyTable.formsOf(
+            List<CommonForm> commonTypes = KeyTable.formsOf(
                     Arrays.stream(distinctColumns).mapToObj(inputTypes::get).toList());
-            seen = KeyTable.of(forms, context.memory(), NAME);
+            seen = KeyTable.of(commonTypes, context.memory(), NAME);
         }
-        return fresh;
+        return created;
     }
 
     /** Writes the aggregate over a row's frame to a vector position. */
-    void evaluate(int place, ColumnVector into, int position) {
-        int from = frames.start(place);
-        int to = Math.max(from, frames.end(place));
+    void evaluate(int row, ColumnVector destination, int position) {
+        int from = frames.start(row);
+        int to = Math.max(from, frames.end(row));
         if (frames.hasExclusion() || from != start || to < end) {
             context.cancellation().throwIfCancelled();
             release();
@@ -72,42 +72,42 @@ final class FrameAggregate {
             end = from;
         }
         for (; end < to; end++) {
-            if (!frames.excludes(place, end)) {
+            if (!frames.excludes(row, end)) {
                 add(end);
             }
         }
-        accumulator.result(0, into, position);
+        accumulator.result(0, destination, position);
     }
 
-    private void add(int place) {
-        int position = partition.position(place);
+    private void add(int row) {
+        int position = partition.position(row);
         if (call.filter() != AggregateCall.NO_FILTER) {
-            ColumnVector filter = partition.vector(place, call.filter());
+            ColumnVector filter = partition.vector(row, call.filter());
             if (filter.isNull(position) || !((BooleanVector) filter).values()[position]) {
                 return;
             }
         }
-        if (seen != null && !isNew(seen, place)) {
+        if (seen != null && !isNew(seen, row)) {
             return;
         }
-        accumulator.add(vectors(place, stateColumns), position, 0);
+        accumulator.add(vectors(row, stateColumns), position, 0);
     }
 
-    private boolean isNew(KeyTable known, int place) {
-        ColumnVector[] arguments = vectors(place, distinctColumns);
+    private boolean isNew(KeyTable table, int row) {
+        ColumnVector[] arguments = vectors(row, distinctColumns);
         for (ColumnVector argument : arguments) {
-            if (argument.isNull(partition.position(place))) {
+            if (argument.isNull(partition.position(row))) {
                 return false;
             }
         }
-        int before = known.size();
-        return known.add(arguments, partition.position(place)) == before;
+        int before = table.size();
+        return table.add(arguments, partition.position(row)) == before;
     }
 
-    private ColumnVector[] vectors(int place, int[] columns) {
+    private ColumnVector[] vectors(int row, int[] columns) {
         ColumnVector[] vectors = new ColumnVector[columns.length];
         for (int i = 0; i < columns.length; i++) {
-            vectors[i] = partition.vector(place, columns[i]);
+            vectors[i] = partition.vector(row, columns[i]);
         }
         return vectors;
     }

@@ -49,62 +49,62 @@ final class FrameFinder {
                 ErrorCode.INVALID_PARAMETER_VALUE, "frame offset must not be " + (value == null ? "null" : "negative"));
     }
 
-    int start(int place) {
-        int group = partition.group(place);
+    int start(int row) {
+        int group = partition.group(row);
         return switch (frame.start().kind()) {
             case UNBOUNDED_PRECEDING -> 0;
             case UNBOUNDED_FOLLOWING -> partition.size();
-            case CURRENT_ROW -> frame.unit() == WindowFrame.Unit.ROWS ? place : partition.groupStart(group);
-            case PRECEDING -> offsetStart(place, -startOffset);
-            case FOLLOWING -> offsetStart(place, startOffset);
+            case CURRENT_ROW -> frame.unit() == WindowFrame.Unit.ROWS ? row : partition.groupStart(group);
+            case PRECEDING -> offsetStart(row, -startOffset);
+            case FOLLOWING -> offsetStart(row, startOffset);
         };
     }
 
-    private int offsetStart(int place, long offset) {
+    private int offsetStart(int row, long offset) {
         return switch (frame.unit()) {
-            case ROWS -> clamp(place + bounded(offset), partition.size());
-            case GROUPS -> partition.groupStart(clamp(partition.group(place) + bounded(offset), partition.groups()));
-            case RANGE -> Objects.requireNonNull(startRange).start(partition, place);
+            case ROWS -> clamp(row + limitOffset(offset), partition.size());
+            case GROUPS -> partition.groupStart(clamp(partition.group(row) + limitOffset(offset), partition.groups()));
+            case RANGE -> Objects.requireNonNull(startRange).start(partition, row);
         };
     }
 
     /** Returns the exclusive end of a row's frame. */
-    int end(int place) {
-        int group = partition.group(place);
+    int end(int row) {
+        int group = partition.group(row);
         return switch (frame.end().kind()) {
             case UNBOUNDED_PRECEDING -> 0;
             case UNBOUNDED_FOLLOWING -> partition.size();
-            case CURRENT_ROW -> frame.unit() == WindowFrame.Unit.ROWS ? place + 1 : partition.groupEnd(group);
-            case PRECEDING -> offsetEnd(place, -endOffset);
-            case FOLLOWING -> offsetEnd(place, endOffset);
+            case CURRENT_ROW -> frame.unit() == WindowFrame.Unit.ROWS ? row + 1 : partition.groupEnd(group);
+            case PRECEDING -> offsetEnd(row, -endOffset);
+            case FOLLOWING -> offsetEnd(row, endOffset);
         };
     }
 
-    private int offsetEnd(int place, long offset) {
+    private int offsetEnd(int row, long offset) {
         return switch (frame.unit()) {
-            case ROWS -> clamp(place + bounded(offset) + 1, partition.size());
+            case ROWS -> clamp(row + limitOffset(offset) + 1, partition.size());
             case GROUPS ->
-                partition.groupStart(clamp(partition.group(place) + bounded(offset) + 1, partition.groups()));
-            case RANGE -> Objects.requireNonNull(endRange).end(partition, place);
+                partition.groupStart(clamp(partition.group(row) + limitOffset(offset) + 1, partition.groups()));
+            case RANGE -> Objects.requireNonNull(endRange).end(partition, row);
         };
     }
 
     /** Limits an offset so that adding a row number to it cannot overflow. */
-    private static long bounded(long offset) {
+    private static long limitOffset(long offset) {
         return Math.max(-Integer.MAX_VALUE, Math.min(Integer.MAX_VALUE, offset));
     }
 
-    private static int clamp(long place, int size) {
-        return (int) Math.max(0, Math.min(size, place));
+    private static int clamp(long row, int size) {
+        return (int) Math.max(0, Math.min(size, row));
     }
 
-    /** Returns whether the EXCLUDE clause removes {@code other} from the frame of {@code place}. */
-    boolean excludes(int place, int other) {
+    /** Returns whether the EXCLUDE clause removes {@code other} from the frame of {@code row}. */
+    boolean excludes(int row, int other) {
         return switch (frame.exclusion()) {
             case NO_OTHERS -> false;
-            case CURRENT_ROW -> other == place;
-            case GROUP -> partition.group(other) == partition.group(place);
-            case TIES -> other != place && partition.group(other) == partition.group(place);
+            case CURRENT_ROW -> other == row;
+            case GROUP -> partition.group(other) == partition.group(row);
+            case TIES -> other != row && partition.group(other) == partition.group(row);
         };
     }
 

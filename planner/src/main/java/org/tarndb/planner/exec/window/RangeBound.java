@@ -28,7 +28,7 @@ final class RangeBound {
     private final SortKey key;
     private final SqlType keyType;
     private final CompiledExpr target;
-    private final CommonForm form;
+    private final CommonForm commonType;
     /** True for FOLLOWING, false for PRECEDING. */
     private final boolean following;
 
@@ -38,7 +38,7 @@ final class RangeBound {
         this.key = key;
         this.keyType = keyType;
         this.target = target;
-        this.form = CommonForm.of(keyType, target.source().type());
+        this.commonType = CommonForm.of(keyType, target.source().type());
         this.following = following;
         this.context = context;
     }
@@ -87,23 +87,23 @@ final class RangeBound {
     }
 
     /** Returns the first row at or after the bound. */
-    int start(WindowPartition partition, int place) {
-        return partition.isNull(place, key.column())
-                ? partition.groupStart(partition.group(place))
-                : search(partition, place, false);
+    int start(WindowPartition partition, int row) {
+        return partition.isNull(row, key.column())
+                ? partition.groupStart(partition.group(row))
+                : search(partition, row, false);
     }
 
     /** Returns the first row after the bound. */
-    int end(WindowPartition partition, int place) {
-        return partition.isNull(place, key.column())
-                ? partition.groupEnd(partition.group(place))
-                : search(partition, place, true);
+    int end(WindowPartition partition, int row) {
+        return partition.isNull(row, key.column())
+                ? partition.groupEnd(partition.group(row))
+                : search(partition, row, true);
     }
 
-    private int search(WindowPartition partition, int place, boolean after) {
-        Object bound = target(partition, place);
+    private int search(WindowPartition partition, int row, boolean after) {
+        Object bound = target(partition, row);
         if (bound == null) {
-            return firstOfValues(partition, following);
+            return nonNullEdge(partition, following);
         }
         int low = 0;
         int high = partition.size();
@@ -120,15 +120,15 @@ final class RangeBound {
     }
 
     /** Returns the sort key plus or minus the offset, converted for comparison, or null on overflow. */
-    private @Nullable Object target(WindowPartition partition, int place) {
-        ColumnVector one = ColumnVector.of(keyType.representation(), 1);
-        one.copy(0, partition.vector(place, key.column()), partition.position(place));
+    private @Nullable Object target(WindowPartition partition, int row) {
+        ColumnVector keyVector = ColumnVector.of(keyType.representation(), 1);
+        keyVector.copy(0, partition.vector(row, key.column()), partition.position(row));
         try {
-            Object sum = target.evaluate(Batch.of(new ColumnVector[] {one}, 1), context)
+            Object sum = target.evaluate(Batch.of(new ColumnVector[] {keyVector}, 1), context)
                     .get(0);
             return sum == null
                     ? null
-                    : form.convert(
+                    : commonType.convert(
                             sum, target.source().type(), context.session().zone());
         } catch (TarnException e) {
             if (e.code() == ErrorCode.NUMERIC_OUT_OF_RANGE || e.code() == ErrorCode.DATETIME_OVERFLOW) {
@@ -139,9 +139,9 @@ final class RangeBound {
     }
 
     /** Returns the start or the exclusive end of the rows whose sort key is not NULL. */
-    private int firstOfValues(WindowPartition partition, boolean end) {
-        boolean nullsHere = end != key.nullsFirst();
-        if (!nullsHere) {
+    private int nonNullEdge(WindowPartition partition, boolean end) {
+        boolean nullsAtEdge = end != key.nullsFirst();
+        if (!nullsAtEdge) {
             return end ? partition.size() : 0;
         }
         int outermost = end ? partition.size() - 1 : 0;
@@ -152,13 +152,13 @@ final class RangeBound {
         return end ? partition.groupStart(group) : partition.groupEnd(group);
     }
 
-    private int compare(WindowPartition partition, int place, Object bound) {
-        Object value = partition.value(place, key.column());
+    private int compare(WindowPartition partition, int row, Object bound) {
+        Object value = partition.value(row, key.column());
         if (value == null) {
             return key.nullsFirst() ? -1 : 1;
         }
-        Object comparable = form.convert(value, keyType, context.session().zone());
-        int order = Integer.signum(form.compare(comparable, bound));
+        Object comparable = commonType.convert(value, keyType, context.session().zone());
+        int order = Integer.signum(commonType.compare(comparable, bound));
         return key.descending() ? -order : order;
     }
 }

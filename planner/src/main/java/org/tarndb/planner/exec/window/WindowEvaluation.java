@@ -8,7 +8,7 @@ import org.tarndb.storage.error.TarnException;
 
 /** An evaluator for a non-aggregate window function over one partition (ISO/IEC 9075-2, subclause 6.11). */
 final class WindowEvaluation {
-    private static final int NOWHERE = -1;
+    private static final int NO_ROW = -1;
 
     private final WindowCall call;
     private final WindowPartition partition;
@@ -21,42 +21,43 @@ final class WindowEvaluation {
     }
 
     /** Writes the result for a row to a vector position. */
-    void evaluate(int place, ColumnVector into, int position) {
+    void evaluate(int row, ColumnVector destination, int position) {
         switch (call.function()) {
-            case ROW_NUMBER -> setLong(into, position, place + 1L);
-            case RANK -> setLong(into, position, rank(place));
-            case DENSE_RANK -> setLong(into, position, partition.group(place) + 1L);
+            case ROW_NUMBER -> setLong(destination, position, row + 1L);
+            case RANK -> setLong(destination, position, rank(row));
+            case DENSE_RANK -> setLong(destination, position, partition.group(row) + 1L);
             case PERCENT_RANK ->
-                setDouble(into, position, partition.size() == 1 ? 0 : (rank(place) - 1.0) / (partition.size() - 1));
+                setDouble(
+                        destination, position, partition.size() == 1 ? 0 : (rank(row) - 1.0) / (partition.size() - 1));
             case CUME_DIST ->
-                setDouble(into, position, (double) partition.groupEnd(partition.group(place)) / partition.size());
-            case NTILE -> tile(place, into, position);
-            case LAG -> neighbour(place, -1, into, position);
-            case LEAD -> neighbour(place, 1, into, position);
-            case FIRST_VALUE -> setValue(nth(place, 1), into, position);
-            case LAST_VALUE -> setValue(last(place), into, position);
-            case NTH_VALUE -> nthValue(place, into, position);
+                setDouble(destination, position, (double) partition.groupEnd(partition.group(row)) / partition.size());
+            case NTILE -> ntile(row, destination, position);
+            case LAG -> lagOrLead(row, -1, destination, position);
+            case LEAD -> lagOrLead(row, 1, destination, position);
+            case FIRST_VALUE -> setValue(nth(row, 1), destination, position);
+            case LAST_VALUE -> setValue(last(row), destination, position);
+            case NTH_VALUE -> nthValue(row, destination, position);
             case AGGREGATE -> throw TarnException.internal("unexpected aggregate window function");
         }
     }
 
-    private long rank(int place) {
-        return partition.groupStart(partition.group(place)) + 1L;
+    private long rank(int row) {
+        return partition.groupStart(partition.group(row)) + 1L;
     }
 
-    private static void setLong(ColumnVector into, int position, long value) {
-        ((LongVector) into).values()[position] = value;
+    private static void setLong(ColumnVector destination, int position, long value) {
+        ((LongVector) destination).values()[position] = value;
     }
 
-    private static void setDouble(ColumnVector into, int position, double value) {
-        ((DoubleVector) into).values()[position] = value;
+    private static void setDouble(ColumnVector destination, int position, double value) {
+        ((DoubleVector) destination).values()[position] = value;
     }
 
-    private void setValue(int place, ColumnVector into, int position) {
-        if (place == NOWHERE) {
-            into.setNull(position);
+    private void setValue(int row, ColumnVector destination, int position) {
+        if (row == NO_ROW) {
+            destination.setNull(position);
         } else {
-            into.copy(position, partition.vector(place, argument(0)), partition.position(place));
+            destination.copy(position, partition.vector(row, argument(0)), partition.position(row));
         }
     }
 
@@ -65,20 +66,25 @@ final class WindowEvaluation {
     }
 
     /** Computes NTILE. The first {@code size % buckets} buckets get one extra row. */
-    private void tile(int place, ColumnVector into, int position) {
-        Object given = partition.value(place, argument(0));
-        if (given == null) {
-            into.setNull(position);
+    private void ntile(int row, ColumnVector destination, int position) {
+        Object value = partition.value(row, argument(0));
+        if (value == null) {
+            destination.setNull(position);
             return;
         }
-        long buckets = positive(given);
-        long small = partition.size() / buckets;
-        long larger = partition.size() % buckets;
-        long inLarger = larger * (small + 1);
-        setLong(into, position, place < inLarger ? place / (small + 1) + 1 : larger + (place - inLarger) / small + 1);
+        long buckets = requirePositive(value);
+        long bucketSize = partition.size() / buckets;
+        long largeBuckets = partition.size() % buckets;
+        long rowsInLargeBuckets = largeBuckets * (bucketSize + 1);
+        setLong(
+                destination,
+                position,
+                row < rowsInLargeBuckets
+                        ? row / (bucketSize + 1) + 1
+                        : largeBuckets + (row - rowsInLargeBuckets) / bucketSize + 1);
     }
 
-    private long positive(Object value) {
+    private long requirePositive(Object value) {
         long count = ((Number) value).longValue();
         if (count <= 0) {
             throw new TarnException(
@@ -88,74 +94,74 @@ final class WindowEvaluation {
     }
 
     /** Computes LAG (direction -1) or LEAD (direction 1), using the default if the offset leaves the partition. */
-    private void neighbour(int place, int direction, ColumnVector into, int position) {
+    private void lagOrLead(int row, int direction, ColumnVector destination, int position) {
         long distance = 1;
         if (call.arguments().size() > 1) {
-            Object given = partition.value(place, argument(1));
-            if (given == null) {
-                into.setNull(position);
+            Object value = partition.value(row, argument(1));
+            if (value == null) {
+                destination.setNull(position);
                 return;
             }
-            distance = ((Number) given).longValue();
+            distance = ((Number) value).longValue();
         }
-        int found = call.ignoreNulls() ? skipNulls(place, direction, distance) : at(place, direction, distance);
-        if (found == NOWHERE && call.arguments().size() > 2) {
-            into.copy(position, partition.vector(place, argument(2)), partition.position(place));
+        int found = call.ignoreNulls() ? skipNulls(row, direction, distance) : offsetRow(row, direction, distance);
+        if (found == NO_ROW && call.arguments().size() > 2) {
+            destination.copy(position, partition.vector(row, argument(2)), partition.position(row));
         } else {
-            setValue(found, into, position);
+            setValue(found, destination, position);
         }
     }
 
-    private int at(int place, int direction, long distance) {
-        boolean far = distance > partition.size() || distance < -partition.size();
-        long target = place + direction * distance;
-        return far || target < 0 || target >= partition.size() ? NOWHERE : (int) target;
+    private int offsetRow(int row, int direction, long distance) {
+        boolean outOfRange = distance > partition.size() || distance < -partition.size();
+        long target = row + direction * distance;
+        return outOfRange || target < 0 || target >= partition.size() ? NO_ROW : (int) target;
     }
 
-    private int skipNulls(int place, int direction, long distance) {
-        long missing = Math.abs(Math.max(distance, -Integer.MAX_VALUE));
+    private int skipNulls(int row, int direction, long distance) {
+        long remaining = Math.abs(Math.max(distance, -Integer.MAX_VALUE));
         int step = distance < 0 ? -direction : direction;
-        int at = place;
-        while (missing > 0) {
-            at += step;
-            if (at < 0 || at >= partition.size()) {
-                return NOWHERE;
+        int candidate = row;
+        while (remaining > 0) {
+            candidate += step;
+            if (candidate < 0 || candidate >= partition.size()) {
+                return NO_ROW;
             }
-            missing -= partition.isNull(at, argument(0)) ? 0 : 1;
+            remaining -= partition.isNull(candidate, argument(0)) ? 0 : 1;
         }
-        return at;
+        return candidate;
     }
 
-    private void nthValue(int place, ColumnVector into, int position) {
-        Object given = partition.value(place, argument(1));
-        if (given == null) {
-            into.setNull(position);
+    private void nthValue(int row, ColumnVector destination, int position) {
+        Object value = partition.value(row, argument(1));
+        if (value == null) {
+            destination.setNull(position);
         } else {
-            setValue(nth(place, positive(given)), into, position);
+            setValue(nth(row, requirePositive(value)), destination, position);
         }
     }
 
     /** Returns the nth row of the frame, skipping rows removed by EXCLUDE or IGNORE NULLS. */
-    private int nth(int place, long n) {
-        long missing = n;
-        for (int at = frames.start(place), end = frames.end(place); at < end; at++) {
-            if (counts(place, at) && --missing == 0) {
-                return at;
+    private int nth(int row, long n) {
+        long remaining = n;
+        for (int candidate = frames.start(row), end = frames.end(row); candidate < end; candidate++) {
+            if (isEligible(row, candidate) && --remaining == 0) {
+                return candidate;
             }
         }
-        return NOWHERE;
+        return NO_ROW;
     }
 
-    private int last(int place) {
-        for (int at = frames.end(place) - 1, start = frames.start(place); at >= start; at--) {
-            if (counts(place, at)) {
-                return at;
+    private int last(int row) {
+        for (int candidate = frames.end(row) - 1, start = frames.start(row); candidate >= start; candidate--) {
+            if (isEligible(row, candidate)) {
+                return candidate;
             }
         }
-        return NOWHERE;
+        return NO_ROW;
     }
 
-    private boolean counts(int place, int at) {
-        return !frames.excludes(place, at) && !(call.ignoreNulls() && partition.isNull(at, argument(0)));
+    private boolean isEligible(int row, int candidate) {
+        return !frames.excludes(row, candidate) && !(call.ignoreNulls() && partition.isNull(candidate, argument(0)));
     }
 }

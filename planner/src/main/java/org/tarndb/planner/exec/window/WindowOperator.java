@@ -24,7 +24,7 @@ final class WindowOperator implements Operator {
     /** One result vector per call, in sorted row order. */
     private final ColumnVector[] results;
 
-    private int given;
+    private int emitted;
     private long reservedBytes;
 
     WindowOperator(Window plan, ExecutionContext context) {
@@ -41,27 +41,27 @@ final class WindowOperator implements Operator {
             sorted = evaluate();
         }
         context.cancellation().throwIfCancelled();
-        int count = Math.min(Batch.CAPACITY, sorted.length - given);
+        int count = Math.min(Batch.CAPACITY, sorted.length - emitted);
         if (count == 0) {
             return null;
         }
-        Batch inputColumns = rows.batch(sorted, given, count);
+        Batch inputColumns = rows.batch(sorted, emitted, count);
         ColumnVector[] columns = new ColumnVector[inputColumns.columnCount() + results.length];
         for (int c = 0; c < columns.length; c++) {
             columns[c] = c < inputColumns.columnCount()
                     ? inputColumns.column(c)
-                    : part(results[c - inputColumns.columnCount()], count);
+                    : slice(results[c - inputColumns.columnCount()], count);
         }
-        given += count;
+        emitted += count;
         return Batch.of(columns, count);
     }
 
-    private ColumnVector part(ColumnVector from, int count) {
-        ColumnVector part = ColumnVector.of(from.representation(), count);
+    private ColumnVector slice(ColumnVector from, int count) {
+        ColumnVector slice = ColumnVector.of(from.representation(), count);
         for (int i = 0; i < count; i++) {
-            part.copy(i, from, given + i);
+            slice.copy(i, from, emitted + i);
         }
-        return part;
+        return slice;
     }
 
     private int[] evaluate() {
@@ -80,17 +80,17 @@ final class WindowOperator implements Operator {
                 .toList();
         List<SortKey> keys = new ArrayList<>(partitionKeys);
         keys.addAll(plan.order());
-        int[] numbers = new RowSorter(rows, keys, plan.input().outputTypes(), context).sort();
-        evaluatePartitions(numbers, new RowOrder(partitionKeys, plan.input().outputTypes()));
-        return numbers;
+        int[] rowNumbers = new RowSorter(rows, keys, plan.input().outputTypes(), context).sort();
+        evaluatePartitions(rowNumbers, new RowOrder(partitionKeys, plan.input().outputTypes()));
+        return rowNumbers;
     }
 
-    private void evaluatePartitions(int[] numbers, RowOrder partitionOrder) {
+    private void evaluatePartitions(int[] rowNumbers, RowOrder partitionOrder) {
         RowOrder order = new RowOrder(plan.order(), plan.input().outputTypes());
         int from = 0;
-        for (int to = 1; to <= numbers.length; to++) {
-            if (to == numbers.length || partitionOrder.compare(rows, numbers[to - 1], numbers[to]) != 0) {
-                WindowPartition partition = new WindowPartition(rows, numbers, from, to, order);
+        for (int to = 1; to <= rowNumbers.length; to++) {
+            if (to == rowNumbers.length || partitionOrder.compare(rows, rowNumbers[to - 1], rowNumbers[to]) != 0) {
+                WindowPartition partition = new WindowPartition(rows, rowNumbers, from, to, order);
                 for (int i = 0; i < results.length; i++) {
                     evaluate(plan.calls().get(i), partition, results[i]);
                 }
@@ -99,21 +99,21 @@ final class WindowOperator implements Operator {
         }
     }
 
-    private void evaluate(WindowCall call, WindowPartition partition, ColumnVector into) {
+    private void evaluate(WindowCall call, WindowPartition partition, ColumnVector destination) {
         context.cancellation().throwIfCancelled();
         FrameFinder frames = new FrameFinder(call.frame(), partition, plan, context);
         if (call.aggregate() == null) {
             WindowEvaluation evaluation = new WindowEvaluation(call, partition, frames);
-            for (int place = 0; place < partition.size(); place++) {
-                evaluation.evaluate(place, into, partition.sortedIndex(place));
+            for (int row = 0; row < partition.size(); row++) {
+                evaluation.evaluate(row, destination, partition.sortedIndex(row));
             }
             return;
         }
         FrameAggregate aggregate =
                 new FrameAggregate(call.aggregate(), plan.input().outputTypes(), partition, frames, context);
         try {
-            for (int place = 0; place < partition.size(); place++) {
-                aggregate.evaluate(place, into, partition.sortedIndex(place));
+            for (int row = 0; row < partition.size(); row++) {
+                aggregate.evaluate(row, destination, partition.sortedIndex(row));
             }
         } finally {
             aggregate.release();

@@ -24,15 +24,15 @@ final class WindowPartition {
         this.size = to - from;
         this.groupOf = new int[size];
         int groups = 0;
-        for (int place = 1; place < size; place++) {
-            if (order.compare(rows, row(place - 1), row(place)) != 0) {
+        for (int row = 1; row < size; row++) {
+            if (order.compare(rows, bufferRow(row - 1), bufferRow(row)) != 0) {
                 groups++;
             }
-            groupOf[place] = groups;
+            groupOf[row] = groups;
         }
         this.groupStarts = new int[groups + 2];
-        for (int place = size - 1; place >= 0; place--) {
-            groupStarts[groupOf[place]] = place;
+        for (int row = size - 1; row >= 0; row--) {
+            groupStarts[groupOf[row]] = row;
         }
         groupStarts[groups + 1] = size;
     }
@@ -42,33 +42,33 @@ final class WindowPartition {
     }
 
     /** Converts a row number within the partition to an index into the whole sorted input. */
-    int sortedIndex(int place) {
-        return from + place;
+    int sortedIndex(int row) {
+        return from + row;
     }
 
-    int row(int place) {
-        return sorted[from + place];
+    int bufferRow(int row) {
+        return sorted[from + row];
     }
 
-    ColumnVector vector(int place, int column) {
-        return rows.vector(row(place), column);
+    ColumnVector vector(int row, int column) {
+        return rows.vector(bufferRow(row), column);
     }
 
-    int position(int place) {
-        return RowBuffer.position(row(place));
+    int position(int row) {
+        return RowBuffer.position(bufferRow(row));
     }
 
     @Nullable
-    Object value(int place, int column) {
-        return vector(place, column).get(position(place));
+    Object value(int row, int column) {
+        return vector(row, column).get(position(row));
     }
 
-    boolean isNull(int place, int column) {
-        return vector(place, column).isNull(position(place));
+    boolean isNull(int row, int column) {
+        return vector(row, column).isNull(position(row));
     }
 
-    int group(int place) {
-        return groupOf[place];
+    int group(int row) {
+        return groupOf[row];
     }
 
     int groups() {

@@ -19,13 +19,21 @@ import org.tarndb.planner.function.Function;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Whether conditions that are TRUE for a row make others TRUE for it, whatever the values of parameters. A proof is found or
- * not; that none is found says nothing. The rules: a condition implies itself; what a strict function or comparison is
- * applied to is not NULL; the values that the conditions leave to one term are among those that the conclusion allows; AND
- * needs both sides, OR one; and a condition that is an OR is taken case by case.
+ * A prover that decides whether a query's conditions imply the predicate of a partial index, for all parameter values.
+ * It is sound but incomplete: a false result means only that no proof was found.
+ *
+ * <p>It applies these rules:
+ *
+ * <ul>
+ *   <li>A condition implies any condition with the same normal form.
+ *   <li>A strict function or comparison that is TRUE has non-NULL arguments.
+ *   <li>A set of allowed values for a term implies any superset.
+ *   <li>Proving an AND requires all operands, and proving an OR requires one.
+ *   <li>A premise that is an OR is split into cases.
+ * </ul>
  */
 public final class Implication {
-    /** How many conditions that are ORs are taken case by case, one within another. */
+    /** The maximum nesting depth of case splits. */
     private static final int MAX_SPLITS = 2;
 
     private static final int MAX_CASES = 16;
@@ -33,16 +41,16 @@ public final class Implication {
     private final Scope scope;
     private final TableTerms terms;
 
-    /** @param terms of the table whose fields the conditions are over */
+    /** Creates a prover for conditions on the table described by {@code terms}. */
     public Implication(Scope scope, TableTerms terms) {
         this.scope = scope;
         this.terms = terms;
     }
 
-    /** What is known to be TRUE. */
+    /** A premise in its Calcite, normalized and sargable forms. */
     private record Fact(RexNode rex, Expr expr, @Nullable Sargable sargable) {}
 
-    /** Whether all conclusions follow from the conditions. */
+    /** Returns whether every conclusion is provably TRUE whenever all conditions are TRUE. */
     public boolean implies(List<RexNode> conditions, List<RexNode> conclusions) {
         List<Fact> facts = facts(conditions);
         return conclusions.stream().allMatch(conclusion -> follows(facts, conclusion, MAX_SPLITS));
@@ -69,10 +77,11 @@ public final class Implication {
         if (expr instanceof Call call
                 && call.function() == Function.IS_NOT_NULL
                 && facts.stream()
-                        .anyMatch(fact -> isNullWith(fact.expr, call.arguments().get(0)))) {
+                        .anyMatch(
+                                fact -> rejectsNull(fact.expr, call.arguments().get(0)))) {
             return true;
         }
-        if (isLeftTo(facts, conclusion)) {
+        if (followsFromRanges(facts, conclusion)) {
             return true;
         }
         if (conclusion.getKind() == SqlKind.OR
@@ -93,27 +102,27 @@ public final class Implication {
             }
             List<Fact> others = new ArrayList<>(facts);
             others.remove(fact);
-            boolean always = operands(fact.rex).stream().allMatch(one -> {
+            boolean proven = operands(fact.rex).stream().allMatch(disjunct -> {
                 List<Fact> inThisCase = new ArrayList<>(others);
-                inThisCase.addAll(facts(List.of(one)));
+                inThisCase.addAll(facts(List.of(disjunct)));
                 return follows(inThisCase, conclusion, splits);
             });
-            if (always) {
+            if (proven) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Whether an expression is NULL, or a condition not TRUE, wherever the operand is NULL. */
-    private static boolean isNullWith(Expr expr, Expr operand) {
+    /** Returns whether a condition cannot be TRUE when the operand is NULL. */
+    private static boolean rejectsNull(Expr expr, Expr operand) {
         if (expr.equals(operand)) {
             return true;
         }
         if (expr instanceof Logical logical) {
             return logical.kind() == Logical.Kind.AND
-                    ? logical.operands().stream().anyMatch(each -> isNullWith(each, operand))
-                    : logical.operands().stream().allMatch(each -> isNullWith(each, operand));
+                    ? logical.operands().stream().anyMatch(child -> rejectsNull(child, operand))
+                    : logical.operands().stream().allMatch(child -> rejectsNull(child, operand));
         }
         if (expr instanceof Call call) {
             return switch (call.function()) {
@@ -124,7 +133,7 @@ public final class Implication {
         return isStrict(expr, operand);
     }
 
-    /** Whether an expression is NULL wherever the operand is. */
+    /** Returns whether an expression is NULL whenever the operand is NULL. */
     private static boolean isStrict(Expr expr, Expr operand) {
         if (expr.equals(operand)) {
             return true;
@@ -138,8 +147,8 @@ public final class Implication {
         return strict && Exprs.children(expr).stream().anyMatch(child -> isStrict(child, operand));
     }
 
-    /** Whether the values that the facts leave to the conclusion's term are among those it is TRUE for. */
-    private boolean isLeftTo(List<Fact> facts, RexNode conclusion) {
+    /** Returns whether the facts restrict the conclusion's term to values that satisfy the conclusion. */
+    private boolean followsFromRanges(List<Fact> facts, RexNode conclusion) {
         Sargable sargable = Sargable.of(conclusion, scope, terms);
         Sargable excluded = sargable == null ? excluded(conclusion) : null;
         int term = sargable != null ? sargable.term() : excluded != null ? excluded.term() : TableTerms.NONE;
@@ -150,17 +159,17 @@ public final class Implication {
         KeyDomain allowed = sargable != null
                 ? KeyDomain.exactly(sargable, type)
                 : excluded != null ? KeyDomain.allBut(excluded, type) : null;
-        KeyDomain left = null;
+        KeyDomain possible = null;
         for (Fact fact : facts) {
-            KeyDomain one = domain(fact, term, type);
-            if (one != null) {
-                left = left == null ? one : left.and(one);
+            KeyDomain factDomain = domain(fact, term, type);
+            if (factDomain != null) {
+                possible = possible == null ? factDomain : possible.and(factDomain);
             }
         }
-        return allowed != null && left != null && left.isPartOf(allowed);
+        return allowed != null && possible != null && possible.isPartOf(allowed);
     }
 
-    /** What a fact leaves to a term; null when it is about another one. */
+    /** Returns the values that a fact allows for a term, or null if it does not restrict the term. */
     private @Nullable KeyDomain domain(Fact fact, int term, SqlType type) {
         if (fact.sargable != null) {
             return fact.sargable.term() == term ? KeyDomain.atMost(fact.sargable, type) : null;
@@ -169,7 +178,10 @@ public final class Implication {
         return excluded != null && excluded.term() == term ? KeyDomain.allBut(excluded, type) : null;
     }
 
-    /** The values that {@code x <> c} or {@code x NOT IN (c, d)} excludes, besides NULL; literals other than NULL alone. */
+    /**
+     * Returns the values excluded by {@code x <> c} or {@code x NOT IN (c, d)}. Returns null unless the condition has
+     * one of these forms with only non-NULL literals.
+     */
     private @Nullable Sargable excluded(RexNode condition) {
         SargableReader reader = new SargableReader(scope, terms);
         Sargable excluded = null;
@@ -179,13 +191,13 @@ public final class Implication {
             boolean compares = inner.getKind() == SqlKind.EQUALS || inner.getOperator() instanceof InListOperator;
             excluded = compares ? reader.read(inner) : null;
         }
-        boolean values = excluded != null
+        boolean onlyLiterals = excluded != null
                 && excluded.exact()
                 && excluded.intervals().isEmpty()
                 && excluded.points().stream()
                         .allMatch(point -> !point.matchesNull()
                                 && point.value() instanceof Literal literal
                                 && literal.value() != null);
-        return values ? excluded : null;
+        return onlyLiterals ? excluded : null;
     }
 }

@@ -16,26 +16,26 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * The values that conditions leave to one term, NULL among them, as ranges of encoded keys: so bounds of other types, blanks
- * and NULLs count as in a search of an index. Immutable.
+ * An immutable set of values for one term, possibly including NULL. It is stored as ranges of encoded keys, so type
+ * conversions, padding and NULLs behave exactly as in an index scan.
  */
 final class KeyDomain {
     private static final byte[] FIRST_VALUE = {1};
     private static final byte[] AFTER_VALUES = {2};
 
-    /** In order and apart; lower ends are inclusive, upper ends exclusive, null for none. */
+    /** Sorted, disjoint, half-open ranges. A null end is unbounded. */
     private final List<KeyRange> ranges;
 
     private KeyDomain(List<KeyRange> ranges) {
         this.ranges = ranges;
     }
 
-    /** The values that a condition selects; null when it needs more than literals to say. */
+    /** Returns exactly the values that satisfy a condition, or null if its bounds are inexact or not literals. */
     static @Nullable KeyDomain exactly(Sargable sargable, SqlType type) {
         return sargable.exact() && sargable.isLiteral() ? ofLiterals(sargable, type) : null;
     }
 
-    /** The values that a condition may select, whatever the values of parameters: at least those it selects. */
+    /** Returns a superset of the values that satisfy a condition for any parameter values. */
     static KeyDomain atMost(Sargable sargable, SqlType type) {
         if (sargable.isLiteral()) {
             return ofLiterals(sargable, type);
@@ -69,7 +69,7 @@ final class KeyDomain {
         return new KeyDomain(KeyRanges.ofLiterals(Sargable.keyBounds(List.of(sargable)), codec));
     }
 
-    /** All values but NULL and some others, which are literals. */
+    /** Returns all non-NULL values except the specified literals. */
     static KeyDomain allBut(Sargable excluded, SqlType type) {
         List<KeyRange> others = new ArrayList<>();
         byte[] from = FIRST_VALUE;
@@ -85,18 +85,18 @@ final class KeyDomain {
     }
 
     KeyDomain and(KeyDomain other) {
-        List<KeyRange> both = new ArrayList<>();
+        List<KeyRange> intersection = new ArrayList<>();
         for (KeyRange a : ranges) {
             for (KeyRange b : other.ranges) {
                 byte[] from =
                         a.from() == null || (b.from() != null && compare(b.from(), a.from()) > 0) ? b.from() : a.from();
                 byte[] to = a.to() == null || (b.to() != null && compare(b.to(), a.to()) < 0) ? b.to() : a.to();
                 if (from == null || to == null || compare(from, to) < 0) {
-                    both.add(new KeyRange(from, true, to, to == null));
+                    intersection.add(new KeyRange(from, true, to, to == null));
                 }
             }
         }
-        return new KeyDomain(both);
+        return new KeyDomain(intersection);
     }
 
     boolean isPartOf(KeyDomain other) {

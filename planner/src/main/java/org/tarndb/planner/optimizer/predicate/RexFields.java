@@ -13,7 +13,7 @@ import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexVisitorImpl;
 import org.apache.calcite.util.ImmutableBitSet;
 
-/** Which fields and correlation variables expressions use. */
+/** Utilities for finding the input fields and correlation variables that Calcite expressions use. */
 public final class RexFields {
     private RexFields() {}
 
@@ -25,12 +25,12 @@ public final class RexFields {
         return RelOptUtil.InputFinder.bits(nodes, null);
     }
 
-    /** Whether a node refers to a correlation variable. */
+    /** Returns whether an expression refers to a correlation variable. */
     public static boolean usesVariables(RexNode node) {
         boolean[] found = new boolean[1];
         node.accept(new RexVisitorImpl<Void>(true) {
             @Override
-            public Void visitCorrelVariable(RexCorrelVariable used) {
+            public Void visitCorrelVariable(RexCorrelVariable reference) {
                 found[0] = true;
                 return null;
             }
@@ -38,43 +38,43 @@ public final class RexFields {
         return found[0];
     }
 
-    /** Whether a node refers to fields of its row and to nothing else: no variable, parameter, sub-query or window. */
+    /** Returns whether an expression is free of correlation variables, parameters, subqueries and window calls. */
     static boolean usesInputAlone(RexNode node) {
-        boolean[] other = new boolean[1];
+        boolean[] found = new boolean[1];
         node.accept(new RexVisitorImpl<Void>(true) {
             @Override
-            public Void visitCorrelVariable(RexCorrelVariable used) {
-                other[0] = true;
+            public Void visitCorrelVariable(RexCorrelVariable reference) {
+                found[0] = true;
                 return null;
             }
 
             @Override
             public Void visitDynamicParam(RexDynamicParam parameter) {
-                other[0] = true;
+                found[0] = true;
                 return null;
             }
 
             @Override
             public Void visitSubQuery(RexSubQuery query) {
-                other[0] = true;
+                found[0] = true;
                 return null;
             }
 
             @Override
             public Void visitOver(RexOver over) {
-                other[0] = true;
+                found[0] = true;
                 return null;
             }
         });
-        return !other[0];
+        return !found[0];
     }
 
     public static boolean uses(RexNode node, CorrelationId variable) {
         boolean[] found = new boolean[1];
         node.accept(new RexVisitorImpl<Void>(true) {
             @Override
-            public Void visitCorrelVariable(RexCorrelVariable used) {
-                found[0] |= used.id.equals(variable);
+            public Void visitCorrelVariable(RexCorrelVariable reference) {
+                found[0] |= reference.id.equals(variable);
                 return null;
             }
 
@@ -91,7 +91,7 @@ public final class RexFields {
         return variables(rel).contains(variable);
     }
 
-    /** The variables that a relation uses without binding them itself. */
+    /** Returns the correlation variables that a relation uses but does not bind. */
     public static Set<CorrelationId> variables(RelNode rel) {
         return RelOptUtil.getVariablesUsed(rel);
     }

@@ -34,12 +34,12 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** Turns Calcite's row expressions into ours. */
+/** The conversion of Calcite row expressions ({@link RexNode}) to Tarn expressions. */
 public final class RexToExpr {
     private final Scope scope;
     private final IntUnaryOperator columns;
 
-    /** @param columns from the field of the Calcite relation to the column of the plan below */
+    /** Creates a converter. {@code columns} maps each Calcite field index to a column of the input plan. */
     public RexToExpr(Scope scope, IntUnaryOperator columns) {
         this.scope = scope;
         this.columns = columns;
@@ -97,14 +97,14 @@ public final class RexToExpr {
             case DECIMAL -> new Literal(type, decimal(literal).setScale(type.scale()));
             case REAL, DOUBLE_PRECISION -> new Literal(type, decimal(literal).doubleValue());
             case CHAR, VARCHAR -> new Literal(type, RexLiteral.stringValue(literal));
-            default -> throw unsupported("A literal of type " + type);
+            default -> throw unsupported("a literal of type " + type);
         };
     }
 
     private static BigDecimal decimal(RexLiteral literal) {
         BigDecimal value = literal.getValueAs(BigDecimal.class);
         if (value == null) {
-            throw TarnException.internal("The literal " + literal + " has no value");
+            throw TarnException.internal("literal " + literal + " has no value");
         }
         return value;
     }
@@ -125,7 +125,7 @@ public final class RexToExpr {
         return standard(call);
     }
 
-    /** A text among values of another type is read as a value of that type. */
+    /** Builds an IN list, casting string items to the operand type if the operand is not a string. */
     private static Expr inSet(List<Expr> operands) {
         Expr operand = operands.get(0);
         List<Expr> items = new ArrayList<>();
@@ -204,7 +204,7 @@ public final class RexToExpr {
         };
     }
 
-    private static TarnException unsupported(String what) {
-        return new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, what + " is not supported here");
+    private static TarnException unsupported(String feature) {
+        return new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, feature + " is not supported in this context");
     }
 }

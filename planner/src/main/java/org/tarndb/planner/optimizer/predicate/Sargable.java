@@ -10,18 +10,18 @@ import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Literal;
 
 /**
- * A condition on one term that an ordered key can be searched by: the values it may have, as points or as intervals. It says
- * the same as the condition it was made from, unless it is not {@code exact}: then it selects some rows more.
+ * A condition that can be used as an index search argument: it restricts one term to a list of values or intervals.
  *
- * @param term a column or an expression, as {@link TableTerms} numbers them
- * @param points values; empty when there are intervals
- * @param intervals of which the term's value must be in one
+ * @param term a column or indexed expression, numbered as in {@link TableTerms}
+ * @param points the allowed values; empty if there are intervals
+ * @param intervals the allowed intervals
+ * @param exact true if this is equivalent to the original condition; false if it may select additional rows
  */
 public record Sargable(int term, List<Point> points, List<Interval> intervals, boolean exact) {
-    /** One value. */
+    /** An allowed value. If {@code matchesNull} is true, a NULL value selects NULL keys. */
     public record Point(Expr value, boolean matchesNull) {}
 
-    /** An interval without NULLs, open where a bound is null. */
+    /** An interval of non-NULL values. A null end is unbounded. */
     public record Interval(
             @Nullable Expr lower,
             boolean lowerInclusive,
@@ -37,7 +37,7 @@ public record Sargable(int term, List<Point> points, List<Interval> intervals, b
         return intervals.isEmpty() && points.size() == 1;
     }
 
-    /** Whether all values and bounds are literals. */
+    /** Returns whether all values and interval ends are literals. */
     public boolean isLiteral() {
         return points.stream().allMatch(point -> point.value() instanceof Literal)
                 && intervals.stream().allMatch(interval -> isLiteral(interval.lower()) && isLiteral(interval.upper()));
@@ -47,7 +47,7 @@ public record Sargable(int term, List<Point> points, List<Interval> intervals, b
         return bound == null || bound instanceof Literal;
     }
 
-    /** The bounds of a key, one per leading part; all but the last have points. */
+    /** Compiles scan bounds from one condition per leading key part. Only the last may have intervals. */
     public static KeyBounds keyBounds(List<Sargable> bounds) {
         List<List<KeyBounds.Point>> points = new ArrayList<>();
         List<KeyBounds.Interval> intervals = new ArrayList<>();
@@ -65,12 +65,12 @@ public record Sargable(int term, List<Point> points, List<Interval> intervals, b
         return new KeyBounds(points, intervals);
     }
 
-    /** The condition in this form, or null when it has none. */
+    /** Analyzes a condition. Returns null if it cannot be used to search a key. */
     public static @Nullable Sargable of(RexNode condition, Scope scope, TableTerms terms) {
         return new SargableReader(scope, terms).read(condition);
     }
 
-    /** Both conditions in one, when one bounds the term from below and the other from above; else null. */
+    /** Combines a lower and an upper bound on the same term into one interval. Returns null in all other cases. */
     public @Nullable Sargable and(Sargable other) {
         if (intervals.size() != 1 || other.intervals.size() != 1 || other.term != term) {
             return null;

@@ -19,7 +19,9 @@ import org.tarndb.planner.optimizer.predicate.Sargable.Point;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** Reads conditions as {@link Sargable}. */
+/**
+ * A matcher that converts conditions to {@link Sargable} form. Its methods return null if a condition does not match.
+ */
 final class SargableReader {
     private final Scope scope;
     private final TableTerms terms;
@@ -29,10 +31,10 @@ final class SargableReader {
         this.terms = terms;
     }
 
-    /** What a condition compares: a term with the node that is it. */
+    /** The term that a condition restricts, and its type. */
     private record Subject(int term, SqlType type) {}
 
-    private @Nullable Subject subject(RexNode node) {
+    private @Nullable Subject target(RexNode node) {
         int term = terms.term(node);
         return term == TableTerms.NONE ? null : new Subject(term, terms.type(term));
     }
@@ -40,21 +42,21 @@ final class SargableReader {
     @Nullable
     Sargable read(RexNode condition) {
         if (condition instanceof RexInputRef) {
-            return flag(condition, Literal.TRUE);
+            return booleanTerm(condition, Literal.TRUE);
         }
         if (!(condition instanceof RexCall call)) {
             return null;
         }
         Sargable sargable = ofCall(call);
-        return sargable != null ? sargable : flag(condition, Literal.TRUE);
+        return sargable != null ? sargable : booleanTerm(condition, Literal.TRUE);
     }
 
     private @Nullable Sargable ofCall(RexCall call) {
         return switch (call.getKind()) {
             case EQUALS, IS_NOT_DISTINCT_FROM, LESS_THAN, LESS_THAN_OR_EQUAL, GREATER_THAN, GREATER_THAN_OR_EQUAL ->
                 readAs(call.getKind(), call);
-            case NOT, IS_FALSE -> flag(call.getOperands().get(0), Literal.FALSE);
-            case IS_TRUE -> flag(call.getOperands().get(0), Literal.TRUE);
+            case NOT, IS_FALSE -> booleanTerm(call.getOperands().get(0), Literal.FALSE);
+            case IS_TRUE -> booleanTerm(call.getOperands().get(0), Literal.TRUE);
             case IS_NULL -> isNull(call);
             case IS_NOT_NULL -> isNotNull(call);
             case OR -> anyOf(call);
@@ -63,60 +65,62 @@ final class SargableReader {
         };
     }
 
-    private static Sargable point(Subject subject, Expr value, boolean matchesNull) {
-        return new Sargable(subject.term, List.of(new Point(value, matchesNull)), List.of(), true);
+    private static Sargable point(Subject target, Expr value, boolean matchesNull) {
+        return new Sargable(target.term, List.of(new Point(value, matchesNull)), List.of(), true);
     }
 
-    private @Nullable Sargable flag(RexNode operand, Expr value) {
-        Subject flag = subject(operand);
-        return flag != null && flag.type.kind() == TypeKind.BOOLEAN ? point(flag, value, false) : null;
+    private @Nullable Sargable booleanTerm(RexNode operand, Expr value) {
+        Subject booleanTerm = target(operand);
+        return booleanTerm != null && booleanTerm.type.kind() == TypeKind.BOOLEAN
+                ? point(booleanTerm, value, false)
+                : null;
     }
 
     private @Nullable Sargable isNull(RexCall call) {
-        Subject subject = subject(call.getOperands().get(0));
-        return subject == null ? null : point(subject, Literal.ofNull(subject.type), true);
+        Subject target = target(call.getOperands().get(0));
+        return target == null ? null : point(target, Literal.ofNull(target.type), true);
     }
 
     private @Nullable Sargable isNotNull(RexCall call) {
-        Subject subject = subject(call.getOperands().get(0));
-        return subject == null ? null : interval(subject, new Interval(null, false, null, false));
+        Subject target = target(call.getOperands().get(0));
+        return target == null ? null : interval(target, new Interval(null, false, null, false));
     }
 
-    private static Sargable interval(Subject subject, Interval interval) {
-        return new Sargable(subject.term, List.of(), List.of(interval), true);
+    private static Sargable interval(Subject target, Interval interval) {
+        return new Sargable(target.term, List.of(), List.of(interval), true);
     }
 
-    /** The condition as if its comparison were another one. */
+    /** Matches a binary comparison as if its operator were {@code kind}. */
     @Nullable
     Sargable readAs(SqlKind kind, RexCall call) {
         RexNode left = call.getOperands().get(0);
         RexNode right = call.getOperands().get(1);
-        Subject subject = subject(left);
-        if (subject != null) {
-            return comparison(kind, subject, right);
+        Subject target = target(left);
+        if (target != null) {
+            return comparison(kind, target, right);
         }
-        subject = subject(right);
-        return subject == null ? null : comparison(kind.reverse(), subject, left);
+        target = target(right);
+        return target == null ? null : comparison(kind.reverse(), target, left);
     }
 
-    private @Nullable Sargable comparison(SqlKind kind, Subject subject, RexNode value) {
-        Expr bound = bound(subject, value);
+    private @Nullable Sargable comparison(SqlKind kind, Subject target, RexNode value) {
+        Expr bound = bound(target, value);
         if (bound == null) {
             return null;
         }
         return switch (kind) {
-            case EQUALS -> point(subject, bound, false);
-            case IS_NOT_DISTINCT_FROM -> point(subject, bound, true);
-            case LESS_THAN -> interval(subject, new Interval(null, false, bound, false));
-            case LESS_THAN_OR_EQUAL -> interval(subject, new Interval(null, false, bound, true));
-            case GREATER_THAN -> interval(subject, new Interval(bound, false, null, false));
-            case GREATER_THAN_OR_EQUAL -> interval(subject, new Interval(bound, true, null, false));
+            case EQUALS -> point(target, bound, false);
+            case IS_NOT_DISTINCT_FROM -> point(target, bound, true);
+            case LESS_THAN -> interval(target, new Interval(null, false, bound, false));
+            case LESS_THAN_OR_EQUAL -> interval(target, new Interval(null, false, bound, true));
+            case GREATER_THAN -> interval(target, new Interval(bound, false, null, false));
+            case GREATER_THAN_OR_EQUAL -> interval(target, new Interval(bound, true, null, false));
             default -> null;
         };
     }
 
-    /** The value as a bound of a key; null when it depends on the row or its type does not fit. */
-    private @Nullable Expr bound(Subject subject, RexNode value) {
+    /** Converts a value to a key bound. Returns null if it varies by row or has an incompatible type. */
+    private @Nullable Expr bound(Subject target, RexNode value) {
         if (RexFields.usesInput(value) || !RexUtil.isDeterministic(value)) {
             return null;
         }
@@ -124,26 +128,26 @@ final class SargableReader {
         if (bound instanceof CastExpr) {
             bound = NormalForm.of(bound);
         }
-        return KeyBounds.usable(subject.type, bound.type()) ? bound : null;
+        return KeyBounds.usable(target.type, bound.type()) ? bound : null;
     }
 
     private @Nullable Sargable inList(RexCall call) {
-        Subject subject = subject(call.getOperands().get(0));
-        if (subject == null) {
+        Subject target = target(call.getOperands().get(0));
+        if (target == null) {
             return null;
         }
         List<Point> points = new ArrayList<>();
         for (RexNode item : call.getOperands().subList(1, call.getOperands().size())) {
-            Expr bound = bound(subject, item);
+            Expr bound = bound(target, item);
             if (bound == null) {
                 return null;
             }
             points.add(new Point(bound, false));
         }
-        return new Sargable(subject.term, points, List.of(), true);
+        return new Sargable(target.term, points, List.of(), true);
     }
 
-    /** Conditions on one term joined by OR: all points, or all intervals. */
+    /** Matches an OR of conditions on one term. If points and intervals are mixed, the points become intervals. */
     private @Nullable Sargable anyOf(RexCall call) {
         List<Point> points = new ArrayList<>();
         List<Interval> intervals = new ArrayList<>();
@@ -169,7 +173,7 @@ final class SargableReader {
         return new Sargable(term, points, intervals, exact);
     }
 
-    /** A conjunction of conditions on one term. */
+    /** Matches an AND of conditions on one term. */
     private @Nullable Sargable ofConjunction(RexNode node) {
         if (node.getKind() != SqlKind.AND) {
             return read(node);
@@ -188,14 +192,14 @@ final class SargableReader {
         return result;
     }
 
-    /** {@code LIKE 'abc%'}: all texts that start with abc, and some that the rest of the pattern throws out. */
+    /** Matches {@code LIKE 'abc%'} as the range of strings with that prefix. The pattern must still be checked. */
     private @Nullable Sargable prefix(RexCall call) {
         if (call.getOperands().size() != 2 || !call.getOperator().getName().equals("LIKE")) {
             return null;
         }
-        Subject subject = subject(call.getOperands().get(0));
-        if (subject == null
-                || subject.type.kind() != TypeKind.VARCHAR
+        Subject target = target(call.getOperands().get(0));
+        if (target == null
+                || target.type.kind() != TypeKind.VARCHAR
                 || RexFields.usesInput(call.getOperands().get(1))
                 || !(new RexToExpr(scope).expr(call.getOperands().get(1)) instanceof Literal pattern)
                 || !(pattern.value() instanceof String text)) {
@@ -212,10 +216,10 @@ final class SargableReader {
         }
         Interval interval =
                 new Interval(new Literal(SqlType.VARCHAR, prefix), true, new Literal(SqlType.VARCHAR, next), false);
-        return new Sargable(subject.term, List.of(), List.of(interval), false);
+        return new Sargable(target.term, List.of(), List.of(interval), false);
     }
 
-    /** The smallest text above all texts with the prefix; null when there is none or the prefix is empty. */
+    /** Returns an exclusive upper bound for strings with the prefix, or null if none can be formed. */
     private static @Nullable String successor(String prefix) {
         if (prefix.isEmpty()) {
             return null;

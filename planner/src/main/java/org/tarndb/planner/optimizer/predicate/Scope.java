@@ -6,43 +6,43 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Which correlation variables are bound where an expression stands, and under which number the running plan knows them.
- * The same name may be bound again further inside. Immutable but for the counter of numbers.
+ * The correlation variables visible at a point in a plan, mapped to their run-time IDs. An inner binding shadows an
+ * outer one. Immutable except for the ID counter that all scopes of a statement share.
  */
 public final class Scope {
     private final @Nullable Scope outer;
     private final @Nullable CorrelationId variable;
     private final int number;
-    private final AtomicInteger numbers;
+    private final AtomicInteger nextId;
 
-    private Scope(@Nullable Scope outer, @Nullable CorrelationId variable, int number, AtomicInteger numbers) {
+    private Scope(@Nullable Scope outer, @Nullable CorrelationId variable, int number, AtomicInteger nextId) {
         this.outer = outer;
         this.variable = variable;
         this.number = number;
-        this.numbers = numbers;
+        this.nextId = nextId;
     }
 
-    /** A statement's outermost scope. */
+    /** Creates the outermost scope of a statement. */
     public static Scope root() {
         return new Scope(null, null, -1, new AtomicInteger());
     }
 
-    /** The scope inside a correlate that binds a variable. */
+    /** Returns a nested scope that binds a variable to a new ID. */
     public Scope bind(CorrelationId inner) {
-        return new Scope(this, inner, numbers.getAndIncrement(), numbers);
+        return new Scope(this, inner, nextId.getAndIncrement(), nextId);
     }
 
-    /** The number of the variable bound last. */
+    /** Returns the ID of the innermost variable. */
     public int number() {
         return number;
     }
 
-    int numberOf(CorrelationId wanted) {
+    int numberOf(CorrelationId target) {
         for (Scope scope = this; scope != null; scope = scope.outer) {
-            if (wanted.equals(scope.variable)) {
+            if (target.equals(scope.variable)) {
                 return scope.number;
             }
         }
-        throw TarnException.internal("The correlation variable " + wanted + " is not bound");
+        throw TarnException.internal("correlation variable " + target + " is not bound");
     }
 }

@@ -16,50 +16,48 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * What conditions on a table's rows and orders of them may be about: its columns, and the expressions that its indexes have
- * among their parts. Each has a number: a column its field's, an expression one behind them all. The expressions of a query
- * are recognised by their {@link NormalForm}. Immutable, thread-safe.
+ * A numbering of the <em>terms</em> of a table: its columns and its indexed expressions.
+ *
+ * <p>Terms let the optimizer treat {@code lower(name)} like a column when an index is defined on it. A column's number
+ * is its ordinal, and expressions are numbered after the columns. Query expressions are matched by their
+ * {@link NormalForm}. Immutable and thread-safe.
  */
 public final class TableTerms {
-    /** What a node that is no term has for a number. */
+    /** The number returned for an expression that is not a term. */
     public static final int NONE = -1;
 
-    /** Two fields of a table stand behind its columns when it is the target of a change. */
-    private static final int FIELDS_BEHIND = 2;
+    /** The number of hidden fields (the encoded key and row) that follow the columns of a DML target. */
+    private static final int HIDDEN_FIELDS = 2;
 
     /**
-     * An index's expressions, over the fields of its table.
+     * The expressions of an index, over the fields of its table.
      *
-     * @param parts per part of the key, null for a column
-     * @param predicate its conjuncts; empty when every row has an entry
+     * @param parts the expression of each key part, or null for a plain column
+     * @param predicate the conjuncts of the WHERE clause; empty unless the index is partial
      */
     public record IndexConditions(List<@Nullable RexNode> parts, List<RexNode> predicate) {}
 
     private final List<SqlType> columns;
-    private final Map<Expr, Integer> numbers = new HashMap<>();
+    private final Map<Expr, Integer> termsByExpression = new HashMap<>();
     private final Map<Integer, SqlType> types = new HashMap<>();
-    private final Map<Long, int[]> terms = new HashMap<>();
+    private final Map<Long, int[]> termsByIndex = new HashMap<>();
     private final Map<Long, List<RexNode>> predicates = new HashMap<>();
 
     private TableTerms(List<SqlType> columns) {
         this.columns = List.copyOf(columns);
     }
 
-    /**
-     * Of rows that no index leads to.
-     *
-     * @param types of the columns
-     */
+    /** Returns the terms of a relation with the specified column types and no indexes. */
     public static TableTerms ofColumns(List<SqlType> types) {
         return new TableTerms(types);
     }
 
-    /** Of a table without such indexes. */
+    /** Returns the terms of a table, ignoring expression indexes and partial indexes. */
     public static TableTerms ofColumns(TableDef table) {
         return of(table, Map.of());
     }
 
-    /** @param indexes those of the table that have expressions or a predicate, by their ids */
+    /** Returns the terms of a table. {@code indexes} describes its expression and partial indexes by index ID. */
     public static TableTerms of(TableDef table, Map<Long, IndexConditions> indexes) {
         TableTerms result =
                 new TableTerms(table.columns().stream().map(ColumnDef::type).toList());
@@ -73,37 +71,40 @@ public final class TableTerms {
     }
 
     private void add(TableDef table, IndexDef index, IndexConditions conditions) {
-        int[] numbered = new int[index.columns().size()];
-        for (int part = 0; part < numbered.length; part++) {
+        int[] partTerms = new int[index.columns().size()];
+        for (int part = 0; part < partTerms.length; part++) {
             RexNode expression = conditions.parts().get(part);
-            numbered[part] = expression == null
+            partTerms[part] = expression == null
                     ? index.columns().get(part).ordinal()
-                    : number(expression, table.indexCodec(index).part(part).type());
+                    : register(expression, table.indexCodec(index).part(part).type());
         }
-        terms.put(index.id(), numbered);
+        termsByIndex.put(index.id(), partTerms);
         if (conditions.predicate().stream()
                 .noneMatch(conjunct -> SessionUse.isPossible(normal(conjunct, Scope.root())))) {
             predicates.put(index.id(), List.copyOf(conditions.predicate()));
         }
     }
 
-    /** {@link #NONE} where the query's value and the key's may differ: a session's time zone decides, or a type. */
-    private int number(RexNode expression, SqlType keyType) {
+    /**
+     * Assigns a number to an indexed expression. Returns {@link #NONE} if a query could compute a different value than
+     * the index stores, because of the session time zone or a type conversion.
+     */
+    private int register(RexNode expression, SqlType keyType) {
         Expr expr = normal(expression, Scope.root());
-        if (SessionUse.isPossible(expr) || !isHeldAs(expr.type(), keyType)) {
+        if (SessionUse.isPossible(expr) || !isStoredUnchanged(expr.type(), keyType)) {
             return NONE;
         }
-        Integer known = numbers.get(expr);
-        if (known == null) {
-            known = columns.size() + FIELDS_BEHIND + numbers.size();
-            numbers.put(expr, known);
-            types.put(known, keyType);
+        Integer existing = termsByExpression.get(expr);
+        if (existing == null) {
+            existing = columns.size() + HIDDEN_FIELDS + termsByExpression.size();
+            termsByExpression.put(expr, existing);
+            types.put(existing, keyType);
         }
-        return known;
+        return existing;
     }
 
-    /** Whether the values of a type are the same in a key of the other one. */
-    private static boolean isHeldAs(SqlType type, SqlType keyType) {
+    /** Returns whether values of a type are stored unchanged in a key of {@code keyType}. */
+    private static boolean isStoredUnchanged(SqlType type, SqlType keyType) {
         return type.equals(keyType)
                 || (type.kind() == keyType.kind()
                         && switch (type.kind()) {
@@ -112,40 +113,40 @@ public final class TableTerms {
                         });
     }
 
-    /** The number of what a node is, over the fields of the table; {@link #NONE} when it is neither column nor known. */
+    /** Returns the term number of an expression, or {@link #NONE} if it is neither a column nor indexed. */
     public int term(RexNode node) {
         if (node instanceof RexInputRef column) {
             return column.getIndex();
         }
-        if (numbers.isEmpty() || !(node instanceof RexCall) || !RexFields.usesInputAlone(node)) {
+        if (termsByExpression.isEmpty() || !(node instanceof RexCall) || !RexFields.usesInputAlone(node)) {
             return NONE;
         }
-        return numbers.getOrDefault(normal(node, Scope.root()), NONE);
+        return termsByExpression.getOrDefault(normal(node, Scope.root()), NONE);
     }
 
-    /** The term that a part of an index's key is. */
+    /** Returns the term number of an index key part. */
     public int term(IndexDef index, int part) {
-        int[] ofIndex = terms.get(index.id());
-        return ofIndex == null ? index.columns().get(part).ordinal() : ofIndex[part];
+        int[] partTerms = termsByIndex.get(index.id());
+        return partTerms == null ? index.columns().get(part).ordinal() : partTerms[part];
     }
 
     public SqlType type(int term) {
         if (term < columns.size()) {
             return columns.get(term);
         }
-        return types.getOrDefault(term, SqlType.VARBINARY); // the key or the bytes of the row
+        return types.getOrDefault(term, SqlType.VARBINARY); // The hidden fields are VARBINARY.
     }
 
     /**
-     * The conjuncts of an index's predicate, over the fields of the table: conditions that are TRUE for the rows with an entry,
-     * and FALSE or NULL for one of the others. Empty for an index of all rows; null when the predicate is not known.
+     * Returns the conjuncts of a partial index predicate. Returns an empty list if the index is not partial, and null
+     * if the predicate is unavailable or depends on the session.
      */
     public @Nullable List<RexNode> predicate(IndexDef index) {
-        List<RexNode> known = predicates.get(index.id());
-        return known == null && index.shape().predicate() == null ? List.of() : known;
+        List<RexNode> existing = predicates.get(index.id());
+        return existing == null && index.shape().predicate() == null ? List.of() : existing;
     }
 
-    /** Whether a condition is the whole predicate of an index. */
+    /** Returns whether a condition equals the entire predicate of a partial index. */
     public boolean isPredicate(IndexDef index, RexNode condition) {
         List<RexNode> predicate = predicate(index);
         return predicate != null
@@ -154,7 +155,7 @@ public final class TableTerms {
                 && normal(predicate.get(0), Scope.root()).equals(normal(condition, Scope.root()));
     }
 
-    /** An expression over the fields of the table, in its normal form. */
+    /** Converts a Calcite expression to normal form. */
     static Expr normal(RexNode node, Scope scope) {
         return NormalForm.of(new RexToExpr(scope).expr(node));
     }

@@ -1,6 +1,4 @@
-/**
- * Calcite's row expressions as ours, and what of them keys can be searched by.
- */
+/** Analysis of Calcite expressions: conversion to Tarn expressions, extraction of key bounds, and index matching. */
 @NullMarked
 package org.tarndb.planner.optimizer.predicate;
 

@@ -22,31 +22,30 @@ import org.apache.calcite.util.mapping.Mappings;
 import org.tarndb.planner.optimizer.predicate.RexFields;
 
 /**
- * Lets each relation give the columns that are used above it, and no others. Calcite's own trimmer loses count of the columns
- * of semi joins. A correlate keeps all columns of its left side, which the variable numbers.
+ * A rewrite that removes unused columns. Calcite's RelFieldTrimmer is not used because it miscounts the columns of semi
+ * joins. A correlated join keeps all of its left columns, because its variable refers to them by index.
  */
-final class ColumnPruner {
+public final class ColumnPruner {
     private ColumnPruner() {}
 
-    /** A relation with fewer columns. */
+    /** A pruned relation and the new index of each original field, or -1 if the field was removed. */
     private record Pruned(RelNode rel, int[] places) {
-        /** Where a column of the original is now. */
         int place(int field) {
             return places[field];
         }
     }
 
-    /** The relation with the same columns, its inputs without those that nothing uses. */
-    static RelNode prune(RelNode root) {
-        return inOrder(root, prune(root, all(root)));
+    /** Prunes the inputs of a relation, leaving its own output columns unchanged. */
+    public static RelNode prune(RelNode root) {
+        return restoreOrder(root, prune(root, all(root)));
     }
 
     private static ImmutableBitSet all(RelNode rel) {
         return ImmutableBitSet.range(rel.getRowType().getFieldCount());
     }
 
-    /** All columns of the original, in their order. */
-    private static RelNode inOrder(RelNode original, Pruned pruned) {
+    /** Restores the original column order if pruning changed it. */
+    private static RelNode restoreOrder(RelNode original, Pruned pruned) {
         List<RexNode> fields = new ArrayList<>();
         boolean same = pruned.rel.getRowType().getFieldCount() == pruned.places.length;
         for (int i = 0; i < pruned.places.length; i++) {
@@ -72,15 +71,15 @@ final class ColumnPruner {
         if (rel instanceof Sort sort) {
             return sort(sort, used);
         }
-        return rel instanceof TableScan ? scan(rel, used) : whole(rel);
+        return rel instanceof TableScan ? scan(rel, used) : keepAllColumns(rel);
     }
 
     private static Pruned identity(RelNode rel) {
         return new Pruned(rel, all(rel).toArray());
     }
 
-    /** Keeps all columns, and prunes inside the inputs. */
-    private static Pruned whole(RelNode rel) {
+    /** Keeps all columns of a node and of its direct inputs, and prunes below them. */
+    private static Pruned keepAllColumns(RelNode rel) {
         List<RelNode> inputs = new ArrayList<>();
         rel.getInputs().forEach(input -> inputs.add(prune(input)));
         return identity(inputs.equals(rel.getInputs()) ? rel : rel.copy(rel.getTraitSet(), inputs));
@@ -89,9 +88,9 @@ final class ColumnPruner {
     private static int[] places(int count, ImmutableBitSet used) {
         int[] places = new int[count];
         Arrays.fill(places, -1);
-        int place = 0;
+        int nextIndex = 0;
         for (int field : used) {
-            places[field] = place++;
+            places[field] = nextIndex++;
         }
         return places;
     }
@@ -102,22 +101,22 @@ final class ColumnPruner {
         }
         List<RexNode> fields = new ArrayList<>();
         used.forEach(field -> fields.add(scan.getCluster().getRexBuilder().makeInputRef(scan, field)));
-        RelNode chosen = Rels.builder(scan.getCluster())
+        RelNode projection = Rels.builder(scan.getCluster())
                 .push(scan)
                 .project(fields, List.of(), true)
                 .build();
-        return new Pruned(chosen, places(scan.getRowType().getFieldCount(), used));
+        return new Pruned(projection, places(scan.getRowType().getFieldCount(), used));
     }
 
     private static Pruned project(Project project, ImmutableBitSet used) {
         List<RexNode> kept = new ArrayList<>();
         used.forEach(field -> kept.add(project.getProjects().get(field)));
         Pruned input = prune(project.getInput(), RexFields.used(kept));
-        List<RexNode> moved = new ArrayList<>();
-        kept.forEach(expression -> moved.add(Rels.moved(expression, input::place)));
+        List<RexNode> remapped = new ArrayList<>();
+        kept.forEach(expression -> remapped.add(Rels.moved(expression, input::place)));
         RelNode pruned = Rels.builder(project.getCluster())
                 .push(input.rel)
-                .project(moved, List.of(), true)
+                .project(remapped, List.of(), true)
                 .build();
         return new Pruned(pruned, places(project.getProjects().size(), used));
     }
@@ -147,7 +146,7 @@ final class ColumnPruner {
         return new Pruned(pruned, join.getJoinType().projectsRight() ? places : left.places);
     }
 
-    /** Group columns stay; calls that nothing uses go. */
+    /** Removes unused aggregate calls. Grouping columns are always kept. */
     private static Pruned aggregate(Aggregate aggregate, ImmutableBitSet used) {
         int groups = aggregate.getGroupCount();
         ImmutableBitSet kept = used.union(ImmutableBitSet.range(groups));
@@ -163,21 +162,21 @@ final class ColumnPruner {
             call.getCollation().getFieldCollations().forEach(key -> needed.set(key.getFieldIndex()));
         }
         int inputFields = aggregate.getInput().getRowType().getFieldCount();
-        ImmutableBitSet ofInput = needed.build();
-        Pruned input = prune(aggregate.getInput(), ofInput);
+        ImmutableBitSet usedInputs = needed.build();
+        Pruned input = prune(aggregate.getInput(), usedInputs);
         Mapping mapping = Mappings.create(
                 MappingType.INVERSE_SURJECTION,
                 inputFields,
                 input.rel.getRowType().getFieldCount());
-        ofInput.forEach(field -> mapping.set(field, input.place(field)));
-        List<AggregateCall> moved = new ArrayList<>();
-        calls.forEach(call -> moved.add(call.transform(mapping)));
+        usedInputs.forEach(field -> mapping.set(field, input.place(field)));
+        List<AggregateCall> remapped = new ArrayList<>();
+        calls.forEach(call -> remapped.add(call.transform(mapping)));
         RelNode pruned = aggregate.copy(
                 aggregate.getTraitSet(),
                 input.rel,
                 Mappings.apply(mapping, aggregate.getGroupSet()),
                 List.copyOf(Mappings.apply2(mapping, aggregate.getGroupSets())),
-                moved);
+                remapped);
         return new Pruned(pruned, places(aggregate.getRowType().getFieldCount(), kept));
     }
 

@@ -28,9 +28,11 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.optimizer.predicate.RexFields;
 
 /**
- * A correlate as a join, for the shapes where the two are the same: the variable is used in conditions only, and above these
- * there are projects and, at the top, at most one aggregate without GROUP BY. Then the conditions become the join's, and the
- * aggregate is grouped by the columns that they compare:
+ * A rewrite of correlated joins to ordinary joins.
+ *
+ * <p>It applies when the correlation variable is used only in filters, with nothing above them but projections and at
+ * most one aggregate without GROUP BY. The filters become the join condition, and the aggregate is grouped by the
+ * columns that they compare:
  *
  * <pre>
  * Correlate INNER                          Project  ..., COALESCE(n, 0)
@@ -39,15 +41,13 @@ import org.tarndb.planner.optimizer.predicate.RexFields;
  *     Filter  key = left.k                     Aggregate  GROUP BY key, COUNT(*) AS n
  *       right                                    right
  * </pre>
- *
- * Everything else stays a correlate.
  */
 public final class Decorrelation {
     private final Correlate correlate;
     private final CorrelationId variable;
     private final RexBuilder rex;
 
-    /** A relation without the variable, and the conditions that were taken out of it, over its fields. */
+    /** An uncorrelated relation and the correlated conditions that were pulled out of it. */
     private record Pulled(RelNode rel, List<RexNode> conditions) {}
 
     private Decorrelation(Correlate correlate) {
@@ -56,14 +56,14 @@ public final class Decorrelation {
         this.rex = correlate.getCluster().getRexBuilder();
     }
 
-    /** The join, or null when the shape is not known to be safe. */
+    /** Returns an equivalent uncorrelated join, or null if the rewrite does not apply. */
     public static @Nullable RelNode of(Correlate correlate) {
         Decorrelation decorrelation = new Decorrelation(correlate);
-        RelNode scalar = decorrelation.scalar();
-        return scalar != null ? scalar : decorrelation.plain();
+        RelNode scalar = decorrelation.decorrelateAggregate();
+        return scalar != null ? scalar : decorrelation.decorrelateFilter();
     }
 
-    private @Nullable RelNode plain() {
+    private @Nullable RelNode decorrelateFilter() {
         Pulled pulled = pull(correlate.getRight());
         if (pulled == null) {
             return null;
@@ -80,10 +80,10 @@ public final class Decorrelation {
         return rel.getRowType().getFieldCount();
     }
 
-    /** The conditions over a row of left and right fields. */
+    /** Rewrites correlated conditions to refer to the left fields followed by the right fields. */
     private RexNode joinCondition(List<RexNode> conditions, IntUnaryOperator rightFields) {
-        List<RexNode> moved = new ArrayList<>();
-        conditions.forEach(condition -> moved.add(condition.accept(new RexShuttle() {
+        List<RexNode> remapped = new ArrayList<>();
+        conditions.forEach(condition -> remapped.add(condition.accept(new RexShuttle() {
             @Override
             public RexNode visitInputRef(RexInputRef input) {
                 return new RexInputRef(rightFields.applyAsInt(input.getIndex()), input.getType());
@@ -96,16 +96,16 @@ public final class Decorrelation {
                         : super.visitFieldAccess(access);
             }
         })));
-        return RexUtil.composeConjunction(rex, moved);
+        return RexUtil.composeConjunction(rex, remapped);
     }
 
     private boolean isVariable(RexNode node) {
         return node instanceof RexFieldAccess access
-                && access.getReferenceExpr() instanceof RexCorrelVariable used
-                && used.id.equals(variable);
+                && access.getReferenceExpr() instanceof RexCorrelVariable reference
+                && reference.id.equals(variable);
     }
 
-    /** Null when the variable is used otherwise than in conditions that can be taken out. */
+    /** Pulls correlated conditions out of a relation. Returns null if the variable is used anywhere else. */
     private @Nullable Pulled pull(RelNode rel) {
         if (!RexFields.uses(rel, variable)) {
             return new Pulled(rel, List.of());
@@ -122,14 +122,14 @@ public final class Decorrelation {
             return null;
         }
         List<RexNode> conditions = new ArrayList<>(input.conditions);
-        List<RexNode> stay = new ArrayList<>();
+        List<RexNode> uncorrelated = new ArrayList<>();
         for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
-            (RexFields.uses(conjunct, variable) ? conditions : stay).add(conjunct);
+            (RexFields.uses(conjunct, variable) ? conditions : uncorrelated).add(conjunct);
         }
-        return new Pulled(Rels.filter(input.rel, stay), conditions);
+        return new Pulled(Rels.filter(input.rel, uncorrelated), conditions);
     }
 
-    /** The fields that the conditions need are added to the project. */
+    /** Pulls conditions above a projection, adding the fields that they need to its output. */
     private @Nullable Pulled pullProject(Project project) {
         if (project.containsOver()
                 || project.getProjects().stream()
@@ -141,9 +141,9 @@ public final class Decorrelation {
             return null;
         }
         List<RexNode> expressions = new ArrayList<>(project.getProjects());
-        TreeMap<Integer, Integer> places = new TreeMap<>();
+        TreeMap<Integer, Integer> newIndexes = new TreeMap<>();
         for (int field : RexFields.used(input.conditions)) {
-            places.put(field, expressions.size());
+            newIndexes.put(field, expressions.size());
             expressions.add(rex.makeInputRef(input.rel, field));
         }
         RelNode wider = Rels.builder(correlate.getCluster())
@@ -152,33 +152,35 @@ public final class Decorrelation {
                 .build();
         List<RexNode> conditions = new ArrayList<>();
         input.conditions.forEach(
-                condition -> conditions.add(Rels.moved(condition, field -> places.getOrDefault(field, field))));
+                condition -> conditions.add(Rels.moved(condition, field -> newIndexes.getOrDefault(field, field))));
         return new Pulled(wider, conditions);
     }
 
-    /** For an aggregate without GROUP BY, perhaps below projects: it gives one row also for no input. */
-    private @Nullable RelNode scalar() {
+    /** Rewrites an aggregate without GROUP BY, which must produce a row even for an outer row with no matches. */
+    private @Nullable RelNode decorrelateAggregate() {
         if (correlate.getJoinType() != JoinRelType.INNER && correlate.getJoinType() != JoinRelType.LEFT) {
             return null;
         }
-        List<Project> above = new ArrayList<>();
-        RelNode at = correlate.getRight();
-        while (at instanceof Project project
+        List<Project> projections = new ArrayList<>();
+        RelNode node = correlate.getRight();
+        while (node instanceof Project project
                 && !project.containsOver()
                 && project.getProjects().stream().noneMatch(e -> RexFields.uses(e, variable))) {
-            above.add(0, project);
-            at = project.getInput();
+            projections.add(0, project);
+            node = project.getInput();
         }
-        if (!(at instanceof Aggregate aggregate) || !SubQueryColumns.hasOneRow(aggregate) || !isEmptySafe(aggregate)) {
+        if (!(node instanceof Aggregate aggregate)
+                || !SubQueryColumns.hasOneRow(aggregate)
+                || !isEmptySafe(aggregate)) {
             return null;
         }
         Pulled input = pull(aggregate.getInput());
-        return input == null || input.conditions.isEmpty() ? null : grouped(aggregate, input, above);
+        return input == null || input.conditions.isEmpty() ? null : groupAndJoin(aggregate, input, projections);
     }
 
     /**
-     * Whether the value for no rows is known: 0 for counts, NULL for all others. A sub-query that must have one row fails
-     * for a group that no left row asks for, so it stays.
+     * Returns whether every aggregate has a known result for empty input: 0 for COUNT, otherwise NULL. SINGLE_VALUE is
+     * excluded because it could fail for a group that no outer row refers to.
      */
     private static boolean isEmptySafe(Aggregate aggregate) {
         return aggregate.getAggCallList().stream()
@@ -188,14 +190,14 @@ public final class Decorrelation {
                 });
     }
 
-    private @Nullable RelNode grouped(Aggregate aggregate, Pulled input, List<Project> above) {
+    private @Nullable RelNode groupAndJoin(Aggregate aggregate, Pulled input, List<Project> projections) {
         ImmutableBitSet keys = RexFields.used(input.conditions);
         if (!input.conditions.stream().allMatch(this::isKeyEquality)) {
             return null;
         }
         List<AggregateCall> calls = new ArrayList<>();
         for (AggregateCall call : aggregate.getAggCallList()) {
-            // A group has rows, so that less can be NULL than of a total: the call's type is derived anew.
+            // Derive the type again: a group is never empty, so the result may no longer be nullable.
             calls.add(call.adaptTo(input.rel, call.getArgList(), call.filterArg, 0, keys.cardinality()));
         }
         RelNode groups = aggregate.copy(aggregate.getTraitSet(), input.rel, keys, null, calls);
@@ -211,7 +213,7 @@ public final class Decorrelation {
                 .push(join)
                 .project(values, List.of(), true)
                 .build();
-        return withProjects(columns, above);
+        return withProjects(columns, projections);
     }
 
     private boolean isKeyEquality(RexNode condition) {
@@ -234,10 +236,10 @@ public final class Decorrelation {
     }
 
     /** Applies the projects that were above the aggregate to its columns, which now follow the left fields. */
-    private RelNode withProjects(RelNode joined, List<Project> above) {
+    private RelNode withProjects(RelNode joined, List<Project> projections) {
         int leftFields = fields(correlate.getLeft());
         RelNode result = joined;
-        for (Project project : above) {
+        for (Project project : projections) {
             List<RexNode> expressions = new ArrayList<>(Rels.fields(result, 0, leftFields));
             project.getProjects()
                     .forEach(expression -> expressions.add(Rels.moved(expression, field -> field + leftFields)));

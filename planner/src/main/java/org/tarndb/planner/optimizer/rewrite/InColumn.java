@@ -11,15 +11,15 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.tools.RelBuilder;
 
 /**
- * The value of {@code x IN (query)} as a column, for a query that does not look at the row: a left join with the distinct
- * values, and two counts to tell FALSE from unknown.
+ * The rewrite of an uncorrelated {@code x IN (query)} to a column. A left join with the distinct values finds matches,
+ * and two counts distinguish FALSE from NULL:
  *
  * <pre>
- * Project  CASE WHEN hit THEN TRUE WHEN n = 0 THEN FALSE WHEN x IS NULL OR known &lt; n THEN NULL ELSE FALSE END
+ * Project  CASE WHEN hit THEN TRUE WHEN n = 0 THEN FALSE WHEN x IS NULL OR non_null &lt; n THEN NULL ELSE FALSE END
  *   Join LEFT  x = value
  *     Join INNER
  *       rel
- *       Aggregate  COUNT(*) AS n, COUNT(value) AS known
+ *       Aggregate  COUNT(*) AS n, COUNT(value) AS non_null
  *         query
  *     Project  value, TRUE AS hit
  *       Aggregate  GROUP BY value
@@ -30,9 +30,9 @@ final class InColumn {
     private InColumn() {}
 
     static RexNode add(SubQueryColumns columns, SubQuery query, RelDataType type) {
-        RelNode before = columns.rel();
-        RexBuilder rex = before.getCluster().getRexBuilder();
-        int fields = before.getRowType().getFieldCount();
+        RelNode input = columns.rel();
+        RexBuilder rex = input.getCluster().getRexBuilder();
+        int fields = input.getRowType().getFieldCount();
         columns.append(counts(query.rel()), null);
         RelNode values = values(query.rel());
         RexNode operand = query.query().getOperands().get(0);
@@ -41,10 +41,10 @@ final class InColumn {
                 operand,
                 rex.makeInputRef(values.getRowType().getFieldList().get(0).getType(), fields + 2));
         RelNode joined = Rels.join(columns.rel(), values, match, JoinRelType.LEFT);
-        RelBuilder builder = Rels.builder(before.getCluster()).push(joined);
-        List<RexNode> kept = new ArrayList<>(Rels.fields(joined, 0, fields));
-        kept.add(answer(builder, rex, operand, fields, type));
-        columns.replaceRel(builder.project(kept).build());
+        RelBuilder builder = Rels.builder(input.getCluster()).push(joined);
+        List<RexNode> outputs = new ArrayList<>(Rels.fields(joined, 0, fields));
+        outputs.add(resultExpression(builder, rex, operand, fields, type));
+        columns.replaceRel(builder.project(outputs).build());
         return rex.makeInputRef(columns.rel(), fields);
     }
 
@@ -53,7 +53,7 @@ final class InColumn {
         return builder.aggregate(
                         builder.groupKey(),
                         builder.countStar("n"),
-                        builder.count(builder.field(0)).as("known"))
+                        builder.count(builder.field(0)).as("non_null"))
                 .build();
     }
 
@@ -63,9 +63,10 @@ final class InColumn {
         return builder.project(builder.field(0), builder.literal(true)).build();
     }
 
-    private static RexNode answer(RelBuilder builder, RexBuilder rex, RexNode operand, int fields, RelDataType type) {
+    private static RexNode resultExpression(
+            RelBuilder builder, RexBuilder rex, RexNode operand, int fields, RelDataType type) {
         RexNode n = builder.field(fields);
-        RexNode known = builder.field(fields + 1);
+        RexNode nonNull = builder.field(fields + 1);
         RexNode hit = builder.field(fields + 3);
         RelDataType bool = builder.getTypeFactory().createTypeWithNullability(type, true);
         return builder.call(
@@ -77,7 +78,7 @@ final class InColumn {
                 builder.call(
                         SqlStdOperatorTable.OR,
                         builder.call(SqlStdOperatorTable.IS_NULL, operand),
-                        builder.call(SqlStdOperatorTable.LESS_THAN, known, n)),
+                        builder.call(SqlStdOperatorTable.LESS_THAN, nonNull, n)),
                 rex.makeNullLiteral(bool),
                 rex.makeLiteral(false));
     }

@@ -14,16 +14,17 @@ import org.tarndb.planner.optimizer.predicate.RexFields;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 
 /**
- * Relations to be joined and the conditions between them. Up to {@link #EXHAUSTIVE} relations every tree is looked at, by
- * dynamic programming over the sets of relations (Moerkotte and Neumann, "Analysis of Two Existing and One New Dynamic
- * Programming Algorithm", VLDB 2006, DPsub); for more, the two with the smallest join are joined first, again and again. A
- * join without a condition counts twice.
+ * The inputs and conditions of a multiway inner join, and the search for its best join tree.
+ *
+ * <p>Small graphs are searched exhaustively with the DPsub algorithm (Moerkotte and Neumann, "Analysis of Two Existing
+ * and One New Dynamic Programming Algorithm", VLDB 2006). Larger graphs use a greedy search that repeatedly joins the
+ * pair with the smallest result. The rows of a cross join count double.
  */
 final class JoinGraph {
-    /** Sets of inputs are bits of an int. */
+    /** The size limit that results from representing sets of inputs as int bit masks. */
     static final int MOST_INPUTS = 30;
 
-    private static final int EXHAUSTIVE = 9;
+    private static final int MAX_EXHAUSTIVE_INPUTS = 9;
     private static final double DEFAULT_SELECTIVITY = 0.25;
 
     private final RelNode original;
@@ -33,14 +34,14 @@ final class JoinGraph {
     private final int[] offsets;
     private final List<Edge> edges = new ArrayList<>();
 
-    /** A condition, the set of inputs it is over, and the share of combinations that it keeps. */
+    /** A join condition, the bit mask of the inputs that it refers to, and its selectivity. */
     private record Edge(RexNode condition, int inputs, double selectivity) {
         boolean within(int set) {
             return (inputs & ~set) == 0;
         }
     }
 
-    /** A join tree over a set of inputs; a leaf has no sides. */
+    /** A join tree over a bit mask of inputs. A leaf has null children. */
     private record Tree(
             int inputs, @Nullable Tree left, @Nullable Tree right, double rows, double cost) {}
 
@@ -78,7 +79,7 @@ final class JoinGraph {
     }
 
     RelNode best() {
-        return withOriginalFields(build(inputs.size() <= EXHAUSTIVE ? exhaustive() : greedy()));
+        return withOriginalFields(build(inputs.size() <= MAX_EXHAUSTIVE_INPUTS ? exhaustive() : greedy()));
     }
 
     private Tree leaf(int input) {
@@ -130,21 +131,21 @@ final class JoinGraph {
             for (int i = 0; i < trees.size(); i++) {
                 for (int j = i + 1; j < trees.size(); j++) {
                     Tree joined = join(trees.get(i), trees.get(j));
-                    best = best == null || added(joined) < added(best) ? joined : best;
+                    best = best == null || incrementalCost(joined) < incrementalCost(best) ? joined : best;
                 }
             }
-            Tree chosen = Objects.requireNonNull(best);
-            trees.removeIf(tree -> tree == chosen.left || tree == chosen.right);
-            trees.add(chosen);
+            Tree cheapest = Objects.requireNonNull(best);
+            trees.removeIf(tree -> tree == cheapest.left || tree == cheapest.right);
+            trees.add(cheapest);
         }
         return trees.get(0);
     }
 
-    private static double added(Tree tree) {
+    private static double incrementalCost(Tree tree) {
         return tree.cost - (tree.left == null ? 0 : tree.left.cost) - (tree.right == null ? 0 : tree.right.cost);
     }
 
-    /** A relation and, per field of it, the field of the original join that it is. */
+    /** A reordered join and, for each of its fields, the field index in the original join. */
     private record Built(RelNode rel, List<Integer> fields) {}
 
     private Built build(Tree tree) {
@@ -162,10 +163,10 @@ final class JoinGraph {
         fields.addAll(right.fields);
         List<RexNode> conditions = new ArrayList<>();
         for (Edge edge : edges) {
-            boolean here =
+            boolean appliesHere =
                     edge.within(tree.inputs) && !edge.within(tree.left.inputs) && !edge.within(tree.right.inputs);
-            boolean ofOneInput = Integer.bitCount(edge.inputs) < 2 && tree.inputs == allInputs();
-            if (here || ofOneInput) {
+            boolean appliesAtRoot = Integer.bitCount(edge.inputs) < 2 && tree.inputs == allInputs();
+            if (appliesHere || appliesAtRoot) {
                 conditions.add(Rels.moved(edge.condition, fields::indexOf));
             }
         }
@@ -178,11 +179,11 @@ final class JoinGraph {
         return (1 << inputs.size()) - 1;
     }
 
-    private RelNode withOriginalFields(Built built) {
+    private RelNode withOriginalFields(Built reordered) {
         List<RexNode> fields = new ArrayList<>();
         for (int i = 0; i < inputOfField.length; i++) {
-            fields.add(original.getCluster().getRexBuilder().makeInputRef(built.rel, built.fields.indexOf(i)));
+            fields.add(original.getCluster().getRexBuilder().makeInputRef(reordered.rel, reordered.fields.indexOf(i)));
         }
-        return Rels.project(built.rel, fields, original);
+        return Rels.project(reordered.rel, fields, original);
     }
 }

@@ -10,7 +10,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 
-/** Chooses the order of inner joins: that with the fewest rows in all joins together. */
+/** A rewrite that reorders inner joins to minimize the total number of intermediate rows. */
 public final class JoinOrder {
     private final RowEstimator estimator;
 
@@ -45,7 +45,7 @@ public final class JoinOrder {
         return rel instanceof Join join && join.getJoinType() == JoinRelType.INNER;
     }
 
-    /** @param offset of the relation's fields among those of all inputs */
+    /** Flattens nested inner joins. {@code offset} is the index of the relation's first field in the flattened join. */
     private void collect(RelNode rel, int offset, List<RelNode> inputs, List<RexNode> conjuncts) {
         if (!isInner(rel)) {
             inputs.add(apply(rel));

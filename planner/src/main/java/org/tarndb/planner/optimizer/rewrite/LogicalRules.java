@@ -20,11 +20,11 @@ import org.apache.calcite.rel.rules.ProjectRemoveRule;
 import org.apache.calcite.rex.RexUtil;
 
 /**
- * The rewriting that is always right to do: conditions move down, projects merge, unused columns go. Calcite's CoreRules,
- * which names the same rules, would load all the hundreds there are.
+ * Heuristic rewrites that push filters down and merge projections. The rules are instantiated individually because
+ * referring to Calcite's CoreRules would load hundreds of rule classes.
  */
 public final class LogicalRules {
-    /** A condition on a column that changes with each evaluation must see the value that the row shows. */
+    /** Pushes filters through deterministic projections only. A volatile expression must not be evaluated twice. */
     private static final RelOptRule FILTER_PAST_PROJECT = FilterProjectTransposeRule.Config.DEFAULT
             .withOperandFor(
                     Filter.class,
@@ -36,22 +36,22 @@ public final class LogicalRules {
 
     private static final List<RelOptRule> RULES = List.of(
             FILTER_PAST_PROJECT,
-            with(FilterJoinRule.FilterIntoJoinRule.FilterIntoJoinRuleConfig.DEFAULT),
-            with(FilterJoinRule.JoinConditionPushRule.JoinConditionPushRuleConfig.DEFAULT),
-            with(FilterMergeRule.Config.DEFAULT),
-            with(FilterAggregateTransposeRule.Config.DEFAULT),
-            with(FilterSetOpTransposeRule.Config.DEFAULT),
-            with(FilterCorrelateRule.Config.DEFAULT),
-            with(ProjectMergeRule.Config.DEFAULT),
-            with(ProjectRemoveRule.Config.DEFAULT),
-            with(JoinPushExpressionsRule.Config.DEFAULT));
+            toRule(FilterJoinRule.FilterIntoJoinRule.FilterIntoJoinRuleConfig.DEFAULT),
+            toRule(FilterJoinRule.JoinConditionPushRule.JoinConditionPushRuleConfig.DEFAULT),
+            toRule(FilterMergeRule.Config.DEFAULT),
+            toRule(FilterAggregateTransposeRule.Config.DEFAULT),
+            toRule(FilterSetOpTransposeRule.Config.DEFAULT),
+            toRule(FilterCorrelateRule.Config.DEFAULT),
+            toRule(ProjectMergeRule.Config.DEFAULT),
+            toRule(ProjectRemoveRule.Config.DEFAULT),
+            toRule(JoinPushExpressionsRule.Config.DEFAULT));
 
     private static final HepProgram PROGRAM =
             HepProgram.builder().addRuleCollection(RULES).build();
 
     private LogicalRules() {}
 
-    private static RelOptRule with(RelRule.Config rule) {
+    private static RelOptRule toRule(RelRule.Config rule) {
         return rule.withRelBuilderFactory(Rels.FACTORY).toRule();
     }
 
@@ -59,10 +59,5 @@ public final class LogicalRules {
         HepPlanner planner = new HepPlanner(PROGRAM);
         planner.setRoot(rel);
         return planner.findBestExp();
-    }
-
-    /** Lets each relation give only the columns that the ones above use. */
-    public static RelNode trim(RelNode rel) {
-        return ColumnPruner.prune(rel);
     }
 }

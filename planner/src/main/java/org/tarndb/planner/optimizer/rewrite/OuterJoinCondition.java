@@ -12,11 +12,11 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.tarndb.planner.optimizer.predicate.RexFields;
 
 /**
- * Sub-queries in the condition of an outer join. One that looks at no row, and whose operands are of one side, is computed as
- * a column of that side before the join.
+ * The rewrite of subqueries in an outer join condition. Each subquery must be uncorrelated and take its operands from
+ * one input. It is then computed as an extra column of that input.
  */
 final class OuterJoinCondition {
-    /** Where the added columns of the sides are numbered from until both sides are complete. */
+    /** The base of the temporary indexes for added columns, used until the final width of each input is known. */
     private static final int ADDED_LEFT = 1_000_000;
 
     private static final int ADDED_RIGHT = 2_000_000;
@@ -38,21 +38,21 @@ final class OuterJoinCondition {
     static RelNode rewrite(Join join) {
         for (CorrelationId variable : join.getVariablesSet()) {
             if (RexFields.uses(join.getCondition(), variable)) {
-                throw SubQueryRewriter.unsupported("A correlated sub-query in the condition of an outer join");
+                throw SubQueryRewriter.unsupported("a correlated subquery in an outer join condition");
             }
         }
         return new OuterJoinCondition(join).rewrite();
     }
 
     private RelNode rewrite() {
-        RexNode marked = join.getCondition().accept(new RexShuttle() {
+        RexNode provisional = join.getCondition().accept(new RexShuttle() {
             @Override
             public RexNode visitSubQuery(RexSubQuery query) {
-                return onOneSide(query);
+                return pushToInput(query);
             }
         });
         int added = left.rel().getRowType().getFieldCount() - leftFields;
-        RexNode condition = Rels.moved(marked, field -> {
+        RexNode condition = Rels.moved(provisional, field -> {
             if (field >= ADDED_RIGHT) {
                 return leftFields + added + rightFields + field - ADDED_RIGHT;
             }
@@ -66,22 +66,22 @@ final class OuterJoinCondition {
         return Rels.project(joined, fields, join);
     }
 
-    private RexNode onOneSide(RexSubQuery query) {
+    private RexNode pushToInput(RexSubQuery query) {
         ImmutableBitSet used = RexFields.used(query.getOperands());
         if (used.isEmpty() || used.length() <= leftFields) {
             return Rels.moved(
                     left.replace(query), field -> field < leftFields ? field : ADDED_LEFT + field - leftFields);
         }
         if (used.nextSetBit(0) < leftFields) {
-            throw SubQueryRewriter.unsupported("A sub-query over both sides in the condition of an outer join");
+            throw SubQueryRewriter.unsupported("a subquery comparison that refers to both sides of an outer join");
         }
-        RexSubQuery own = query.clone(
+        RexSubQuery shifted = query.clone(
                 query.getType(),
                 query.getOperands().stream()
                         .map(operand -> Rels.moved(operand, field -> field - leftFields))
                         .toList());
         return Rels.moved(
-                right.replace(own),
+                right.replace(shifted),
                 field -> field < rightFields ? leftFields + field : ADDED_RIGHT + field - rightFields);
     }
 }

@@ -21,7 +21,9 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.tools.RelBuilderFactory;
 
-/** Making relations: without Calcite's simplification, whose arithmetic is not ours. */
+/**
+ * Factories for Calcite relational nodes. Simplification is disabled because Calcite's arithmetic differs from Tarn's.
+ */
 public final class Rels {
     static final RelBuilderFactory FACTORY = RelBuilder.proto(Contexts.of(RelBuilder.Config.DEFAULT
             .withSimplify(false)
@@ -44,7 +46,7 @@ public final class Rels {
                 left, right, List.of(), variable, RelOptUtil.correlationColumns(variable, right), type);
     }
 
-    /** The relation itself for no conjuncts. */
+    /** Adds a filter, or returns the input unchanged if there are no conjuncts. */
     public static RelNode filter(RelNode input, List<RexNode> conjuncts) {
         return conjuncts.isEmpty()
                 ? input
@@ -52,7 +54,7 @@ public final class Rels {
                         input, RexUtil.composeConjunction(input.getCluster().getRexBuilder(), conjuncts));
     }
 
-    /** The expression, which stands over the left side, as it reads on the right side of a correlate. */
+    /** Rewrites an expression over the left input to read its fields from a correlation variable. */
     public static RexNode asOuter(RexNode node, RelNode left, CorrelationId variable) {
         RexBuilder rex = left.getCluster().getRexBuilder();
         RexNode row = rex.makeCorrel(left.getRowType(), variable);
@@ -64,7 +66,7 @@ public final class Rels {
         });
     }
 
-    /** The expression with its fields renumbered. */
+    /** Returns a copy of an expression with its input fields renumbered. */
     public static RexNode moved(RexNode node, IntUnaryOperator fields) {
         return node.accept(new RexShuttle() {
             @Override
@@ -82,16 +84,16 @@ public final class Rels {
         return fields;
     }
 
-    /** The first columns of a relation, under the names of another one. */
-    static RelNode firstFields(RelNode rel, RelNode as) {
-        int count = as.getRowType().getFieldCount();
-        return project(rel, fields(rel, 0, count), as);
+    /** Projects the leading fields of a relation, taking their count and names from {@code template}. */
+    static RelNode firstFields(RelNode rel, RelNode template) {
+        int count = template.getRowType().getFieldCount();
+        return project(rel, fields(rel, 0, count), template);
     }
 
-    static RelNode project(RelNode rel, List<RexNode> expressions, RelNode as) {
+    static RelNode project(RelNode rel, List<RexNode> expressions, RelNode template) {
         return builder(rel.getCluster())
                 .push(rel)
-                .project(expressions, as.getRowType().getFieldNames(), true)
+                .project(expressions, template.getRowType().getFieldNames(), true)
                 .build();
     }
 }

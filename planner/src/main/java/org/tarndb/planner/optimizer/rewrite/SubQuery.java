@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.optimizer.predicate.RexFields;
 
 /**
- * A sub-query of an expression, its own sub-queries already rewritten.
+ * A subquery expression whose nested subqueries have already been rewritten.
  *
- * @param variable by which it looks at the row of the expression, or null when it does not
+ * @param variable the variable that refers to the outer row, or null if the subquery is uncorrelated
  */
 record SubQuery(RexSubQuery query, RelNode rel, @Nullable CorrelationId variable) {
 
-    /** @param variables bound by the row of the expression */
+    /** Prepares a subquery. {@code variables} are the correlation variables that refer to the outer row. */
     static SubQuery of(RexSubQuery query, Set<CorrelationId> variables) {
         RelNode rel = SubQueryRewriter.rewrite(query.rel);
         CorrelationId first = null;
@@ -37,14 +37,14 @@ record SubQuery(RexSubQuery query, RelNode rel, @Nullable CorrelationId variable
             if (first == null) {
                 first = used;
             } else {
-                rel = renamed(rel, used, first);
+                rel = replaceVariable(rel, used, first);
             }
         }
         return new SubQuery(query, rel, first);
     }
 
-    /** Calcite may give one row several variables; a correlate binds one. */
-    private static RelNode renamed(RelNode rel, CorrelationId from, CorrelationId to) {
+    /** Replaces a variable. Calcite may create several for one outer row, but a correlated join binds only one. */
+    private static RelNode replaceVariable(RelNode rel, CorrelationId from, CorrelationId to) {
         RexBuilder rex = rel.getCluster().getRexBuilder();
         RexShuttle expressions = new RexShuttle() {
             @Override
@@ -61,10 +61,10 @@ record SubQuery(RexSubQuery query, RelNode rel, @Nullable CorrelationId variable
     }
 
     /**
-     * The condition that a row of the sub-query matches; TRUE for EXISTS.
+     * Returns the condition under which a subquery row matches the outer row. It is TRUE for EXISTS.
      *
-     * @param offset of the sub-query's fields in the row that the condition is for
-     * @param outer the variable by which the left row is seen, or null when its fields come first in that row
+     * @param offset the index of the subquery's first field in the condition's input
+     * @param outer the variable for the outer row, or null if the outer fields come first in the condition's input
      */
     RexNode match(RelNode left, int offset, @Nullable CorrelationId outer) {
         RexBuilder rex = rel.getCluster().getRexBuilder();
@@ -74,10 +74,10 @@ record SubQuery(RexSubQuery query, RelNode rel, @Nullable CorrelationId variable
         List<RexNode> pairs = new ArrayList<>();
         for (int i = 0; i < query.getOperands().size(); i++) {
             RexNode operand = query.getOperands().get(i);
-            RexNode mine = outer == null ? operand : Rels.asOuter(operand, left, outer);
-            RexNode theirs =
+            RexNode outerValue = outer == null ? operand : Rels.asOuter(operand, left, outer);
+            RexNode innerValue =
                     rex.makeInputRef(rel.getRowType().getFieldList().get(i).getType(), offset + i);
-            pairs.add(rex.makeCall(comparison(), mine, theirs));
+            pairs.add(rex.makeCall(comparison(), outerValue, innerValue));
         }
         return RexUtil.composeConjunction(rex, pairs);
     }

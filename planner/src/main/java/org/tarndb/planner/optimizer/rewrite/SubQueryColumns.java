@@ -19,8 +19,8 @@ import org.apache.calcite.tools.RelBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A relation to which the values of sub-queries are added as columns, one each. A sub-query is made a relation of exactly
- * one row and joined, or correlated when it looks at the row.
+ * A builder that appends one column to a relation for each subquery. The subquery is reduced to exactly one row and
+ * attached with a cross join, or with a correlated join if it refers to the outer row.
  */
 final class SubQueryColumns {
     private final Set<CorrelationId> variables;
@@ -31,12 +31,12 @@ final class SubQueryColumns {
         this.variables = variables;
     }
 
-    /** The relation with the columns added so far. */
+    /** Returns the relation with the columns added so far. */
     RelNode rel() {
         return rel;
     }
 
-    /** The expression with references to columns in the place of its sub-queries. */
+    /** Replaces each subquery in an expression with a reference to a new column. */
     RexNode replace(RexNode expression) {
         return expression.accept(new RexShuttle() {
             @Override
@@ -52,7 +52,7 @@ final class SubQueryColumns {
         CorrelationId variable = query.variable();
         SqlKind kind = query.query().getKind();
         if (kind == SqlKind.SCALAR_QUERY) {
-            oneValue(builder, query.rel());
+            scalarValue(builder, query.rel());
         } else if (kind == SqlKind.EXISTS) {
             exists(builder, query.rel());
         } else if (variable == null
@@ -66,18 +66,18 @@ final class SubQueryColumns {
             throw SubQueryRewriter.unsupported(query.query().getOperator().getName());
         }
         append(builder.build(), variable);
-        return last(type);
+        return lastColumn(type);
     }
 
-    private RexNode last(RelDataType type) {
+    private RexNode lastColumn(RelDataType type) {
         RexBuilder rex = rel.getCluster().getRexBuilder();
-        RexNode last = rex.makeInputRef(rel, rel.getRowType().getFieldCount() - 1);
-        return last.getType().getSqlTypeName() == type.getSqlTypeName()
-                ? last
-                : rex.makeAbstractCast(type, last, false);
+        RexNode lastColumn = rex.makeInputRef(rel, rel.getRowType().getFieldCount() - 1);
+        return lastColumn.getType().getSqlTypeName() == type.getSqlTypeName()
+                ? lastColumn
+                : rex.makeAbstractCast(type, lastColumn, false);
     }
 
-    /** @param variable by which the one row depends on the row it is added to, or null */
+    /** Joins a single-row relation. {@code variable} is null if the relation is uncorrelated. */
     void append(RelNode oneRow, @Nullable CorrelationId variable) {
         rel = variable == null
                 ? Rels.join(rel, oneRow, rel.getCluster().getRexBuilder().makeLiteral(true), JoinRelType.INNER)
@@ -88,7 +88,7 @@ final class SubQueryColumns {
         rel = wider;
     }
 
-    private static void oneValue(RelBuilder builder, RelNode query) {
+    private static void scalarValue(RelBuilder builder, RelNode query) {
         builder.push(query);
         if (!hasOneRow(query)) {
             builder.aggregate(
@@ -109,7 +109,7 @@ final class SubQueryColumns {
                 .project(builder.call(SqlStdOperatorTable.GREATER_THAN, builder.field(0), builder.literal(0)));
     }
 
-    /** TRUE when a row matches, else NULL when the answer for some row is unknown, else FALSE. */
+    /** Computes ANY: TRUE if a comparison is TRUE, otherwise NULL if a comparison is NULL, otherwise FALSE. */
     private void anyMatches(RelBuilder builder, SubQuery query, CorrelationId variable) {
         RexNode match = query.match(rel, 0, variable);
         builder.push(query.rel()).project(List.of(match), List.of("matches"), true);

@@ -24,9 +24,11 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Turns sub-queries in expressions into joins and correlates. A sub-query that is a whole condition of WHERE becomes a semi
- * join, its negation an anti join; the condition of an anti join asks that no row {@code IS NOT FALSE}, so that NOT IN and
- * ALL keep the three-valued logic of the standard. All others become a column ({@link SubQueryColumns}).
+ * A rewrite of subquery expressions to joins.
+ *
+ * <p>An EXISTS, IN or ANY that is a top-level conjunct of WHERE becomes a semi join, and its negation becomes an anti
+ * join. The anti join condition is wrapped in {@code IS NOT FALSE} to preserve the three-valued logic of NOT IN and
+ * ALL. Any other subquery becomes a column; see {@link SubQueryColumns}.
  */
 public final class SubQueryRewriter {
     private SubQueryRewriter() {}
@@ -54,14 +56,14 @@ public final class SubQueryRewriter {
 
     private static RelNode filter(Filter filter) {
         List<RexNode> plain = new ArrayList<>();
-        List<RexNode> withSubQueries = new ArrayList<>();
+        List<RexNode> withSubqueries = new ArrayList<>();
         for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
-            (hasSubQuery(conjunct) ? withSubQueries : plain).add(conjunct);
+            (hasSubQuery(conjunct) ? withSubqueries : plain).add(conjunct);
         }
         RelNode result = Rels.filter(filter.getInput(), plain);
-        for (RexNode conjunct : withSubQueries) {
+        for (RexNode conjunct : withSubqueries) {
             RelNode semi = semiJoin(result, conjunct, filter.getVariablesSet());
-            result = semi != null ? semi : byColumn(result, conjunct, filter.getVariablesSet());
+            result = semi != null ? semi : filterByColumn(result, conjunct, filter.getVariablesSet());
         }
         return result;
     }
@@ -70,7 +72,7 @@ public final class SubQueryRewriter {
         return RexUtil.SubQueryFinder.find(node) != null;
     }
 
-    /** Null when the conjunct is not a sub-query or the negation of one. */
+    /** Rewrites a conjunct to a semi or anti join. Returns null if it does not have a suitable form. */
     private static @Nullable RelNode semiJoin(RelNode left, RexNode conjunct, Set<CorrelationId> variables) {
         boolean negated = conjunct.getKind() == SqlKind.NOT;
         RexNode inner = negated ? ((RexCall) conjunct).getOperands().get(0) : conjunct;
@@ -79,17 +81,17 @@ public final class SubQueryRewriter {
                 || query.getOperands().stream().anyMatch(SubQueryRewriter::hasSubQuery)) {
             return null;
         }
-        SubQuery sub = SubQuery.of(query, variables);
+        SubQuery subquery = SubQuery.of(query, variables);
         JoinRelType type = negated ? JoinRelType.ANTI : JoinRelType.SEMI;
-        CorrelationId variable = sub.variable();
+        CorrelationId variable = subquery.variable();
         if (variable == null) {
-            RexNode match = sub.match(left, left.getRowType().getFieldCount(), null);
-            return Rels.join(left, sub.rel(), negated ? isNotFalse(left, match) : match, type);
+            RexNode match = subquery.match(left, left.getRowType().getFieldCount(), null);
+            return Rels.join(left, subquery.rel(), negated ? isNotFalse(left, match) : match, type);
         }
-        RexNode match = sub.match(left, 0, variable);
+        RexNode match = subquery.match(left, 0, variable);
         RexNode condition = negated ? isNotFalse(left, match) : match;
         List<RexNode> conditions = condition.isAlwaysTrue() ? List.of() : List.of(condition);
-        return Rels.correlate(left, Rels.filter(sub.rel(), conditions), variable, type);
+        return Rels.correlate(left, Rels.filter(subquery.rel(), conditions), variable, type);
     }
 
     private static RexNode isNotFalse(RelNode rel, RexNode match) {
@@ -97,7 +99,7 @@ public final class SubQueryRewriter {
         return match.getType().isNullable() ? rex.makeCall(SqlStdOperatorTable.IS_NOT_FALSE, match) : match;
     }
 
-    private static RelNode byColumn(RelNode input, RexNode conjunct, Set<CorrelationId> variables) {
+    private static RelNode filterByColumn(RelNode input, RexNode conjunct, Set<CorrelationId> variables) {
         SubQueryColumns columns = new SubQueryColumns(input, variables);
         RexNode condition = columns.replace(conjunct);
         return Rels.firstFields(Rels.filter(columns.rel(), List.of(condition)), input);
@@ -110,7 +112,7 @@ public final class SubQueryRewriter {
         return Rels.project(columns.rel(), expressions, project);
     }
 
-    /** The condition of an inner join is as good above it. */
+    /** Rewrites subqueries in a join condition. For an inner join, the condition becomes a filter on a cross join. */
     private static RelNode join(Join join) {
         if (join.getJoinType() != JoinRelType.INNER) {
             return OuterJoinCondition.rewrite(join);
@@ -120,7 +122,7 @@ public final class SubQueryRewriter {
         return filter(LogicalFilter.create(pairs, join.getCondition(), ImmutableSet.copyOf(join.getVariablesSet())));
     }
 
-    static TarnException unsupported(String what) {
-        return new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, what + " is not supported");
+    static TarnException unsupported(String feature) {
+        return new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, feature + " is not supported");
     }
 }

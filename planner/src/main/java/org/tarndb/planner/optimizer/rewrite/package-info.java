@@ -1,6 +1,4 @@
-/**
- * Rewriting of relational algebra: sub-queries to joins, conditions down, joins in order, correlates to joins.
- */
+/** Logical rewrites: subquery removal, filter pushdown, join ordering, column pruning and decorrelation. */
 @NullMarked
 package org.tarndb.planner.optimizer.rewrite;
 

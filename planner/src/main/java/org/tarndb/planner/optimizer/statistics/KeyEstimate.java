@@ -10,7 +10,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.tree.KeyRange;
 
-/** The number of rows between bounds of a key: counted when the bounds are literals, else from how often values repeat. */
+/** Row estimates for key bounds. Literal bounds are counted in the B+tree, and others are estimated from samples. */
 public final class KeyEstimate {
     private static final double OPEN_RANGE = 1 / 3.0;
     private static final double CLOSED_RANGE = 1 / 9.0;
@@ -22,18 +22,18 @@ public final class KeyEstimate {
     }
 
     /**
-     * Rows that the bounds select.
+     * Estimates the number of rows within the bounds.
      *
-     * @param index null for the primary key
-     * @param bounds one per leading part of the key; all but the last have points
+     * @param index the index, or null for the primary key
+     * @param bounds one bound per leading key part; only the last may have intervals
      */
     public double rows(TableDef table, @Nullable IndexDef index, List<Sargable> bounds) {
         if (bounds.isEmpty()) {
             return statistics.entries(table, index);
         }
-        OptionalDouble counted = counted(table, index, bounds);
-        if (counted.isPresent()) {
-            return counted.getAsDouble();
+        OptionalDouble exactCount = exactCount(table, index, bounds);
+        if (exactCount.isPresent()) {
+            return exactCount.getAsDouble();
         }
         Sargable last = bounds.get(bounds.size() - 1);
         int points = last.intervals().isEmpty() ? bounds.size() : bounds.size() - 1;
@@ -47,7 +47,7 @@ public final class KeyEstimate {
         return Math.min(rows, statistics.entries(table, index));
     }
 
-    /** The share of rows that an interval selects of which nothing is known but its ends. */
+    /** Returns the default selectivity of intervals whose end values are unknown. */
     static double fraction(Sargable intervals) {
         double fraction = 0;
         for (Sargable.Interval interval : intervals.intervals()) {
@@ -57,8 +57,8 @@ public final class KeyEstimate {
         return Math.min(1, fraction);
     }
 
-    /** Present when every part but the last has one literal, and the last one has literals only. */
-    private OptionalDouble counted(TableDef table, @Nullable IndexDef index, List<Sargable> bounds) {
+    /** Counts the rows if all bounds are literals and all but the last are single values. Otherwise returns empty. */
+    private OptionalDouble exactCount(TableDef table, @Nullable IndexDef index, List<Sargable> bounds) {
         boolean points = bounds.subList(0, bounds.size() - 1).stream().allMatch(Sargable::isPoint);
         if (!points || !bounds.stream().allMatch(Sargable::isLiteral)) {
             return OptionalDouble.empty();

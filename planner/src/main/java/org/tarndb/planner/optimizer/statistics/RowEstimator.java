@@ -25,17 +25,17 @@ import org.tarndb.planner.calcite.schema.CatalogTable;
 import org.tarndb.planner.calcite.schema.SnapshotRelation;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 
-/** How many rows a relation has. For one statement; remembers its answers by node. */
+/** Cardinality estimation for relational nodes. Each instance serves one statement and is not thread-safe. */
 public final class RowEstimator {
-    /** For what nothing is known of. */
+    /** The estimate for a relation without statistics. */
     private static final double DEFAULT_ROWS = 100;
 
     private static final double GROUPS_PER_ROW = 0.1;
-    private static final double MATCHING = 0.5;
+    private static final double DEFAULT_MATCH_FRACTION = 0.5;
 
     private final TableStatistics statistics;
     private final Selectivity selectivity;
-    private final Map<RelNode, Double> known = new IdentityHashMap<>();
+    private final Map<RelNode, Double> cache = new IdentityHashMap<>();
 
     public RowEstimator(TableStatistics statistics) {
         this.statistics = statistics;
@@ -43,15 +43,15 @@ public final class RowEstimator {
     }
 
     public double rows(RelNode rel) {
-        Double rows = known.get(rel);
+        Double rows = cache.get(rel);
         if (rows == null) {
             rows = estimate(rel);
-            known.put(rel, rows);
+            cache.put(rel, rows);
         }
         return rows;
     }
 
-    /** The share of a relation's rows for which a condition is TRUE. */
+    /** Estimates the fraction of a relation's rows that satisfy a condition. */
     public double selectivity(RelNode rel, RexNode condition) {
         return selectivity.of(rel, condition);
     }
@@ -59,8 +59,8 @@ public final class RowEstimator {
     private double estimate(RelNode rel) {
         if (rel instanceof TableScan scan) {
             CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
-            SnapshotRelation published = scan.getTable().unwrap(SnapshotRelation.class);
-            return table != null ? statistics.rows(table.table()) : published != null ? published.rows() : DEFAULT_ROWS;
+            SnapshotRelation snapshot = scan.getTable().unwrap(SnapshotRelation.class);
+            return table != null ? statistics.rows(table.table()) : snapshot != null ? snapshot.rows() : DEFAULT_ROWS;
         }
         if (rel instanceof Filter filter) {
             return rows(filter.getInput()) * selectivity(filter.getInput(), filter.getCondition());
@@ -85,7 +85,7 @@ public final class RowEstimator {
             return rel.getInputs().stream().mapToDouble(this::rows).sum();
         }
         if (rel instanceof Intersect || rel instanceof Minus) {
-            return rows(rel.getInput(0)) * MATCHING;
+            return rows(rel.getInput(0)) * DEFAULT_MATCH_FRACTION;
         }
         return rel.getInputs().isEmpty() ? DEFAULT_ROWS : rows(rel.getInput(0));
     }
@@ -105,7 +105,7 @@ public final class RowEstimator {
         };
     }
 
-    /** The share of all pairs for which the condition is TRUE. */
+    /** Estimates the fraction of row pairs that satisfy a join condition. */
     public double joinSelectivity(RelNode left, RelNode right, RexNode condition) {
         int fields = left.getRowType().getFieldCount();
         double result = 1;
@@ -119,7 +119,7 @@ public final class RowEstimator {
         double left = rows(correlate.getLeft());
         double perRow = rows(correlate.getRight());
         return switch (correlate.getJoinType()) {
-            case SEMI, ANTI -> left * MATCHING;
+            case SEMI, ANTI -> left * DEFAULT_MATCH_FRACTION;
             case LEFT -> left * Math.max(1, perRow);
             default -> left * perRow;
         };
@@ -142,11 +142,9 @@ public final class RowEstimator {
     }
 
     /**
-     * The number of distinct values of a field.
-     *
-     * @param otherwise when no key tells
+     * Estimates the number of distinct values of a field, or returns {@code fallback} if no index provides statistics.
      */
-    double distinct(RelNode rel, int field, double otherwise) {
+    double distinct(RelNode rel, int field, double fallback) {
         double rows = Math.max(1, rows(rel));
         OptionalDouble base = atOrigin(rel, field, scan -> {
             CatalogTable table = scan.rel().getTable().unwrap(CatalogTable.class);
@@ -157,67 +155,73 @@ public final class RowEstimator {
         if (base.isPresent() && base.getAsDouble() > 0) {
             return Math.min(base.getAsDouble(), rows);
         }
-        return otherwise;
+        return fallback;
     }
 
-    /** The number of distinct values of an expression over a relation's fields, as {@link #distinct(RelNode, int, double)}. */
-    double distinct(RelNode rel, RexNode expression, double otherwise) {
+    /** Estimates the number of distinct values of an expression. See {@link #distinct(RelNode, int, double)}. */
+    double distinct(RelNode rel, RexNode expression, double fallback) {
         if (expression instanceof RexInputRef field) {
-            return distinct(rel, field.getIndex(), otherwise);
+            return distinct(rel, field.getIndex(), fallback);
         }
-        Origin computed = computed(rel, expression);
-        CatalogTable table = computed == null ? null : computed.rel.getTable().unwrap(CatalogTable.class);
-        return computed == null || table == null
-                ? otherwise
-                : statistics.distinct(table.table(), computed.term).orElse(otherwise);
+        Origin expressionOrigin = expressionOrigin(rel, expression);
+        CatalogTable table = expressionOrigin == null
+                ? null
+                : expressionOrigin.rel.getTable().unwrap(CatalogTable.class);
+        return expressionOrigin == null || table == null
+                ? fallback
+                : statistics.distinct(table.table(), expressionOrigin.term).orElse(fallback);
     }
 
-    /** A term of a scanned table. */
+    /** A column or indexed expression of a scanned table. */
     record Origin(TableScan rel, int term) {}
 
-    /** Applies a function to the table's column, or an index's expression, that a field is a copy of; empty when it is none. */
+    /** Traces a field to its origin and applies a function to that. Returns empty if the field cannot be traced. */
     OptionalDouble atOrigin(RelNode rel, int field, ToDoubleFunction<Origin> function) {
-        RelNode at = rel;
+        RelNode node = rel;
         int index = field;
         while (true) {
-            if (at instanceof TableScan scan) {
+            if (node instanceof TableScan scan) {
                 return OptionalDouble.of(function.applyAsDouble(new Origin(scan, index)));
             }
-            if (at instanceof Filter || at instanceof Sort) {
-                at = at.getInput(0);
-            } else if (at instanceof Project project && project.getProjects().get(index) instanceof RexInputRef input) {
+            if (node instanceof Filter || node instanceof Sort) {
+                node = node.getInput(0);
+            } else if (node instanceof Project project
+                    && project.getProjects().get(index) instanceof RexInputRef input) {
                 index = input.getIndex();
-                at = project.getInput();
-            } else if (at instanceof Project project) {
-                Origin computed =
-                        computed(project.getInput(), project.getProjects().get(index));
-                return computed == null ? OptionalDouble.empty() : OptionalDouble.of(function.applyAsDouble(computed));
-            } else if (at instanceof Join || at instanceof Correlate) {
-                int left = at.getInput(0).getRowType().getFieldCount();
+                node = project.getInput();
+            } else if (node instanceof Project project) {
+                Origin expressionOrigin = expressionOrigin(
+                        project.getInput(), project.getProjects().get(index));
+                return expressionOrigin == null
+                        ? OptionalDouble.empty()
+                        : OptionalDouble.of(function.applyAsDouble(expressionOrigin));
+            } else if (node instanceof Join || node instanceof Correlate) {
+                int left = node.getInput(0).getRowType().getFieldCount();
                 boolean right = index >= left;
-                at = at.getInput(right ? 1 : 0);
+                node = node.getInput(right ? 1 : 0);
                 index = right ? index - left : index;
-            } else if (at instanceof Aggregate aggregate && index < aggregate.getGroupCount()) {
+            } else if (node instanceof Aggregate aggregate && index < aggregate.getGroupCount()) {
                 index = aggregate.getGroupSet().nth(index);
-                at = aggregate.getInput();
+                node = aggregate.getInput();
             } else {
                 return OptionalDouble.empty();
             }
         }
     }
 
-    /** The term that an expression over filtered rows of a table is; null when it is none. */
-    private @Nullable Origin computed(RelNode input, RexNode expression) {
-        RelNode at = input;
-        while (at instanceof Filter) {
-            at = at.getInput(0);
+    /** Matches an expression over a possibly filtered scan to an indexed expression. Returns null if there is none. */
+    private @Nullable Origin expressionOrigin(RelNode input, RexNode expression) {
+        RelNode node = input;
+        while (node instanceof Filter) {
+            node = node.getInput(0);
         }
-        CatalogTable table =
-                at instanceof TableScan && at.getTable() != null ? at.getTable().unwrap(CatalogTable.class) : null;
+        CatalogTable table = node instanceof TableScan && node.getTable() != null
+                ? node.getTable().unwrap(CatalogTable.class)
+                : null;
         if (table == null) {
             return null;
         }
         int term = statistics.terms(table.table()).term(expression);
-        return term == TableTerms.NONE ? null : new Origin((TableScan) at, term);
+        return term == TableTerms.NONE ? null : new Origin((TableScan) node, term);
     }
 }

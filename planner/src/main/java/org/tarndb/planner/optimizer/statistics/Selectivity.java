@@ -16,7 +16,7 @@ import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 
-/** The share of rows for which conditions are TRUE; conditions count as independent. */
+/** Selectivity estimation. Conditions are assumed to be statistically independent. */
 final class Selectivity {
     private static final double EQUALITY = 0.1;
     private static final double RANGE = 1 / 3.0;
@@ -55,9 +55,9 @@ final class Selectivity {
     }
 
     private double simple(RelNode rel, RexNode condition) {
-        Double byKey = byKey(rel, condition);
-        if (byKey != null) {
-            return byKey;
+        Double indexSelectivity = indexSelectivity(rel, condition);
+        if (indexSelectivity != null) {
+            return indexSelectivity;
         }
         return switch (condition.getKind()) {
             case EQUALS, IS_NOT_DISTINCT_FROM -> equality(rel, (RexCall) condition);
@@ -75,10 +75,10 @@ final class Selectivity {
     }
 
     /**
-     * From a key that starts with the condition's term, when it is one that keys are searched by; or from an index whose
-     * predicate it is.
+     * Estimates from a key that starts with the condition's term, or from a partial index whose predicate is the
+     * condition. Returns null if there is neither.
      */
-    private @Nullable Double byKey(RelNode rel, RexNode condition) {
+    private @Nullable Double indexSelectivity(RelNode rel, RexNode condition) {
         if (!(rel instanceof TableScan scan) || RexFields.usesVariables(condition)) {
             return null;
         }
@@ -94,11 +94,11 @@ final class Selectivity {
             return 0.0;
         }
         if (sargable != null && !def.primaryKey().isEmpty() && def.primaryKey().get(0) == sargable.term()) {
-            return share(def, null, sargable, rows);
+            return rangeSelectivity(def, null, sargable, rows);
         }
         for (IndexDef index : def.indexes()) {
             if (sargable != null && index.findsAllRows() && terms.term(index, 0) == sargable.term()) {
-                return share(def, index, sargable, rows);
+                return rangeSelectivity(def, index, sargable, rows);
             }
             if (index.isPublic() && terms.isPredicate(index, condition)) {
                 return rows == 0 ? 0 : Math.min(1, statistics.entries(def, index) / rows);
@@ -107,7 +107,7 @@ final class Selectivity {
         return null;
     }
 
-    private double share(TableDef table, @Nullable IndexDef index, Sargable sargable, double rows) {
+    private double rangeSelectivity(TableDef table, @Nullable IndexDef index, Sargable sargable, double rows) {
         double selected = new KeyEstimate(statistics).rows(table, index, List.of(sargable));
         return Math.min(1, selected / rows);
     }
@@ -123,7 +123,7 @@ final class Selectivity {
         return 1 / distinct;
     }
 
-    /** Of a condition over pairs of rows, the left one's fields first. */
+    /** Estimates the selectivity of a join conjunct over the left fields followed by the right fields. */
     double ofPair(RelNode left, RelNode right, int leftFields, RexNode condition) {
         if (condition.getKind() == SqlKind.EQUALS
                 && ((RexCall) condition).getOperands().get(0) instanceof RexInputRef a

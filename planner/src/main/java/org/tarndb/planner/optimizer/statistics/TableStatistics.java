@@ -20,8 +20,8 @@ import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 
 /**
- * What the trees tell about their content: exact counts, and from samples how often a value repeats. Asked while one
- * statement is planned; remembers its answers.
+ * Statistics read directly from the B+trees during planning: row counts, range sizes and sampled duplicate counts. Each
+ * instance caches its results for one statement and is not thread-safe.
  */
 public final class TableStatistics {
     private static final int SAMPLES = 9;
@@ -35,10 +35,10 @@ public final class TableStatistics {
     private record PrefixKey(long tableId, long indexId, int parts) {}
 
     /**
-     * The statistics of some versions.
+     * Creates statistics for a read snapshot.
      *
-     * @param earlier versions whose tables may be asked for too, where the current one has others in their place
-     * @param terms gives those of a table
+     * @param earlier the versions used by AS OF clauses, consulted for table definitions that are no longer current
+     * @param terms supplies the columns and indexed expressions of each table
      */
     public TableStatistics(ReadView current, List<ReadView> earlier, Function<TableDef, TableTerms> terms) {
         this.current = current;
@@ -46,7 +46,7 @@ public final class TableStatistics {
         this.terms = terms;
     }
 
-    /** What conditions on a table may be about. */
+    /** Returns the columns and indexed expressions of a table. */
     public TableTerms terms(TableDef table) {
         return terms.apply(table);
     }
@@ -65,26 +65,20 @@ public final class TableStatistics {
         return counts.computeIfAbsent(table, t -> (double) view(t).estimate());
     }
 
-    /**
-     * The number of rows in a range of a key's tree.
-     *
-     * @param index null for the primary key
-     */
+    /** Returns the number of rows in a range of an index, or of the primary key if {@code index} is null. */
     public double rows(TableDef table, @Nullable IndexDef index, KeyRange range) {
         TableView rows = view(table);
         return index == null ? rows.estimate(range) : rows.estimate(index, range);
     }
 
-    /**
-     * The number of entries of a key: less than there are rows when an index has a predicate.
-     *
-     * @param index null for the primary key
-     */
+    /** Returns the size of an index, or of the table if {@code index} is null. A partial index may be smaller. */
     public double entries(TableDef table, @Nullable IndexDef index) {
         return index == null || index.findsAllRows() ? rows(table) : rows(table, index, KeyRange.all());
     }
 
-    /** The number of distinct values of a term, as well as the keys of all rows that start with it tell. */
+    /**
+     * Estimates the distinct values of a term. Returns empty unless it leads the primary key or a non-partial index.
+     */
     public OptionalDouble distinct(TableDef table, int term) {
         if (table.primaryKey().size() > 0 && table.primaryKey().get(0) == term) {
             return OptionalDouble.of(Math.max(1, rows(table) / repeats(table, null, 1)));
@@ -98,21 +92,21 @@ public final class TableStatistics {
     }
 
     /**
-     * How many rows share the values of a key's leading parts, on average over the values.
+     * Estimates the average number of rows per distinct value of the first {@code parts} key parts.
      *
-     * @param index null for the primary key
+     * @param index the index, or null for the primary key
      */
     public double repeats(TableDef table, @Nullable IndexDef index, int parts) {
         if (isUnique(table, index, parts)) {
             return 1;
         }
         PrefixKey key = new PrefixKey(table.id(), index == null ? -1 : index.id(), parts);
-        Double known = repeats.get(key);
-        if (known == null) {
-            known = sample(table, index, parts);
-            repeats.put(key, known);
+        Double estimate = repeats.get(key);
+        if (estimate == null) {
+            estimate = sample(table, index, parts);
+            repeats.put(key, estimate);
         }
-        return known;
+        return estimate;
     }
 
     private static boolean isUnique(TableDef table, @Nullable IndexDef index, int parts) {
@@ -121,7 +115,7 @@ public final class TableStatistics {
                 : index.unique() && parts >= index.columns().size();
     }
 
-    /** The harmonic mean of the counts at some places between the first key and the last: large groups are hit more often. */
+    /** Samples group sizes across the key range. The harmonic mean corrects for large groups being hit more often. */
     private double sample(TableDef table, @Nullable IndexDef index, int parts) {
         byte[] first = firstKey(table, index, KeyRange.all(), false);
         byte[] last = firstKey(table, index, KeyRange.all(), true);
@@ -131,8 +125,8 @@ public final class TableStatistics {
         KeyCodec codec = index == null ? table.keyCodec() : table.indexCodec(index);
         double inverses = 0;
         int samples = 0;
-        for (byte[] place : places(first, last)) {
-            byte[] key = firstKey(table, index, new KeyRange(place, true, null, true), false);
+        for (byte[] sampleKey : sampleKeys(first, last)) {
+            byte[] key = firstKey(table, index, new KeyRange(sampleKey, true, null, true), false);
             if (key != null) {
                 @Nullable Object[] values = codec.decode(key);
                 KeyRange range = KeyRange.prefix(codec.encodePrefix(values, parts));
@@ -152,25 +146,25 @@ public final class TableStatistics {
         return index == null ? cursor.key() : table.entries(index).key(cursor.row());
     }
 
-    /** Keys spread evenly between two, taking the eight bytes after the common prefix as a number. */
-    private static List<byte[]> places(byte[] first, byte[] last) {
+    /** Returns evenly spaced keys, interpolating on the eight bytes that follow the common prefix. */
+    private static List<byte[]> sampleKeys(byte[] first, byte[] last) {
         int common = 0;
         while (common < Math.min(first.length, last.length) && first[common] == last[common]) {
             common++;
         }
-        long from = number(first, common);
-        long distance = number(last, common) - from;
-        List<byte[]> places = new ArrayList<>();
+        long from = readLong(first, common);
+        long distance = readLong(last, common) - from;
+        List<byte[]> sampleKeys = new ArrayList<>();
         for (int i = 0; i < SAMPLES; i++) {
-            long at = from + Long.divideUnsigned(distance, SAMPLES) * i;
-            byte[] place = Arrays.copyOf(first, common + Long.BYTES);
-            ByteBuffer.wrap(place).putLong(common, at);
-            places.add(place);
+            long suffix = from + Long.divideUnsigned(distance, SAMPLES) * i;
+            byte[] sampleKey = Arrays.copyOf(first, common + Long.BYTES);
+            ByteBuffer.wrap(sampleKey).putLong(common, suffix);
+            sampleKeys.add(sampleKey);
         }
-        return places;
+        return sampleKeys;
     }
 
-    private static long number(byte[] key, int from) {
+    private static long readLong(byte[] key, int from) {
         long number = 0;
         for (int i = from; i < from + Long.BYTES; i++) {
             number = number << 8 | (i < key.length ? key[i] & 0xFF : 0);
@@ -178,7 +172,7 @@ public final class TableStatistics {
         return number;
     }
 
-    /** The columns of an index, or of the primary key for null, as index columns. */
+    /** Returns the key columns of an index, or of the primary key if {@code index} is null. */
     public static List<IndexColumn> columns(TableDef table, @Nullable IndexDef index) {
         return index != null
                 ? index.columns()

@@ -1,6 +1,4 @@
-/**
- * How many rows: of tables, of ranges of keys, and from these of relations.
- */
+/** Table statistics, selectivity and cardinality estimation. */
 @NullMarked
 package org.tarndb.planner.optimizer.statistics;
 

@@ -27,7 +27,7 @@ class AggregateTest {
     private static final SqlType MONEY = SqlType.decimal(10, 2);
     private static final SqlType BIG = SqlType.decimal(38, 0);
 
-    private static @Nullable Object total(AggregateCall call, SqlType type, @Nullable Object... values) {
+    private static @Nullable Object aggregate(AggregateCall call, SqlType type, @Nullable Object... values) {
         List<@Nullable Object[]> rows = new ArrayList<>();
         Arrays.stream(values).forEach(value -> rows.add(new @Nullable Object[] {value}));
         Plan plan = new Aggregate(TestRows.of(List.of(type), rows), List.of(), List.of(List.of()), List.of(call), 1);
@@ -44,7 +44,7 @@ class AggregateTest {
         return new BigDecimal(text);
     }
 
-    /** ISO/IEC 9075-2, subclause 10.9: NULLs are left out; over no values COUNT is 0 and the others are NULL. */
+    /** For empty input, COUNT returns 0 and most other aggregates return NULL (ISO/IEC 9075-2, subclause 10.9). */
     @ParameterizedTest
     @CsvSource({
         "COUNT, BIGINT, 0, 2",
@@ -61,35 +61,40 @@ class AggregateTest {
         "BIT_OR, INTEGER, NULL, 7",
         "BIT_XOR, INTEGER, NULL, 7",
     })
-    void nullsAndNoValues(AggregateFunction function, TypeKind kind, String ofNothing, String ofThreeAndFour) {
+    void ignoresNullsAndHandlesEmptyInput(
+            AggregateFunction function, TypeKind kind, String expectedForEmpty, String expectedForThreeAndFour) {
         SqlType type = new SqlType(kind, SqlType.UNSPECIFIED, 0);
         AggregateCall call = call(function, type);
-        assertEquals(ofNothing, String.valueOf(total(call, SqlType.INTEGER)).replace("null", "NULL"));
         assertEquals(
-                ofNothing,
-                String.valueOf(total(call, SqlType.INTEGER, null, null)).replace("null", "NULL"));
-        assertEquals(ofThreeAndFour, String.valueOf(total(call, SqlType.INTEGER, null, 3L, 4L, null)));
+                expectedForEmpty,
+                String.valueOf(aggregate(call, SqlType.INTEGER)).replace("null", "NULL"));
+        assertEquals(
+                expectedForEmpty,
+                String.valueOf(aggregate(call, SqlType.INTEGER, null, null)).replace("null", "NULL"));
+        assertEquals(expectedForThreeAndFour, String.valueOf(aggregate(call, SqlType.INTEGER, null, 3L, 4L, null)));
     }
 
     @Test
     void countStarCountsNulls() {
         AggregateCall all = AggregateCall.of(AggregateFunction.COUNT_STAR, SqlType.BIGINT);
-        assertEquals(2L, total(all, SqlType.INTEGER, null, 1L));
-        assertEquals(0L, total(all, SqlType.INTEGER));
+        assertEquals(2L, aggregate(all, SqlType.INTEGER, null, 1L));
+        assertEquals(0L, aggregate(all, SqlType.INTEGER));
     }
 
     @Test
     void sumsDoNotWrap() {
-        Object[] many = new Object[100];
-        Arrays.fill(many, 2147483647L);
-        assertEquals(214748364700L, total(call(AggregateFunction.SUM, SqlType.BIGINT), SqlType.INTEGER, many));
+        Object[] largeValues = new Object[100];
+        Arrays.fill(largeValues, 2147483647L);
+        assertEquals(
+                214748364700L, aggregate(call(AggregateFunction.SUM, SqlType.BIGINT), SqlType.INTEGER, largeValues));
         AggregateCall wide = call(AggregateFunction.SUM, BIG);
-        assertEquals(decimal("18446744073709551613"), total(wide, SqlType.BIGINT, Long.MAX_VALUE, Long.MAX_VALUE, -1L));
-        assertEquals(decimal("-18446744073709551616"), total(wide, SqlType.BIGINT, Long.MIN_VALUE, Long.MIN_VALUE));
-        // What overflows on the way and comes back is exact.
+        assertEquals(
+                decimal("18446744073709551613"), aggregate(wide, SqlType.BIGINT, Long.MAX_VALUE, Long.MAX_VALUE, -1L));
+        assertEquals(decimal("-18446744073709551616"), aggregate(wide, SqlType.BIGINT, Long.MIN_VALUE, Long.MIN_VALUE));
+        // An intermediate overflow is harmless if the final sum fits.
         assertEquals(
                 Long.MAX_VALUE,
-                total(call(AggregateFunction.SUM, SqlType.BIGINT), SqlType.BIGINT, Long.MAX_VALUE, 1L, -1L));
+                aggregate(call(AggregateFunction.SUM, SqlType.BIGINT), SqlType.BIGINT, Long.MAX_VALUE, 1L, -1L));
         assertFails(
                 ErrorCode.NUMERIC_OUT_OF_RANGE,
                 call(AggregateFunction.SUM, SqlType.BIGINT),
@@ -111,53 +116,58 @@ class AggregateTest {
     }
 
     private static void assertFails(ErrorCode code, AggregateCall call, SqlType type, @Nullable Object... values) {
-        TarnException e = assertThrows(TarnException.class, () -> total(call, type, values));
+        TarnException e = assertThrows(TarnException.class, () -> aggregate(call, type, values));
         assertEquals(code, e.code());
     }
 
     @Test
-    void averagesAreExactWhereTheirValuesAre() {
+    void averageOfExactValuesIsExact() {
         AggregateCall average = call(AggregateFunction.AVG, SqlType.decimal(38, 6));
-        assertEquals(decimal("0.333333"), total(average, SqlType.INTEGER, 0L, 0L, 1L));
+        assertEquals(decimal("0.333333"), aggregate(average, SqlType.INTEGER, 0L, 0L, 1L));
         assertEquals(
-                decimal("9223372036854775807.000000"), total(average, SqlType.BIGINT, Long.MAX_VALUE, Long.MAX_VALUE));
-        assertEquals(decimal("0.200000"), total(average, MONEY, decimal("0.10"), decimal("0.30")));
-        assertEquals(Double.NaN, total(call(AggregateFunction.AVG, SqlType.DOUBLE), SqlType.DOUBLE, 1.0, Double.NaN));
+                decimal("9223372036854775807.000000"),
+                aggregate(average, SqlType.BIGINT, Long.MAX_VALUE, Long.MAX_VALUE));
+        assertEquals(decimal("0.200000"), aggregate(average, MONEY, decimal("0.10"), decimal("0.30")));
+        assertEquals(
+                Double.NaN, aggregate(call(AggregateFunction.AVG, SqlType.DOUBLE), SqlType.DOUBLE, 1.0, Double.NaN));
     }
 
     @Test
-    void extremesOrderAsSortingDoes() {
-        assertEquals(Double.NaN, total(call(AggregateFunction.MAX, SqlType.DOUBLE), SqlType.DOUBLE, 1.0, Double.NaN));
-        assertEquals(1.0, total(call(AggregateFunction.MIN, SqlType.DOUBLE), SqlType.DOUBLE, Double.NaN, 1.0));
-        assertEquals("b", total(call(AggregateFunction.MAX, SqlType.VARCHAR), SqlType.VARCHAR, "B", "b", null, "a"));
+    void minAndMaxFollowSortOrder() {
         assertEquals(
-                decimal("-1.00"), total(call(AggregateFunction.MIN, MONEY), MONEY, decimal("-1.00"), decimal("2.00")));
+                Double.NaN, aggregate(call(AggregateFunction.MAX, SqlType.DOUBLE), SqlType.DOUBLE, 1.0, Double.NaN));
+        assertEquals(1.0, aggregate(call(AggregateFunction.MIN, SqlType.DOUBLE), SqlType.DOUBLE, Double.NaN, 1.0));
+        assertEquals(
+                "b", aggregate(call(AggregateFunction.MAX, SqlType.VARCHAR), SqlType.VARCHAR, "B", "b", null, "a"));
+        assertEquals(
+                decimal("-1.00"),
+                aggregate(call(AggregateFunction.MIN, MONEY), MONEY, decimal("-1.00"), decimal("2.00")));
     }
 
     @Test
-    void truthAggregates() {
+    void computesBooleanAggregates() {
         AggregateCall every = call(AggregateFunction.EVERY, SqlType.BOOLEAN);
         AggregateCall any = call(AggregateFunction.ANY, SqlType.BOOLEAN);
-        assertEquals(true, total(every, SqlType.BOOLEAN, true, null));
-        assertEquals(false, total(every, SqlType.BOOLEAN, true, false));
-        assertEquals(true, total(any, SqlType.BOOLEAN, false, true));
-        assertEquals(false, total(any, SqlType.BOOLEAN, false, null));
-        assertEquals(null, total(any, SqlType.BOOLEAN, (Object) null));
+        assertEquals(true, aggregate(every, SqlType.BOOLEAN, true, null));
+        assertEquals(false, aggregate(every, SqlType.BOOLEAN, true, false));
+        assertEquals(true, aggregate(any, SqlType.BOOLEAN, false, true));
+        assertEquals(false, aggregate(any, SqlType.BOOLEAN, false, null));
+        assertEquals(null, aggregate(any, SqlType.BOOLEAN, (Object) null));
     }
 
     @Test
     void distinctValuesCountOnce() {
         AggregateCall count = new AggregateCall(
                 AggregateFunction.COUNT, List.of(0), true, AggregateCall.NO_FILTER, List.of(), SqlType.BIGINT);
-        assertEquals(2L, total(count, MONEY, decimal("1.00"), decimal("1.00"), null, decimal("2.00")));
-        assertEquals(2L, total(count, SqlType.DOUBLE, 0.0, -0.0, Double.NaN, Double.NaN));
+        assertEquals(2L, aggregate(count, MONEY, decimal("1.00"), decimal("1.00"), null, decimal("2.00")));
+        assertEquals(2L, aggregate(count, SqlType.DOUBLE, 0.0, -0.0, Double.NaN, Double.NaN));
         AggregateCall sum = new AggregateCall(
                 AggregateFunction.SUM, List.of(0), true, AggregateCall.NO_FILTER, List.of(), SqlType.BIGINT);
-        assertEquals(3L, total(sum, SqlType.INTEGER, 1L, 2L, 2L, 1L));
+        assertEquals(3L, aggregate(sum, SqlType.INTEGER, 1L, 2L, 2L, 1L));
     }
 
     @Test
-    void orderedAggregates() {
+    void computesOrderedAggregates() {
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (Object[] row : new @Nullable Object[][] {{"b", 2L}, {"a", 1L}, {null, 9L}, {"c", 2L}, {"b", null}}) {
             rows.add(new @Nullable Object[] {row[0], row[1], "-", 0.5});
@@ -165,28 +175,28 @@ class AggregateTest {
         TestRows input = TestRows.of(List.of(SqlType.VARCHAR, SqlType.INTEGER, SqlType.VARCHAR, SqlType.DOUBLE), rows);
         List<SortKey> byNumber = List.of(new SortKey(1, false, true));
         List<AggregateCall> calls = List.of(
-                ordered(AggregateFunction.LISTAGG, List.of(0, 2), false, byNumber, SqlType.VARCHAR),
-                ordered(
+                orderedCall(AggregateFunction.LISTAGG, List.of(0, 2), false, byNumber, SqlType.VARCHAR),
+                orderedCall(
                         AggregateFunction.LISTAGG,
                         List.of(0),
                         true,
                         List.of(new SortKey(0, true, false)),
                         SqlType.VARCHAR),
-                ordered(AggregateFunction.PERCENTILE_CONT, List.of(3), false, byNumber, SqlType.DOUBLE),
-                ordered(AggregateFunction.PERCENTILE_DISC, List.of(3), false, byNumber, SqlType.INTEGER),
-                ordered(AggregateFunction.MODE, List.of(), false, byNumber, SqlType.INTEGER));
+                orderedCall(AggregateFunction.PERCENTILE_CONT, List.of(3), false, byNumber, SqlType.DOUBLE),
+                orderedCall(AggregateFunction.PERCENTILE_DISC, List.of(3), false, byNumber, SqlType.INTEGER),
+                orderedCall(AggregateFunction.MODE, List.of(), false, byNumber, SqlType.INTEGER));
         assertEquals(
                 List.of(Execution.list("b-a-b-c", "c,b,a", 2.0, 2L, 2L)),
                 Execution.run(new Aggregate(input, List.of(), List.of(List.of()), calls, 1)));
     }
 
-    private static AggregateCall ordered(
+    private static AggregateCall orderedCall(
             AggregateFunction function, List<Integer> arguments, boolean distinct, List<SortKey> order, SqlType type) {
         return new AggregateCall(function, arguments, distinct, AggregateCall.NO_FILTER, order, type);
     }
 
     @Test
-    void pairs() {
+    void computesCovarianceAndRegression() {
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (double x = 0; x < 4; x++) {
             rows.add(new @Nullable Object[] {3 * x + 1, x});
@@ -206,15 +216,15 @@ class AggregateTest {
     }
 
     @Test
-    void aScalarSubQueryHasOneRow() {
+    void singleValueRejectsSecondRow() {
         AggregateCall single = call(AggregateFunction.SINGLE_VALUE, SqlType.INTEGER);
-        assertEquals(5L, total(single, SqlType.INTEGER, 5L));
-        assertEquals(null, total(single, SqlType.INTEGER));
+        assertEquals(5L, aggregate(single, SqlType.INTEGER, 5L));
+        assertEquals(null, aggregate(single, SqlType.INTEGER));
         assertFails(ErrorCode.MORE_THAN_ONE_ROW, single, SqlType.INTEGER, null, null);
     }
 
     @Test
-    void groupingSets() {
+    void computesGroupingSets() {
         List<@Nullable Object[]> rows = new ArrayList<>();
         rows.add(new @Nullable Object[] {"a", 1L});
         rows.add(new @Nullable Object[] {"a", 2L});
@@ -240,13 +250,13 @@ class AggregateTest {
     }
 
     @Test
-    void randomGroupsAgreeWithAMap() {
+    void randomGroupsMatchModel() {
         for (long seed = 0; seed < 100; seed++) {
             Random random = new Random(seed);
             List<SqlType> types = List.of(SqlType.INTEGER, SqlType.character(2), SqlType.BIGINT, SqlType.BOOLEAN);
             List<@Nullable Object[]> rows = new ArrayList<>();
             Map<String, long[]> model = new LinkedHashMap<>();
-            boolean two = random.nextBoolean();
+            boolean twoKeys = random.nextBoolean();
             int groups = 1 + random.nextInt(2000);
             for (int i = 0; i < random.nextInt(3000); i++) {
                 Long key = random.nextInt(9) == 0 ? null : (long) random.nextInt(groups);
@@ -254,7 +264,7 @@ class AggregateTest {
                 Long value = random.nextInt(9) == 0 ? null : (long) random.nextInt(10);
                 Boolean filter = random.nextInt(3) == 0 ? null : random.nextBoolean();
                 rows.add(new @Nullable Object[] {key, text, value, filter});
-                long[] state = model.computeIfAbsent(key + (two ? ", " + text : ""), k -> new long[2]);
+                long[] state = model.computeIfAbsent(key + (twoKeys ? ", " + text : ""), k -> new long[2]);
                 state[0] += value == null ? 0 : 1;
                 state[1] += value != null && Boolean.TRUE.equals(filter) ? value : 0;
             }
@@ -266,7 +276,7 @@ class AggregateTest {
                     .map(entry -> "[" + entry.getKey() + ", " + entry.getValue()[0] + ", " + entry.getValue()[1] + "]")
                     .sorted()
                     .toList();
-            Plan plan = Aggregate.of(input, two ? List.of(0, 1) : List.of(0), calls, 1);
+            Plan plan = Aggregate.of(input, twoKeys ? List.of(0, 1) : List.of(0), calls, 1);
             assertEquals(expected, Execution.sorted(Execution.run(plan)), "seed " + seed);
         }
     }

@@ -22,11 +22,11 @@ import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.function.Function;
 import org.tarndb.storage.type.SqlType;
 
-/** Joins of random rows, with NULL keys and duplicates, against two nested loops over lists. */
+/** Compares joins of random rows, including NULL and duplicate keys, with a naive nested loop model. */
 class JoinModelTest {
-    /** (key, second key, number). */
+    /** The columns of the left input: two join keys and a row number. */
     private static final List<SqlType> LEFT = List.of(SqlType.INTEGER, SqlType.VARCHAR, SqlType.BIGINT);
-    /** The first key's type differs from the left one's. */
+    /** The right input has different key types, which exercises type conversion. */
     private static final List<SqlType> RIGHT = List.of(SqlType.BIGINT, SqlType.character(2), SqlType.BIGINT);
 
     private static final List<SqlType> BOTH =
@@ -55,7 +55,7 @@ class JoinModelTest {
         return new ColumnRef(index, BOTH.get(index), true);
     }
 
-    /** Numbers whose sum is even. */
+    /** Returns the residual condition: the sum of the two row numbers is even. */
     private static Expr evenSum() {
         Expr sum = Call.of(Function.ADD, SqlType.BIGINT, column(2), column(5));
         return Call.of(
@@ -65,13 +65,17 @@ class JoinModelTest {
                 new org.tarndb.planner.expr.Literal(SqlType.BIGINT, 0L));
     }
 
-    /** TRUE, FALSE or null for unknown. */
-    private static @Nullable Boolean matches(@Nullable Object[] l, @Nullable Object[] r, Keys keys, boolean residual) {
-        Boolean first = equal(l[0], r[0], keys == Keys.NULLS_MATCH);
+    /** Evaluates the join condition in the model. Returns null for UNKNOWN. */
+    private static @Nullable Boolean matches(
+            @Nullable Object[] leftRow, @Nullable Object[] rightRow, Keys keys, boolean residual) {
+        Boolean first = equal(leftRow[0], rightRow[0], keys == Keys.NULLS_MATCH);
         Boolean second = keys == Keys.TWO
-                ? equal(l[1], r[1] == null ? null : r[1].toString().strip(), false)
+                ? equal(
+                        leftRow[1],
+                        rightRow[1] == null ? null : rightRow[1].toString().strip(),
+                        false)
                 : Boolean.TRUE;
-        Boolean even = !residual || ((Long) l[2] + (Long) r[2]) % 2 == 0;
+        Boolean even = !residual || ((Long) leftRow[2] + (Long) rightRow[2]) % 2 == 0;
         if (Boolean.FALSE.equals(first) || Boolean.FALSE.equals(second) || !even) {
             return false;
         }
@@ -89,31 +93,31 @@ class JoinModelTest {
             TestRows left, TestRows right, JoinKind kind, Keys keys, boolean residual) {
         List<List<@Nullable Object>> result = new ArrayList<>();
         boolean[] rightMatched = new boolean[right.rows().size()];
-        for (@Nullable Object[] l : left.rows()) {
+        for (@Nullable Object[] leftRow : left.rows()) {
             boolean matched = false;
             boolean unknown = false;
             for (int i = 0; i < rightMatched.length; i++) {
-                @Nullable Object[] r = right.rows().get(i);
-                Boolean match = matches(l, r, keys, residual);
+                @Nullable Object[] rightRow = right.rows().get(i);
+                Boolean match = matches(leftRow, rightRow, keys, residual);
                 unknown |= match == null;
                 if (Boolean.TRUE.equals(match)) {
                     matched = true;
                     rightMatched[i] = true;
                     if (kind.givesRight()) {
-                        result.add(concat(l, r));
+                        result.add(concat(leftRow, rightRow));
                     }
                 }
             }
-            boolean alone = switch (kind) {
+            boolean emitLeftOnly = switch (kind) {
                 case SEMI -> matched;
                 case ANTI -> !matched;
                 case NULL_AWARE_ANTI -> !matched && !unknown;
                 default -> false;
             };
-            if (alone) {
-                result.add(Execution.list(l));
+            if (emitLeftOnly) {
+                result.add(Execution.list(leftRow));
             } else if (!matched && (kind == JoinKind.LEFT || kind == JoinKind.FULL)) {
-                result.add(concat(l, new @Nullable Object[3]));
+                result.add(concat(leftRow, new @Nullable Object[3]));
             }
         }
         for (int i = 0; i < rightMatched.length; i++) {
@@ -132,7 +136,7 @@ class JoinModelTest {
 
     @ParameterizedTest
     @EnumSource(JoinKind.class)
-    void hashAndNestedLoopJoinsAgreeWithTheModel(JoinKind kind) {
+    void hashAndNestedLoopJoinsMatchModel(JoinKind kind) {
         for (long seed = 0; seed < 60; seed++) {
             Random random = new Random(seed);
             TestRows left = rows(random, LEFT, random.nextInt(6) == 0 ? 0 : random.nextInt(120));
@@ -140,25 +144,32 @@ class JoinModelTest {
             for (Keys keys : Keys.values()) {
                 boolean residual = random.nextBoolean();
                 List<String> expected = Execution.sorted(model(left, right, kind, keys, residual));
-                String what = kind + " " + keys + (residual ? " residual" : "") + ", seed " + seed;
-                assertEquals(expected, Execution.sorted(Execution.run(hash(left, right, kind, keys, residual))), what);
-                assertEquals(expected, Execution.sorted(Execution.run(loop(left, right, kind, keys, residual))), what);
+                String description = kind + " " + keys + (residual ? " residual" : "") + ", seed " + seed;
+                assertEquals(
+                        expected,
+                        Execution.sorted(Execution.run(hashJoin(left, right, kind, keys, residual))),
+                        description);
+                assertEquals(
+                        expected,
+                        Execution.sorted(Execution.run(nestedLoopJoin(left, right, kind, keys, residual))),
+                        description);
             }
         }
     }
 
-    /** The planner leaves a sort out where it can rely on this. */
+    /** The optimizer relies on this property to omit sorts. */
     @ParameterizedTest
     @EnumSource(names = {"INNER", "SEMI", "ANTI", "NULL_AWARE_ANTI"})
-    void leftRowsComeInTheirOrder(JoinKind kind) {
+    void preservesLeftInputOrder(JoinKind kind) {
         for (long seed = 0; seed < 20; seed++) {
             Random random = new Random(seed);
             TestRows left = rows(random, LEFT, 3000);
             TestRows right = rows(random, RIGHT, random.nextInt(8) * random.nextInt(8));
             List<List<@Nullable Object>> expected = leftParts(model(left, right, kind, Keys.ONE, true));
-            String what = kind + ", seed " + seed;
-            assertEquals(expected, leftParts(Execution.run(hash(left, right, kind, Keys.ONE, true))), what);
-            assertEquals(expected, leftParts(Execution.run(loop(left, right, kind, Keys.ONE, true))), what);
+            String description = kind + ", seed " + seed;
+            assertEquals(expected, leftParts(Execution.run(hashJoin(left, right, kind, Keys.ONE, true))), description);
+            assertEquals(
+                    expected, leftParts(Execution.run(nestedLoopJoin(left, right, kind, Keys.ONE, true))), description);
         }
     }
 
@@ -166,7 +177,7 @@ class JoinModelTest {
         return rows.stream().map(row -> row.subList(0, LEFT.size())).toList();
     }
 
-    private static Plan hash(Plan left, Plan right, JoinKind kind, Keys keys, boolean residual) {
+    private static Plan hashJoin(Plan left, Plan right, JoinKind kind, Keys keys, boolean residual) {
         List<HashJoin.Key> pairs = new ArrayList<>(List.of(new HashJoin.Key(0, 0, keys == Keys.NULLS_MATCH)));
         if (keys == Keys.TWO) {
             pairs.add(new HashJoin.Key(1, 1, false));
@@ -174,7 +185,7 @@ class JoinModelTest {
         return HashJoin.of(left, right, kind, pairs, residual ? evenSum() : null, 1);
     }
 
-    private static Plan loop(Plan left, Plan right, JoinKind kind, Keys keys, boolean residual) {
+    private static Plan nestedLoopJoin(Plan left, Plan right, JoinKind kind, Keys keys, boolean residual) {
         Function equal = keys == Keys.NULLS_MATCH ? Function.IS_NOT_DISTINCT_FROM : Function.EQUAL;
         List<Expr> conjuncts = new ArrayList<>();
         conjuncts.add(Call.of(equal, SqlType.BOOLEAN, column(0), column(3)));
@@ -189,7 +200,7 @@ class JoinModelTest {
 
     @ParameterizedTest
     @EnumSource(names = {"INNER", "LEFT", "SEMI", "ANTI"})
-    void correlateAgreesWithTheModel(JoinKind kind) {
+    void correlatedJoinMatchesModel(JoinKind kind) {
         for (long seed = 0; seed < 30; seed++) {
             Random random = new Random(seed);
             TestRows left = rows(random, LEFT, random.nextInt(60));
@@ -208,7 +219,7 @@ class JoinModelTest {
     }
 
     @Test
-    void aJoinOfAllPairsGivesMoreThanABatchPerRow() {
+    void matchesOfOneRowCanSpanBatches() {
         Random random = new Random(3);
         TestRows left = rows(random, LEFT, 5);
         TestRows right = rows(random, RIGHT, 3000);

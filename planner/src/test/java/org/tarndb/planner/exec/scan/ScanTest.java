@@ -50,12 +50,12 @@ import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.view.ReadView;
 
-/** Scans by key and by index against a filtered scan of the whole table. */
+/** Compares key lookups and index scans with filtered full table scans. */
 class ScanTest {
     private static final AtomicInteger NUMBER = new AtomicInteger();
-    private static final TableName NAME = new TableName("PUBLIC", "T");
-    /** ID and the column that is searched. */
-    private static final List<Integer> ALL = List.of(0, 1);
+    private static final TableName NAME = new TableName("public", "t");
+    /** The ordinals of both columns, id and v. */
+    private static final List<Integer> ALL_COLUMNS = List.of(0, 1);
 
     private final Database database =
             Database.openInMemory("scan" + NUMBER.incrementAndGet(), Env.system(), DatabaseOptions.defaults());
@@ -71,7 +71,7 @@ class ScanTest {
         transaction.commit();
     }
 
-    /** A table of (ID, V) with an index on V, and these values in V. */
+    /** Recreates the table {@code t (id, v)} with an index on v and one row per value. */
     private TableDef table(SqlType type, boolean descending, boolean nullsFirst, List<@Nullable Object> values) {
         execute(statement -> {
             if (statement.view().catalog().table(NAME) != null) {
@@ -83,19 +83,19 @@ class ScanTest {
         execute(statement -> {
             TableDef table = statement.createTable(new TableSpec(
                     NAME,
-                    List.of(new ColumnDef("ID", SqlType.INTEGER, false, null), new ColumnDef("V", type, true, null)),
+                    List.of(new ColumnDef("id", SqlType.INTEGER, false, null), new ColumnDef("v", type, true, null)),
                     List.of(0),
-                    "T_PK",
+                    "t_pk",
                     List.of()));
             statement.createIndex(
-                    table, new IndexSpec("T_V", List.of(new IndexColumn(1, descending, nullsFirst)), false, false));
+                    table, new IndexSpec("t_v", List.of(new IndexColumn(1, descending, nullsFirst)), false, false));
             return true;
         });
         execute(statement -> {
             TableDef table = Objects.requireNonNull(statement.view().catalog().table(NAME));
             for (int i = 0; i < values.size(); i++) {
                 statement.insert(table, table.layout().encode(new @Nullable Object[] {
-                    (long) i, Casts.assign(values.get(i), type, type, "V")
+                    (long) i, Casts.assign(values.get(i), type, type, "v")
                 }));
             }
             return true;
@@ -114,7 +114,7 @@ class ScanTest {
     }
 
     private static Plan scan(TableDef table) {
-        return TableScan.of(table, ALL, KeyBounds.all(), false, null, 1);
+        return TableScan.of(table, ALL_COLUMNS, KeyBounds.all(), false, null, 1);
     }
 
     private static IndexDef index(TableDef table) {
@@ -125,20 +125,20 @@ class ScanTest {
         return Call.of(function, SqlType.BOOLEAN, new ColumnRef(1, type, true), value);
     }
 
-    /** Runs a condition by index bounds and by filter, in both directions. */
+    /** Asserts that an index scan in either direction returns the same rows as a filter, in index order. */
     private void assertAgree(TableDef table, KeyBounds bounds, Expr condition) {
         List<List<@Nullable Object>> expected = run(Filter.of(scan(table), condition, 1));
         for (boolean backwards : new boolean[] {false, true}) {
-            Plan plan = IndexScan.of(table, index(table), ALL, bounds, backwards, null, 1);
+            Plan plan = IndexScan.of(table, index(table), ALL_COLUMNS, bounds, backwards, null, 1);
             List<List<@Nullable Object>> actual = run(plan);
-            String what = condition + (backwards ? " backwards" : "");
-            assertEquals(Execution.sorted(expected), Execution.sorted(actual), what);
-            assertOrdered(table, actual, backwards, what);
+            String description = condition + (backwards ? " backwards" : "");
+            assertEquals(Execution.sorted(expected), Execution.sorted(actual), description);
+            assertOrdered(table, actual, backwards, description);
         }
     }
 
     private static void assertOrdered(
-            TableDef table, List<List<@Nullable Object>> rows, boolean backwards, String what) {
+            TableDef table, List<List<@Nullable Object>> rows, boolean backwards, String description) {
         IndexDef index = index(table);
         boolean descending = index.columns().get(0).descending();
         Comparator<Object> values = (a, b) -> Values.compare(a, b) * (descending ? -1 : 1);
@@ -146,7 +146,7 @@ class ScanTest {
                 index.columns().get(0).nullsFirst() ? Comparator.nullsFirst(values) : Comparator.nullsLast(values);
         for (int i = 1; i < rows.size(); i++) {
             int comparison = order.compare(rows.get(i - 1).get(1), rows.get(i).get(1));
-            assertTrue(backwards ? comparison >= 0 : comparison <= 0, what + " at row " + i);
+            assertTrue(backwards ? comparison >= 0 : comparison <= 0, description + " at row " + i);
         }
     }
 
@@ -198,7 +198,7 @@ class ScanTest {
     }
 
     @Test
-    void integersAgainstNumbersThatTheyMayNotHold() {
+    void integerIndexHandlesFractionalAndOutOfRangeBounds() {
         assertValuesAgree(
                 SqlType.INTEGER,
                 values(null, -2147483648L, -6L, -5L, 0L, 5L, 5L, 6L, 2147483647L, null),
@@ -214,7 +214,7 @@ class ScanTest {
     }
 
     @Test
-    void decimalsAgainstOtherScales() {
+    void decimalIndexHandlesBoundsWithOtherScales() {
         SqlType type = SqlType.decimal(5, 2);
         assertValuesAgree(
                 type,
@@ -234,7 +234,7 @@ class ScanTest {
     }
 
     @Test
-    void approximateNumbers() {
+    void doubleIndexHandlesNanAndSignedZero() {
         assertValuesAgree(
                 SqlType.DOUBLE,
                 values(null, Double.NaN, Double.NEGATIVE_INFINITY, -0.0, 0.0, 0.1, 5.0),
@@ -246,7 +246,7 @@ class ScanTest {
     }
 
     @Test
-    void textLongerThanItsColumn() {
+    void varcharIndexHandlesOverlongBounds() {
         assertValuesAgree(
                 SqlType.varchar(3),
                 values(null, "", "a", "a ", "abc", "abd", "\uD834\uDD1E"),
@@ -258,7 +258,7 @@ class ScanTest {
     }
 
     @Test
-    void paddedText() {
+    void charIndexComparesWithPadding() {
         assertValuesAgree(
                 SqlType.character(3),
                 values(null, "", "a", "a\t", "abc", "abd", "b"),
@@ -271,7 +271,7 @@ class ScanTest {
     }
 
     @Test
-    void datesAndTimestamps() {
+    void convertsBetweenDateAndTimestampBounds() {
         long day = DateTimes.MICROS_PER_DAY;
         assertValuesAgree(
                 SqlType.DATE,
@@ -285,7 +285,7 @@ class ScanTest {
     }
 
     @Test
-    void randomRangesAndListsOfIntegers() {
+    void randomRangesAndInListsMatchFilter() {
         for (long seed = 0; seed < 20; seed++) {
             Random random = new Random(seed);
             List<@Nullable Object> values = new ArrayList<>();
@@ -321,31 +321,31 @@ class ScanTest {
     }
 
     @Test
-    void aFilterDecodesTheRestForTheRowsItKeeps() {
+    void scanFilterMatchesSeparateFilter() {
         List<@Nullable Object> values = new ArrayList<>();
         for (long i = 0; i < 2100; i++) {
             values.add(i % 7);
         }
         TableDef table = table(SqlType.INTEGER, false, false, values);
         Expr condition = compare(Function.EQUAL, SqlType.INTEGER, new Literal(SqlType.INTEGER, 3L));
-        Plan filtered = TableScan.of(table, ALL, KeyBounds.all(), false, condition, 1);
+        Plan filtered = TableScan.of(table, ALL_COLUMNS, KeyBounds.all(), false, condition, 1);
         assertEquals(run(Filter.of(scan(table), condition, 1)), run(filtered));
         assertEquals(300, run(filtered).size());
     }
 
     @Test
-    void keysAreLookedUp() {
+    void looksUpRowsByPrimaryKey() {
         TableDef table = table(SqlType.INTEGER, false, false, values(10L, 11L, null));
-        assertEquals(List.of(Execution.list(1L, 11L)), run(KeyLookup.of(table, List.of(decimal("1.0")), ALL)));
+        assertEquals(List.of(Execution.list(1L, 11L)), run(KeyLookup.of(table, List.of(decimal("1.0")), ALL_COLUMNS)));
         for (Expr missing :
                 List.of(decimal("1.5"), new Literal(SqlType.INTEGER, 9L), Literal.ofNull(SqlType.INTEGER))) {
-            assertEquals(List.of(), run(KeyLookup.of(table, List.of(missing), ALL)), missing.toString());
+            assertEquals(List.of(), run(KeyLookup.of(table, List.of(missing), ALL_COLUMNS)), missing.toString());
         }
         assertEquals(List.of(Execution.list(3L)), run(new CountRows(table)));
     }
 
     @Test
-    void rowsAndKeysAreGivenAsTheTreeHoldsThem() {
+    void rowPseudocolumnSharesStoredArray() {
         TableDef table = table(SqlType.INTEGER, false, false, values(10L));
         List<Integer> columns = List.of(TableColumns.KEY, TableColumns.ROW, 1);
         List<@Nullable Object> row = run(TableScan.of(table, columns, KeyBounds.all(), false, null, 1))
@@ -359,7 +359,7 @@ class ScanTest {
     }
 
     @Test
-    void aPlanForAnotherDefinitionOfTheTableIsRefused() {
+    void rejectsPlanForOutdatedTableDefinition() {
         TableDef old = table(SqlType.INTEGER, false, false, values(10L));
         table(SqlType.BIGINT, false, false, values(10L));
         TarnException e = assertThrows(TarnException.class, () -> run(scan(old)));
@@ -368,7 +368,7 @@ class ScanTest {
 
     /** Compared as doubles, 9007199254740993 equals 9007199254740992e0, though the exact values differ. */
     @Test
-    void approximateValueBoundsNoExactKey() {
+    void exactKeyRejectsApproximateBound() {
         for (SqlType exact :
                 List.of(SqlType.TINYINT, SqlType.SMALLINT, SqlType.INTEGER, SqlType.BIGINT, SqlType.decimal(20, 2))) {
             for (SqlType approximate : List.of(SqlType.REAL, SqlType.DOUBLE)) {

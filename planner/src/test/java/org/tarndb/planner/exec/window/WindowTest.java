@@ -25,9 +25,9 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** Window functions against a model that decides for each pair of rows whether one is in the other's frame. */
+/** Compares window functions with a model that tests frame membership for every pair of rows. */
 class WindowTest {
-    /** (partition, key, value). */
+    /** The input columns: partition key, sort key and value. */
     private static final List<SqlType> TYPES = List.of(SqlType.INTEGER, SqlType.INTEGER, SqlType.BIGINT);
 
     private static Bound bound(BoundKind kind, int distance) {
@@ -45,7 +45,7 @@ class WindowTest {
         return new WindowCall(WindowFunction.AGGREGATE, List.of(arguments), call, frame, false, SqlType.BIGINT);
     }
 
-    /** One partition as the model sees it. */
+    /** The reference model for one sorted partition. */
     private record Model(List<@Nullable Object[]> rows, SortKey key) {
         @Nullable
         Long key(int row) {
@@ -60,13 +60,21 @@ class WindowTest {
             return group;
         }
 
-        boolean inFrame(int current, int other, Unit unit, Bound start, Bound end, int from, int to, Exclusion out) {
-            if (!within(current, other, unit, start.kind(), from, true)
-                    || !within(current, other, unit, end.kind(), to, false)) {
+        boolean inFrame(
+                int current,
+                int other,
+                Unit unit,
+                Bound start,
+                Bound end,
+                int startOffset,
+                int endOffset,
+                Exclusion exclusion) {
+            if (!within(current, other, unit, start.kind(), startOffset, true)
+                    || !within(current, other, unit, end.kind(), endOffset, false)) {
                 return false;
             }
             boolean peer = group(current) == group(other);
-            return switch (out) {
+            return switch (exclusion) {
                 case NO_OTHERS -> true;
                 case CURRENT_ROW -> other != current;
                 case GROUP -> !peer;
@@ -108,7 +116,7 @@ class WindowTest {
     }
 
     @Test
-    void framesAgreeWithTheirDefinition() {
+    void randomFramesMatchModel() {
         for (long seed = 0; seed < 400; seed++) {
             Random random = new Random(seed);
             List<@Nullable Object[]> rows = new ArrayList<>();
@@ -122,10 +130,10 @@ class WindowTest {
             BoundKind startKind = BoundKind.values()[random.nextInt(4)];
             BoundKind endKind = BoundKind.values()[1 + random.nextInt(4)];
             Exclusion exclusion = Exclusion.values()[random.nextInt(4)];
-            int from = random.nextInt(4);
-            int to = random.nextInt(4);
-            Bound start = bound(startKind, from);
-            Bound end = bound(endKind, to);
+            int startOffset = random.nextInt(4);
+            int endOffset = random.nextInt(4);
+            Bound start = bound(startKind, startOffset);
+            Bound end = bound(endKind, endOffset);
             WindowFrame frame = new WindowFrame(unit, start, end, exclusion);
             List<WindowCall> calls = List.of(
                     aggregate(AggregateFunction.SUM, frame, 2),
@@ -141,34 +149,41 @@ class WindowTest {
             for (long partition = 0; partition < 2; partition++) {
                 Model model = new Model(sorted(rows, partition, key), key);
                 for (int row = 0; row < model.rows.size(); row++) {
-                    expected.add(expected(model, row, unit, start, end, from, to, exclusion));
+                    expected.add(expected(model, row, unit, start, end, startOffset, endOffset, exclusion));
                 }
             }
             assertEquals(
                     expected,
                     Execution.run(plan),
-                    "seed " + seed + ": " + unit + " " + startKind + from + " " + endKind + to + " " + exclusion + " "
-                            + key);
+                    "seed " + seed + ": " + unit + " " + startKind + startOffset + " " + endKind + endOffset + " "
+                            + exclusion + " " + key);
         }
     }
 
     private static List<@Nullable Object[]> sorted(List<@Nullable Object[]> rows, long partition, SortKey key) {
-        List<@Nullable Object[]> chosen = new ArrayList<>(
+        List<@Nullable Object[]> partitionRows = new ArrayList<>(
                 rows.stream().filter(row -> Objects.equals(row[0], partition)).toList());
         Comparator<Long> values = key.descending() ? Comparator.reverseOrder() : Comparator.naturalOrder();
         Comparator<Long> withNulls = key.nullsFirst() ? Comparator.nullsFirst(values) : Comparator.nullsLast(values);
-        chosen.sort((a, b) -> withNulls.compare((Long) a[1], (Long) b[1]));
-        return chosen;
+        partitionRows.sort((a, b) -> withNulls.compare((Long) a[1], (Long) b[1]));
+        return partitionRows;
     }
 
     private static List<@Nullable Object> expected(
-            Model model, int row, Unit unit, Bound start, Bound end, int from, int to, Exclusion exclusion) {
+            Model model,
+            int row,
+            Unit unit,
+            Bound start,
+            Bound end,
+            int startOffset,
+            int endOffset,
+            Exclusion exclusion) {
         Long sum = null;
         long count = 0;
         Long first = null;
         Long last = null;
         for (int other = 0; other < model.rows.size(); other++) {
-            if (model.inFrame(row, other, unit, start, end, from, to, exclusion)) {
+            if (model.inFrame(row, other, unit, start, end, startOffset, endOffset, exclusion)) {
                 Long value = (Long) model.rows.get(other)[2];
                 first = count == 0 ? value : first;
                 last = value;
@@ -195,9 +210,9 @@ class WindowTest {
                 .toList();
     }
 
-    /** ISO/IEC 9075-2, subclause 6.11. */
+    /** The expected values follow ISO/IEC 9075-2, subclause 6.11. */
     @Test
-    void ranks() {
+    void computesRankingFunctions() {
         List<WindowCall> calls = List.of(
                 call(WindowFunction.ROW_NUMBER, SqlType.BIGINT, WindowFrame.DEFAULT),
                 call(WindowFunction.RANK, SqlType.BIGINT, WindowFrame.DEFAULT),
@@ -215,10 +230,10 @@ class WindowTest {
     }
 
     @Test
-    void neighbours() {
+    void computesLagAndLead() {
         WindowCall lag = call(WindowFunction.LAG, SqlType.BIGINT, WindowFrame.DEFAULT, 2);
         WindowCall lead = call(WindowFunction.LEAD, SqlType.BIGINT, WindowFrame.DEFAULT, 2, 1, 0);
-        WindowCall skipping =
+        WindowCall leadIgnoringNulls =
                 new WindowCall(WindowFunction.LEAD, List.of(2), null, WindowFrame.DEFAULT, true, SqlType.BIGINT);
         assertEquals(
                 List.of(
@@ -226,11 +241,11 @@ class WindowTest {
                         Execution.list(1L, null, 5L),
                         Execution.list(2L, 1L, null),
                         Execution.list(5L, null, null)),
-                runOverKeys(List.of(lag, lead, skipping), 1L, 2L, 5L, null));
+                runOverKeys(List.of(lag, lead, leadIgnoringNulls), 1L, 2L, 5L, null));
     }
 
     @Test
-    void tilesDifferByAtMostOne() {
+    void ntileBucketSizesDifferByAtMostOne() {
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (long i = 0; i < 7; i++) {
             rows.add(new @Nullable Object[] {3L, i, null});
@@ -244,7 +259,7 @@ class WindowTest {
     }
 
     @Test
-    void badFramesAreErrors() {
+    void rejectsNegativeFrameOffset() {
         WindowFrame negative = new WindowFrame(
                 Unit.ROWS, bound(BoundKind.PRECEDING, -1), bound(BoundKind.CURRENT_ROW, 0), Exclusion.NO_OTHERS);
         TarnException e = assertThrows(
@@ -253,7 +268,7 @@ class WindowTest {
     }
 
     @Test
-    void aDistanceBeyondTheLargestNumberReachesAllRows() {
+    void rangeOffsetDoesNotOverflowKeyType() {
         WindowFrame frame = new WindowFrame(
                 Unit.RANGE,
                 bound(BoundKind.PRECEDING, Integer.MAX_VALUE),
