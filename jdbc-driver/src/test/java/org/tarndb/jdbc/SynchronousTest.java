@@ -52,13 +52,13 @@ class SynchronousTest {
         }
 
         @Override
-        public void appended(long csn) {
+        public void onAppend(long csn) {
             lastCsn = csn;
             recordAppended.countDown();
         }
 
         void acknowledge() {
-            listener.reached(lastCsn);
+            listener.onAcknowledged(lastCsn);
         }
 
         @Override

@@ -14,17 +14,17 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.constraint.ForeignKeys;
+import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.constraint.ReferencedKey;
-import org.tarndb.txn.constraint.RowCheck;
 import org.tarndb.txn.constraint.SupportingIndex;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
-import org.tarndb.txn.ddl.Names;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.VersionReadView;
 
@@ -37,14 +37,14 @@ final class ConstraintWriter {
     private final StatementWaits waits;
     private final SchemaWriter schema;
     private final RunAccess access;
-    private final PublicationWriter publications;
+    private final PublicationEditor publications;
 
     ConstraintWriter(Transaction transaction, StatementWaits waits, SchemaWriter schema, RunAccess access) {
         this.transaction = transaction;
         this.waits = waits;
         this.schema = schema;
         this.access = access;
-        this.publications = new PublicationWriter(transaction, waits, schema);
+        this.publications = new PublicationEditor(transaction, waits, schema);
     }
 
     TableDef createTable(TableSpec spec) {
@@ -73,7 +73,7 @@ final class ConstraintWriter {
         TableDef checked = schema.currentTable(table);
         RowCheck condition = transaction.rules().checkOf(checked);
         RowCursor rows = new VersionReadView(
-                        waits.tip(), schema.catalog(), transaction.changes().delta(), transaction.deltaIndexes())
+                        waits.tip(), schema.catalog(), transaction.changes().writeSet(), transaction.deltaIndexes())
                 .table(checked)
                 .scan(KeyRange.all(), false);
         while (rows.next()) {
@@ -108,7 +108,7 @@ final class ConstraintWriter {
                 spec.initiallyDeferred(),
                 supportingIndex);
         schema.change(new CatalogChange.AddForeignKey(table.id(), key));
-        new ForeignKeys(access).checkTable(new Reference(schema.currentTable(table), key));
+        new ForeignKeyEnforcer(access).checkTable(new Reference(schema.currentTable(table), key));
     }
 
     /** Locks the table exclusively, waits for prepared commits, and returns its current definition. */
@@ -158,7 +158,7 @@ final class ConstraintWriter {
     void dropForeignKey(TableDef table, ForeignKeyDef key) {
         schema.change(new CatalogChange.DropForeignKey(table.id(), key.id()));
         IndexDef index = table.index(key.supportingIndexId());
-        if (index != null && SupportingIndex.isOfForeignKey(index)) {
+        if (index != null && SupportingIndex.isOwnedByForeignKey(index)) {
             schema.change(new CatalogChange.DropIndex(index));
         }
     }
@@ -216,7 +216,7 @@ final class ConstraintWriter {
 
     void requireFreeName(String schemaName, String name) {
         TableName qualified = new TableName(schemaName, name);
-        waits.lock(Names.ofConstraint(qualified), LockMode.EXCLUSIVE);
+        waits.lock(CatalogLocks.ofConstraint(qualified), LockMode.EXCLUSIVE);
         if (schema.catalog(known -> known.tableOfConstraint(qualified) == null).tableOfConstraint(qualified) != null) {
             throw duplicateConstraint(qualified);
         }

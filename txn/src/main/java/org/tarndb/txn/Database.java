@@ -20,19 +20,19 @@ import org.tarndb.storage.journal.JournalOptions;
 import org.tarndb.storage.journal.JournalStatistics;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.CommitPipeline;
-import org.tarndb.txn.commit.Dependent;
+import org.tarndb.txn.commit.ConfirmedState;
 import org.tarndb.txn.commit.LimboEntry;
-import org.tarndb.txn.commit.Origin;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.commit.QuorumOptions;
-import org.tarndb.txn.commit.SortSpace;
-import org.tarndb.txn.constraint.RowRules;
 import org.tarndb.txn.history.Retention;
 import org.tarndb.txn.history.VersionHistory;
+import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.IndexBuilds;
 import org.tarndb.txn.indexbuild.RunningBuilds;
+import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.publication.LastPublished;
@@ -48,6 +48,7 @@ import org.tarndb.txn.snapshot.PublishRequest;
 import org.tarndb.txn.snapshot.SnapshotCall;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.Snapshots;
+import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionStatus;
 import org.tarndb.txn.view.ReadView;
@@ -71,7 +72,7 @@ public final class Database implements AutoCloseable {
     private final @Nullable Quorum quorum;
     private final @Nullable Checkpointer checkpointer;
     private final @Nullable DatabaseFiles files;
-    private final List<String> notes;
+    private final List<String> recoveryWarnings;
     /** Cached so that readers of the same version share one view. */
     private volatile VersionReadView confirmedView;
 
@@ -84,10 +85,10 @@ public final class Database implements AutoCloseable {
      * @param open which opening this is
      * @param undecided see {@link Recovery.Recovered}
      */
-    private record Start(Origin origin, long open, List<Long> undecided) {
+    private record Start(ConfirmedState origin, long open, List<Long> undecided) {
         /** A database without files. */
         static Start empty() {
-            return new Start(Origin.of(DatabaseVersion.empty()), 1, List.of());
+            return new Start(ConfirmedState.of(DatabaseVersion.empty()), 1, List.of());
         }
     }
 
@@ -100,13 +101,13 @@ public final class Database implements AutoCloseable {
             @Nullable Journal journal,
             @Nullable DatabaseFiles files,
             @Nullable CheckpointStore checkpoints,
-            List<String> notes) {
+            List<String> recoveryWarnings) {
         DatabaseVersion version = start.origin.version();
         this.name = name;
         this.env = env;
         this.journal = journal;
         this.files = files;
-        this.notes = List.copyOf(notes);
+        this.recoveryWarnings = List.copyOf(recoveryWarnings);
         this.memory = new MemoryAccount(options.memoryLimitBytes());
         this.history = new VersionHistory(version, env.clock(), memory, Retention::micros);
         this.quorum = options.quorum();
@@ -121,19 +122,19 @@ public final class Database implements AutoCloseable {
         this.publications =
                 new Publications(name, env, this::confirmedVersion, Snapshots::provider, this::publishRequest);
         this.pipeline = new CommitPipeline(start.origin, journal, quorumOptions, confirmed -> {
-            history.confirmed(confirmed);
+            history.onConfirmed(confirmed);
             running.onConfirmed(confirmed);
             publications.confirmed(confirmed);
         });
         this.confirmedView = VersionReadView.of(version);
         if (quorum != null) { // first, since it may fail and nothing has to be ended yet
-            quorum.start(pipeline::quorumReached);
+            quorum.start(pipeline::acknowledge);
         }
         if (journal != null) {
             journal.start(pipeline);
         }
         if (!start.undecided.isEmpty()) {
-            pipeline.takeBackLeftovers(start.undecided.get(0), start.origin.lastCsn());
+            pipeline.rollBackUndecided(start.undecided.get(0), start.origin.lastCsn());
         }
         this.checkpointer = journal == null || checkpoints == null
                 ? null
@@ -189,10 +190,10 @@ public final class Database implements AutoCloseable {
             CheckpointStore checkpoints = CheckpointStore.open(env, files.checkpointDirectory(), files.databaseId());
             List<String> leftovers = SortFiles.deleteLeftovers(env.files(), files.temporaryDirectory());
             SortFiles sorts = SortFiles.in(env.files(), files.temporaryDirectory());
-            Recovery.Recovered recovered = Recovery.run(env, files, checkpoints, sorts);
+            Recovery.RecoveredState recovered = Recovery.run(env, files, checkpoints, sorts);
             checkpoints.removeLeftovers();
-            long open = files.countOpening(
-                    env.files(), recovered.origin().outcomes().lastOpen());
+            long open =
+                    files.countOpening(env.files(), recovered.state().outcomes().lastEpoch());
             Journal journal = FileJournal.open(
                     env,
                     files.journalDirectory(),
@@ -204,26 +205,26 @@ public final class Database implements AutoCloseable {
                     env,
                     options,
                     buildOptions,
-                    new Start(recovered.origin(), open, recovered.undecided()),
+                    new Start(recovered.state(), open, recovered.undecided()),
                     journal,
                     files,
                     checkpoints,
-                    notes(recovered, leftovers));
+                    recoveryWarnings(recovered, leftovers));
         } catch (RuntimeException | Error e) {
             files.close();
             throw e;
         }
     }
 
-    private static List<String> notes(Recovery.Recovered recovered, List<String> leftovers) {
+    private static List<String> recoveryWarnings(Recovery.RecoveredState recovered, List<String> leftovers) {
         List<String> notes = new ArrayList<>(leftovers);
         recovered.journalEnd().tornTail().ifPresent(tail -> notes.add(tail.note()));
         return notes;
     }
 
     /** Returns the warnings from recovery, such as a truncated journal tail or undeletable temporary files. */
-    public List<String> notes() {
-        return notes;
+    public List<String> recoveryWarnings() {
+        return recoveryWarnings;
     }
 
     /** Returns the directory or the in-memory name, for use in messages. */
@@ -237,7 +238,7 @@ public final class Database implements AutoCloseable {
 
     /** Begins a transaction that cannot evaluate CHECK constraints or column defaults. */
     public Transaction begin(IsolationLevel isolation, boolean readOnly) {
-        return begin(isolation, readOnly, RowRules.NONE);
+        return begin(isolation, readOnly, RowEvaluator.NONE);
     }
 
     /**
@@ -245,7 +246,7 @@ public final class Database implements AutoCloseable {
      *
      * @param rules evaluates CHECK constraints and column defaults
      */
-    public Transaction begin(IsolationLevel isolation, boolean readOnly, RowRules rules) {
+    public Transaction begin(IsolationLevel isolation, boolean readOnly, RowEvaluator rules) {
         return new Transaction(context, isolation, readOnly, rules);
     }
 
@@ -257,11 +258,11 @@ public final class Database implements AutoCloseable {
         return context.status(id);
     }
 
-    /** Returns the active transactions that write or are {@linkplain Transaction#show registered}. Never blocks. */
+    /** Returns the active transactions that write or are {@linkplain Transaction#register registered}. Never blocks. */
     public List<TransactionInfo> transactions() {
         long now = env.clock().nanoTime();
         List<TransactionInfo> infos = new ArrayList<>();
-        for (Dependent each : pipeline.dependents()) {
+        for (ActiveTransaction each : pipeline.activeTransactions()) {
             if (each instanceof Transaction.Live live) {
                 infos.add(live.transaction().info(now));
             }
@@ -331,8 +332,8 @@ public final class Database implements AutoCloseable {
     }
 
     /** Returns why writes are rejected (journal failure or shutdown), or null if they are accepted. */
-    public @Nullable TarnException refusal() {
-        return pipeline.refusal();
+    public @Nullable TarnException writeError() {
+        return pipeline.writeError();
     }
 
     /** Returns the versions retained for time travel. */
@@ -420,7 +421,7 @@ public final class Database implements AutoCloseable {
             }
             closed = true;
         }
-        boolean usable = pipeline.refusal() == null;
+        boolean usable = pipeline.writeError() == null;
         try {
             builds.close();
             publications.close();

@@ -9,7 +9,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.constraint.SupportingIndex;
 import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.ddl.Names;
+import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.ddl.TableChange;
 import org.tarndb.txn.lock.LockMode;
 
@@ -33,10 +33,10 @@ final class ObjectRenamer {
     }
 
     void renameIndex(TableName name, String newName) {
-        waits.lock(Names.ofIndex(name), LockMode.EXCLUSIVE);
+        waits.lock(CatalogLocks.ofIndex(name), LockMode.EXCLUSIVE);
         lockTable(schema.requireIndex(name).tableId());
         IndexDef index = schema.requireIndex(name);
-        if (SupportingIndex.isOfForeignKey(index)) {
+        if (SupportingIndex.isOwnedByForeignKey(index)) {
             throw new TarnException(
                             ErrorCode.OBJECT_NOT_IN_STATE,
                             "cannot rename index \"" + name + "\" because it belongs to a foreign key")
@@ -49,7 +49,7 @@ final class ObjectRenamer {
     }
 
     private void renameIndex(IndexDef index, TableName name, String newName) {
-        waits.lock(Names.ofIndex(name), LockMode.EXCLUSIVE);
+        waits.lock(CatalogLocks.ofIndex(name), LockMode.EXCLUSIVE);
         schema.requireFreeIndexName(new TableName(name.schema(), newName));
         change(index.tableId(), new TableChange.RenameIndex(index.id(), newName));
     }
@@ -90,12 +90,12 @@ final class ObjectRenamer {
     }
 
     private void lockConstraintNames(TableName name, String newName) {
-        waits.lock(Names.ofConstraint(name), LockMode.EXCLUSIVE);
+        waits.lock(CatalogLocks.ofConstraint(name), LockMode.EXCLUSIVE);
         constraints.requireFreeName(name.schema(), newName);
     }
 
     private void lockTable(long tableId) {
-        waits.lock(Names.ofDefinition(tableId), LockMode.EXCLUSIVE);
+        waits.lock(CatalogLocks.ofDefinition(tableId), LockMode.EXCLUSIVE);
         waits.lockForWriting(tableId);
         transaction.buildOn(waits.tip());
     }

@@ -9,8 +9,8 @@ import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.constraint.StatementAccess;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.view.Delta;
-import org.tarndb.txn.view.DeltaIndexes;
+import org.tarndb.txn.view.WriteSet;
+import org.tarndb.txn.view.WriteSetIndexes;
 
 /** A run of a statement as its foreign keys see it. */
 final class RunAccess implements StatementAccess {
@@ -18,14 +18,14 @@ final class RunAccess implements StatementAccess {
     private final Transaction transaction;
     private final StatementWaits waits;
     private final SchemaWriter schema;
-    private final Delta atStart;
+    private final WriteSet atStart;
 
     RunAccess(StatementRun run, Transaction transaction, StatementWaits waits, SchemaWriter schema) {
         this.run = run;
         this.transaction = transaction;
         this.waits = waits;
         this.schema = schema;
-        this.atStart = transaction.changes().delta();
+        this.atStart = transaction.changes().writeSet();
     }
 
     @Override
@@ -49,12 +49,12 @@ final class RunAccess implements StatementAccess {
     }
 
     @Override
-    public Delta atStart() {
+    public WriteSet atStart() {
         return atStart;
     }
 
     @Override
-    public DeltaIndexes ownEntries() {
+    public WriteSetIndexes ownEntries() {
         return transaction.deltaIndexes();
     }
 

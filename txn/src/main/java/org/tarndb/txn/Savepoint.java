@@ -1,7 +1,7 @@
 package org.tarndb.txn;
 
 import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.constraint.ConstraintModes;
+import org.tarndb.txn.statement.ConstraintModes;
 
 /** An opaque point in a transaction that {@link Transaction#rollbackTo} can restore. */
 public final class Savepoint {

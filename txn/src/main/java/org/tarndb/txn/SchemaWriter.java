@@ -21,12 +21,13 @@ import org.tarndb.storage.catalog.TableOption;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.commit.IndexLoad;
-import org.tarndb.txn.commit.SortSpace;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.ddl.IndexSpec;
-import org.tarndb.txn.ddl.Names;
 import org.tarndb.txn.ddl.TableSpec;
+import org.tarndb.txn.index.IndexLoader;
+import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 
@@ -77,7 +78,7 @@ final class SchemaWriter {
     }
 
     void createSchema(String name) {
-        waits.lock(Names.ofSchema(name), LockMode.EXCLUSIVE);
+        waits.lock(CatalogLocks.ofSchema(name), LockMode.EXCLUSIVE);
         if (catalog(known -> !known.schemas().contains(name)).schemas().contains(name)) {
             throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "schema \"" + name + "\" already exists");
         }
@@ -85,7 +86,7 @@ final class SchemaWriter {
     }
 
     void dropSchema(String name) {
-        waits.lock(Names.ofSchema(name), LockMode.EXCLUSIVE);
+        waits.lock(CatalogLocks.ofSchema(name), LockMode.EXCLUSIVE);
         Catalog catalog = catalog(known -> known.schemas().contains(name));
         requireSchema(catalog, name);
         if (name.equals(Catalog.DEFAULT_SCHEMA)) {
@@ -110,8 +111,8 @@ final class SchemaWriter {
     }
 
     void requireFreeTableName(TableName name) {
-        waits.lock(Names.ofSchema(name.schema()), LockMode.SHARED);
-        waits.lock(Names.ofTable(name), LockMode.EXCLUSIVE);
+        waits.lock(CatalogLocks.ofSchema(name.schema()), LockMode.SHARED);
+        waits.lock(CatalogLocks.ofTable(name), LockMode.EXCLUSIVE);
         requireSchema(catalog(known -> known.schemas().contains(name.schema())), name.schema());
         if (catalog(known -> known.table(name) == null).table(name) != null) {
             throw new TarnException(ErrorCode.DUPLICATE_TABLE, "table \"" + name + "\" already exists");
@@ -139,13 +140,13 @@ final class SchemaWriter {
     }
 
     void lockToDrop(TableDef table) {
-        waits.lock(Names.ofTable(table.name()), LockMode.EXCLUSIVE);
+        waits.lock(CatalogLocks.ofTable(table.name()), LockMode.EXCLUSIVE);
         waits.lock(LockKey.table(table.id()), LockMode.EXCLUSIVE);
         currentTable(table);
     }
 
     void setProperty(DatabaseProperty property, @Nullable String value) {
-        waits.lock(Names.ofProperty(property.name()), LockMode.EXCLUSIVE);
+        waits.lock(CatalogLocks.ofProperty(property.name()), LockMode.EXCLUSIVE);
         change(new CatalogChange.SetProperty(property.name(), value == null ? null : property.check(value)));
     }
 
@@ -203,8 +204,8 @@ final class SchemaWriter {
         IndexDef index = newIndex(table.id(), spec);
         CatalogChange.CreateIndex create = new CatalogChange.CreateIndex(index);
         IndexEntries entries = tableAfter(create, index.tableId()).entries(index);
-        transaction.setChanges(new IndexMaker(transaction, waits, tip, table, sortBytes(spec))
-                .make(create, entries, IndexLoad::cannotBeUnique));
+        transaction.setChanges(new BlockingIndexBuild(transaction, waits, tip, table, sortBytes(spec))
+                .build(create, entries, IndexLoader::duplicateError));
         return index;
     }
 
@@ -226,8 +227,8 @@ final class SchemaWriter {
                     ErrorCode.OBJECT_NOT_IN_STATE, "cannot reindex \"" + name + "\" while it is being built");
         }
         CatalogChange reindex = new CatalogChange.Reindex(table.id(), index.id());
-        transaction.setChanges(new IndexMaker(transaction, waits, tip, table, SortSpace.defaultBytes())
-                .make(reindex, table.entries(index), IndexLoad::damaged));
+        transaction.setChanges(new BlockingIndexBuild(transaction, waits, tip, table, SortSpace.defaultBytes())
+                .build(reindex, table.entries(index), IndexLoader::corruptionError));
     }
 
     private TableDef tableAfter(CatalogChange change, long tableId) {
@@ -239,7 +240,7 @@ final class SchemaWriter {
     }
 
     void dropIndex(TableName name) {
-        waits.lock(Names.ofIndex(name), LockMode.EXCLUSIVE);
+        waits.lock(CatalogLocks.ofIndex(name), LockMode.EXCLUSIVE);
         IndexDef index = requireIndex(name);
         // Prevent the table, and with it the index, from being dropped concurrently.
         waits.lockForWriting(index.tableId());
@@ -302,7 +303,7 @@ final class SchemaWriter {
     }
 
     void requireFreeIndexName(TableName name) {
-        waits.lock(Names.ofIndex(name), LockMode.EXCLUSIVE);
+        waits.lock(CatalogLocks.ofIndex(name), LockMode.EXCLUSIVE);
         if (catalog(known -> known.index(name) == null).index(name) != null) {
             throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "index \"" + name + "\" already exists");
         }

@@ -25,21 +25,23 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.commit.Duplicates;
-import org.tarndb.txn.constraint.ConstraintModes;
-import org.tarndb.txn.constraint.ForeignKeys;
-import org.tarndb.txn.constraint.RowCheck;
+import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.PublicationSpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableSpec;
+import org.tarndb.txn.index.DuplicateKeys;
+import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockOwner;
-import org.tarndb.txn.view.Delta;
+import org.tarndb.txn.lock.LockWait;
+import org.tarndb.txn.statement.ConstraintModes;
+import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.VersionReadView;
+import org.tarndb.txn.view.WriteSet;
 
 /**
  * The row operations of a running statement. Valid only within {@link Transaction#execute}. Not thread-safe.
@@ -64,7 +66,7 @@ final class StatementRun implements StatementScope {
     private final ConstraintWriter constraints;
     private final RunAccess access;
     /** Created on the first write that involves a foreign key. */
-    private @Nullable ForeignKeys foreignKeys;
+    private @Nullable ForeignKeyEnforcer foreignKeys;
 
     private RowCheck rowCheck = RowCheck.NONE;
     /** The table that {@link #rowCheck} was compiled for. */
@@ -92,7 +94,7 @@ final class StatementRun implements StatementScope {
     public void insert(TableDef table, byte[] row) {
         TableDef current = lockTable(table);
         if (hasForeignKeys(current)) {
-            foreignKeys().inserting(current, row);
+            foreignKeys().beforeInsert(current, row);
         }
         if (current.hasPrimaryKey()) {
             insertAt(current, current.keyCodec().keyOf(current.layout(), row), row);
@@ -104,11 +106,11 @@ final class StatementRun implements StatementScope {
 
     private void insertAt(TableDef table, byte[] key, byte[] row) {
         waits.lock(LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
-        byte[] own = transaction.changes().delta().changesOf(table.id()).get(key);
+        byte[] own = transaction.changes().writeSet().changesOf(table.id()).get(key);
         if (own == null) {
             requireAbsent(table, key);
-        } else if (own != Delta.DELETED) {
-            throw Duplicates.ofPrimaryKey(table, key);
+        } else if (own != WriteSet.DELETED) {
+            throw DuplicateKeys.primaryKeyViolation(table, key);
         }
         put(table, key, null, row);
     }
@@ -128,7 +130,7 @@ final class StatementRun implements StatementScope {
             }
             if (confirmed == row) {
                 requireSeen(transaction, view, table, key, row);
-                throw Duplicates.ofPrimaryKey(table, key);
+                throw DuplicateKeys.primaryKeyViolation(table, key);
             }
             waits.awaitDecided(tip);
         }
@@ -170,8 +172,8 @@ final class StatementRun implements StatementScope {
     void updateClaimed(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
         byte[] origin = key;
         if (hasForeignKeys(table)) {
-            origin = foreignKeys().originOf(table, key);
-            foreignKeys().updating(table, key, oldRow, newRow);
+            origin = foreignKeys().originalKey(table, key);
+            foreignKeys().beforeUpdate(table, key, oldRow, newRow);
         }
         byte[] newKey = table.hasPrimaryKey() ? table.keyCodec().keyOf(table.layout(), newRow) : key;
         if (Arrays.equals(key, newKey)) {
@@ -204,7 +206,7 @@ final class StatementRun implements StatementScope {
 
     void deleteClaimed(TableDef table, byte[] key, byte[] oldRow, boolean withActions) {
         if (hasForeignKeys(table)) {
-            foreignKeys().deleting(table, key, oldRow, withActions);
+            foreignKeys().beforeDelete(table, key, oldRow, withActions);
         }
         remove(table, key, oldRow);
     }
@@ -212,8 +214,8 @@ final class StatementRun implements StatementScope {
     /** Locks a row and checks that it is unchanged. Returns false if this statement has already modified it. */
     private boolean lockUnchanged(TableDef table, byte[] key, byte[] oldRow) {
         waits.lock(LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
-        byte[] atStart = view.delta().changesOf(table.id()).get(key);
-        byte[] now = transaction.changes().delta().changesOf(table.id()).get(key);
+        byte[] atStart = view.writeSet().changesOf(table.id()).get(key);
+        byte[] now = transaction.changes().writeSet().changesOf(table.id()).get(key);
         if (now != atStart) {
             return false;
         }
@@ -230,9 +232,9 @@ final class StatementRun implements StatementScope {
     /** Locks a row for a referential action and returns its newest value, or null if it has been deleted. */
     byte @Nullable [] claimForAction(TableDef table, byte[] key) {
         waits.lock(LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
-        byte[] own = transaction.changes().delta().changesOf(table.id()).get(key);
+        byte[] own = transaction.changes().writeSet().changesOf(table.id()).get(key);
         if (own != null) {
-            return own == Delta.DELETED ? null : own;
+            return own == WriteSet.DELETED ? null : own;
         }
         DatabaseVersion tip = waits.tip();
         byte[] row = rowIn(tip, table, key);
@@ -248,7 +250,7 @@ final class StatementRun implements StatementScope {
     @Override
     public boolean lockRow(TableDef table, byte[] key, byte[] row, LockMode mode, LockWait wait) {
         TableDef current = lockTable(table);
-        if (transaction.changes().delta().changesOf(table.id()).get(key) != null) {
+        if (transaction.changes().writeSet().changesOf(table.id()).get(key) != null) {
             return true; // Already locked by this transaction's write.
         }
         LockOwner owner = transaction.owner();
@@ -282,7 +284,7 @@ final class StatementRun implements StatementScope {
         }
         lockUniqueKeys(table, key, oldRow, newRow);
         Changes changes = transaction.changes();
-        transaction.setChanges(changes.withDelta(changes.delta().put(table.id(), key, newRow)));
+        transaction.setChanges(changes.withWriteSet(changes.writeSet().put(table.id(), key, newRow)));
     }
 
     private void check(TableDef table, byte[] key, byte[] row) {
@@ -296,7 +298,7 @@ final class StatementRun implements StatementScope {
     private void remove(TableDef table, byte[] key, byte[] oldRow) {
         lockUniqueKeys(table, key, oldRow, null);
         Changes changes = transaction.changes();
-        transaction.setChanges(changes.withDelta(changes.delta().put(table.id(), key, Delta.DELETED)));
+        transaction.setChanges(changes.withWriteSet(changes.writeSet().put(table.id(), key, WriteSet.DELETED)));
     }
 
     /**
@@ -340,13 +342,13 @@ final class StatementRun implements StatementScope {
     }
 
     private boolean hasForeignKeys(TableDef table) {
-        return ForeignKeys.concern(schema.catalog(), table);
+        return ForeignKeyEnforcer.appliesTo(schema.catalog(), table);
     }
 
-    private ForeignKeys foreignKeys() {
-        ForeignKeys enforcer = foreignKeys;
+    private ForeignKeyEnforcer foreignKeys() {
+        ForeignKeyEnforcer enforcer = foreignKeys;
         if (enforcer == null) {
-            enforcer = new ForeignKeys(access);
+            enforcer = new ForeignKeyEnforcer(access);
             foreignKeys = enforcer;
         }
         return enforcer;
@@ -355,7 +357,7 @@ final class StatementRun implements StatementScope {
     /** Completes primary key updates, runs referential actions, and checks the immediate constraints. */
     void finish() {
         reinsertMovedRows();
-        ForeignKeys keys = foreignKeys;
+        ForeignKeyEnforcer keys = foreignKeys;
         while (keys != null && keys.runActions()) {
             reinsertMovedRows();
         }
@@ -369,7 +371,7 @@ final class StatementRun implements StatementScope {
         for (Insertion insertion : insertions) {
             insertAt(insertion.table, insertion.key, insertion.row);
             if (hasForeignKeys(insertion.table)) {
-                foreignKeys().moved(insertion.table, insertion.key, insertion.origin);
+                foreignKeys().recordMove(insertion.table, insertion.key, insertion.origin);
             }
         }
         insertions.clear();
@@ -415,17 +417,17 @@ final class StatementRun implements StatementScope {
 
     @Override
     public void createPublication(PublicationSpec spec) {
-        new PublicationWriter(transaction, waits, schema).create(spec);
+        new PublicationEditor(transaction, waits, schema).create(spec);
     }
 
     @Override
     public void alterPublication(String name, UnaryOperator<PublicationDef> change) {
-        new PublicationWriter(transaction, waits, schema).alter(name, change);
+        new PublicationEditor(transaction, waits, schema).alter(name, change);
     }
 
     @Override
     public void dropPublication(String name) {
-        new PublicationWriter(transaction, waits, schema).drop(name);
+        new PublicationEditor(transaction, waits, schema).drop(name);
     }
 
     @Override
@@ -460,7 +462,7 @@ final class StatementRun implements StatementScope {
 
     @Override
     public TableDef alterTable(TableDef table, TableAlteration alteration) {
-        return new TableAlterer(transaction, view.version(), waits, schema, constraints).alter(table, alteration);
+        return new AlterTableExecutor(transaction, view.version(), waits, schema, constraints).alter(table, alteration);
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.tarndb.txn.ddl.PublicationSpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.lock.LockWait;
 import org.tarndb.txn.view.ReadView;
 
 /**

@@ -10,6 +10,7 @@ import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockTable;
+import org.tarndb.txn.lock.LockWait;
 
 /**
  * The services that row operations and DDL share during one execution of a statement: locking, waiting for prepared
@@ -65,7 +66,7 @@ final class StatementWaits {
     }
 
     private void waitFor(LockKey key, LockMode mode, long timeoutNanos) {
-        Cancellation either = transaction.dependent().doom().nested();
+        Cancellation either = transaction.dependent().abortSignal().nested();
         try (Cancellation.Registration registration = either.follow(cancellation)) {
             transaction.context().locks.acquire(transaction.owner(), key, mode, timeoutNanos, either);
         }
@@ -85,7 +86,7 @@ final class StatementWaits {
     }
 
     private void await(PendingCommit pending, long deadlineNanos) {
-        Cancellation either = transaction.dependent().doom().nested();
+        Cancellation either = transaction.dependent().abortSignal().nested();
         transaction.owner().setAwaitedCsn(pending.csn());
         try (Cancellation.Registration registration = either.follow(cancellation)) {
             if (!pending.awaitDecided(transaction.context().env.waits(), deadlineNanos, either)) {
@@ -101,7 +102,7 @@ final class StatementWaits {
 
     /** Throws if the statement is canceled or the transaction is aborted. */
     void throwIfCancelled() {
-        transaction.dependent().doom().throwIfCancelled();
+        transaction.dependent().abortSignal().throwIfCancelled();
         cancellation.throwIfCancelled();
     }
 }

@@ -11,21 +11,22 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitMode;
-import org.tarndb.txn.commit.Dependent;
-import org.tarndb.txn.commit.LateKeys;
+import org.tarndb.txn.commit.LateForeignKeys;
 import org.tarndb.txn.commit.PendingCommit;
-import org.tarndb.txn.constraint.ConstraintModes;
-import org.tarndb.txn.constraint.ForeignKeys;
-import org.tarndb.txn.constraint.RowRules;
+import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.memory.TransactionMemory;
+import org.tarndb.txn.statement.ConstraintModes;
+import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.status.TransactionId;
-import org.tarndb.txn.view.DeltaIndexes;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.VersionReadView;
+import org.tarndb.txn.view.WriteSetIndexes;
 
 /**
  * A transaction. An error of SQLSTATE class 40 rolls back the whole transaction; any other statement error undoes only
@@ -44,7 +45,7 @@ public final class Transaction {
     private final boolean readOnly;
     private final Live dependent;
     private final long startNanos;
-    private final DeltaIndexes deltaIndexes = new DeltaIndexes();
+    private final WriteSetIndexes deltaIndexes = new WriteSetIndexes();
     private final TransactionMemory memory;
     private Changes changes = Changes.NONE;
     /** The changes at the start of the running statement, which stay on the heap until it ends. */
@@ -66,14 +67,14 @@ public final class Transaction {
 
     private boolean registered;
     private ConstraintModes constraintModes = ConstraintModes.INITIAL;
-    private final RowRules rules;
+    private final RowEvaluator rules;
     private boolean writing;
     private boolean active = true;
     private @Nullable Catalog viewBase;
     private List<CatalogChange> viewChanges = List.of();
     private @Nullable Catalog viewCatalog;
 
-    Transaction(TransactionContext context, IsolationLevel isolation, boolean readOnly, RowRules rules) {
+    Transaction(TransactionContext context, IsolationLevel isolation, boolean readOnly, RowEvaluator rules) {
         this.rules = rules;
         this.context = context;
         this.owner = new TransactionOwner(context.nextTransactionId());
@@ -93,7 +94,7 @@ public final class Transaction {
      * Makes the transaction visible to status queries and {@link Database#transactions()}. It must then be committed or
      * rolled back. Writing registers a transaction automatically.
      */
-    public void show() {
+    public void register() {
         requireActive();
         if (registered) {
             return;
@@ -156,7 +157,7 @@ public final class Transaction {
             if (awaited != null) {
                 new StatementWaits(this, cancellation).awaitDecided(awaited);
             }
-            dependent.doom().throwIfCancelled();
+            dependent.abortSignal().throwIfCancelled();
         } catch (TarnException e) {
             throw rollBackIfFatal(e);
         }
@@ -164,7 +165,7 @@ public final class Transaction {
     }
 
     VersionReadView view(DatabaseVersion version) {
-        return new VersionReadView(version, viewCatalog(version.catalog()), changes.delta(), deltaIndexes, reads);
+        return new VersionReadView(version, viewCatalog(version.catalog()), changes.writeSet(), deltaIndexes, reads);
     }
 
     private DatabaseVersion versionToRead() {
@@ -281,7 +282,7 @@ public final class Transaction {
     private <R> R runWithRestarts(Cancellation cancellation, StatementBody<R> body, Changes before) {
         DatabaseVersion version = versionToRead();
         for (int restarts = 0; restarts <= MAX_RESTARTS; restarts++) {
-            dependent.doom().throwIfCancelled();
+            dependent.abortSignal().throwIfCancelled();
             cancellation.throwIfCancelled();
             StatementRun run = new StatementRun(this, version, cancellation);
             try {
@@ -333,7 +334,7 @@ public final class Transaction {
                 context.afterCommit();
             }
             if (registered && !own) {
-                context.pipeline.committedNothing(dependent.id());
+                context.pipeline.recordEmptyCommit(dependent.id());
             }
         } finally {
             memory.release();
@@ -362,13 +363,13 @@ public final class Transaction {
         Catalog known = firstCatalog;
         while (true) {
             Catalog checked = context.pipeline.tipFor(dependent).catalog();
-            Set<Long> late = known == null ? Set.of() : LateKeys.between(known, checked, changes.delta());
+            Set<Long> late = known == null ? Set.of() : LateForeignKeys.between(known, checked, changes.writeSet());
             if (!late.isEmpty()) {
                 new StatementRun(this, versionToRead(), Cancellation.never()).checkLateConstraints(late);
             }
             try {
                 return context.pipeline.prepare(changes, commitMode, dependent, reads, checked);
-            } catch (LateKeys.AddedException e) {
+            } catch (LateForeignKeys.AddedException e) {
                 known = checked;
             }
         }
@@ -382,7 +383,8 @@ public final class Transaction {
     }
 
     private void checkDeferredConstraints() {
-        if (ForeignKeys.areDeferred(viewCatalog(context.pipeline.tip().catalog()), changes.delta(), constraintModes)) {
+        if (ForeignKeyEnforcer.hasDeferredChecks(
+                viewCatalog(context.pipeline.tip().catalog()), changes.writeSet(), constraintModes)) {
             new StatementRun(this, versionToRead(), Cancellation.never()).checkConstraints(constraintModes::isDeferred);
         }
     }
@@ -396,7 +398,7 @@ public final class Transaction {
             return null;
         }
         PendingCommit last = context.pipeline.lastPendingUpTo(dependent.newestCsn());
-        dependent.doom().throwIfCancelled();
+        dependent.abortSignal().throwIfCancelled();
         return last;
     }
 
@@ -436,8 +438,8 @@ public final class Transaction {
             throw new TarnException(ErrorCode.READ_ONLY_TRANSACTION, "cannot write in a read-only transaction");
         }
         if (!writing) {
-            context.pipeline.throwIfRefused();
-            show(); // Register first, so that a cascading rollback can abort this writer.
+            context.pipeline.requireWritable();
+            register(); // Register first, so that a cascading rollback can abort this writer.
             writing = true;
         }
     }
@@ -448,19 +450,21 @@ public final class Transaction {
         long awaitedCsn = owner.awaitedCsn();
         return new TransactionInfo(
                 id(),
-                dependent.doom().isCancelled() ? TransactionInfo.State.DOOMED : TransactionInfo.State.IN_PROGRESS,
+                dependent.abortSignal().isCancelled()
+                        ? TransactionInfo.State.ABORTED
+                        : TransactionInfo.State.IN_PROGRESS,
                 isolation,
                 readOnly,
                 nowNanos - startNanos,
                 owner.statement(),
-                changes.delta().size(),
+                changes.writeSet().size(),
                 read == null ? null : read.csn(),
                 awaitedCsn < 0 ? null : awaitedCsn,
                 owner);
     }
 
     /** The transaction as the pipeline has it among those in progress. */
-    static final class Live extends Dependent {
+    static final class Live extends ActiveTransaction {
         private final Transaction transaction;
 
         Live(Transaction transaction) {
@@ -481,11 +485,11 @@ public final class Transaction {
         return owner;
     }
 
-    Dependent dependent() {
+    ActiveTransaction dependent() {
         return dependent;
     }
 
-    DeltaIndexes deltaIndexes() {
+    WriteSetIndexes deltaIndexes() {
         return deltaIndexes;
     }
 
@@ -493,7 +497,7 @@ public final class Transaction {
         return changes;
     }
 
-    RowRules rules() {
+    RowEvaluator rules() {
         return rules;
     }
 
@@ -507,17 +511,17 @@ public final class Transaction {
 
     /** Replaces the changes. Throws OUT_OF_MEMORY, without any effect, if they exceed the memory limit. */
     void setChanges(Changes changed) {
-        memory.hold(bytesInStatement(changed));
+        memory.ensureReserved(bytesInStatement(changed));
         changes = changed;
     }
 
     /** Returns the memory in use, including overwritten rows, which are retained until the statement ends. */
     private long bytesInStatement(Changes changed) {
         Changes before = changesBefore;
-        long replaced = before.delta().bytes()
-                - before.delta().writtenBytes()
-                + changed.delta().writtenBytes()
-                - changed.delta().bytes();
+        long replaced = before.writeSet().bytes()
+                - before.writeSet().writtenBytes()
+                + changed.writeSet().writtenBytes()
+                - changed.writeSet().bytes();
         return changed.bytes() + replaced + lockBytes();
     }
 
@@ -527,6 +531,6 @@ public final class Transaction {
 
     /** Reserves memory for the current changes and locks plus {@code extraBytes}. Throws OUT_OF_MEMORY. */
     void holdMemory(long extraBytes) {
-        memory.hold(bytesInStatement(changes) + extraBytes);
+        memory.ensureReserved(bytesInStatement(changes) + extraBytes);
     }
 }

@@ -10,8 +10,8 @@ import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.CommitPipeline;
-import org.tarndb.txn.commit.SortSpace;
 import org.tarndb.txn.history.VersionHistory;
+import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.recovery.Checkpointer;
@@ -58,7 +58,7 @@ final class TransactionContext {
     }
 
     void afterCommit() {
-        history.settle();
+        history.trim();
         if (checkpointer != null) {
             checkpointer.afterCommit();
         }

@@ -1,6 +1,7 @@
 package org.tarndb.txn;
 
 import org.jspecify.annotations.Nullable;
+import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.status.TransactionId;
 
@@ -28,6 +29,6 @@ public record TransactionInfo(
     public enum State {
         IN_PROGRESS,
         /** The transaction can only roll back, because it read a rolled-back commit or the database is closing. */
-        DOOMED
+        ABORTED
     }
 }

@@ -12,9 +12,9 @@ import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
-import org.tarndb.txn.commit.Duplicates;
-import org.tarndb.txn.view.Delta;
+import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.view.ReadView;
+import org.tarndb.txn.view.WriteSet;
 
 /**
  * The uniqueness checks that run at the end of a statement. The keys are locked, so only a prepared or confirmed row
@@ -22,12 +22,12 @@ import org.tarndb.txn.view.ReadView;
  * registered later.
  */
 final class UniqueChecks {
-    private record Taken(TableDef table, IndexEntries index, byte[] key, byte[] rowKey) {}
+    private record AddedKey(TableDef table, IndexEntries index, byte[] key, byte[] rowKey) {}
 
     private final Transaction transaction;
     private final ReadView view;
     private final StatementWaits waits;
-    private final List<Taken> addedKeys = new ArrayList<>(0);
+    private final List<AddedKey> addedKeys = new ArrayList<>(0);
 
     UniqueChecks(Transaction transaction, ReadView view, StatementWaits waits) {
         this.transaction = transaction;
@@ -36,15 +36,15 @@ final class UniqueChecks {
     }
 
     void add(TableDef table, IndexEntries index, byte[] key, byte[] rowKey) {
-        addedKeys.add(new Taken(table, index, key, rowKey));
+        addedKeys.add(new AddedKey(table, index, key, rowKey));
     }
 
     /** Checks all added keys. Throws UNIQUE_VIOLATION. */
     void run() {
-        for (Taken added : addedKeys) {
-            Tree<byte[]> own = transaction.changes().delta().changesOf(added.table.id());
+        for (AddedKey added : addedKeys) {
+            Tree<byte[]> own = transaction.changes().writeSet().changesOf(added.table.id());
             byte[] row = own.get(added.rowKey);
-            if (row == null || row == Delta.DELETED || !Arrays.equals(added.index.keyIfComputable(row), added.key)) {
+            if (row == null || row == WriteSet.DELETED || !Arrays.equals(added.index.keyIfComputable(row), added.key)) {
                 continue; // The statement has since changed the row again.
             }
             checkOwn(added, own);
@@ -52,17 +52,17 @@ final class UniqueChecks {
         }
     }
 
-    private void checkOwn(Taken added, Tree<byte[]> own) {
+    private void checkOwn(AddedKey added, Tree<byte[]> own) {
         if (own.size() > 1) {
-            Tree<byte[]> entries = transaction.deltaIndexes().computable(added.index, own);
-            byte[] holder = Duplicates.otherHolder(entries, added.index, added.key, added.rowKey);
+            Tree<byte[]> entries = transaction.deltaIndexes().computableEntries(added.index, own);
+            byte[] holder = DuplicateKeys.findDuplicate(entries, added.index, added.key, added.rowKey);
             if (holder != null) {
-                throw Duplicates.ofIndex(added.table, added.index, added.key, holder);
+                throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key, holder);
             }
         }
     }
 
-    private void checkOthers(Taken added, Tree<byte[]> own) {
+    private void checkOthers(AddedKey added, Tree<byte[]> own) {
         while (true) {
             DatabaseVersion tip = waits.tip();
             byte[] holder = findConflict(tip, added, own);
@@ -73,39 +73,42 @@ final class UniqueChecks {
             byte[] row = StatementRun.rowIn(tip, added.table, holder);
             if (row != null && isConfirmed(added, holder, row)) {
                 StatementRun.requireSeen(transaction, view, added.table, holder, row);
-                throw Duplicates.ofIndex(added.table, added.index, added.key, holder);
+                throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key, holder);
             }
             waits.awaitDecided(tip);
             // Check the row directly: beyond a build cursor it has no index entry, and it has now left the limbo.
             byte[] now = StatementRun.rowIn(waits.tip(), added.table, holder);
             if (now != null && now == row && isConfirmed(added, holder, now)) {
                 StatementRun.requireSeen(transaction, view, added.table, holder, now);
-                throw Duplicates.ofIndex(added.table, added.index, added.key, holder);
+                throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key, holder);
             }
         }
     }
 
     /** If an unconfirmed commit freed the key, makes later statements read that commit too. */
-    private void advanceIfFreed(DatabaseVersion tip, Taken added, Tree<byte[]> own) {
+    private void advanceIfFreed(DatabaseVersion tip, AddedKey added, Tree<byte[]> own) {
         DatabaseVersion confirmed = transaction.context().pipeline.confirmed();
         if (confirmed.csn() < tip.csn() && findInIndex(confirmed, added, own) != null) {
             transaction.buildOn(tip);
         }
     }
 
-    private boolean isConfirmed(Taken added, byte[] holder, byte[] row) {
+    private boolean isConfirmed(AddedKey added, byte[] holder, byte[] row) {
         return StatementRun.rowIn(transaction.context().pipeline.confirmed(), added.table, holder) == row;
     }
 
     /** Returns the row key of another row with the unique key, ignoring rows in the write set, or null. */
-    private byte @Nullable [] findConflict(DatabaseVersion tip, Taken added, Tree<byte[]> own) {
+    private byte @Nullable [] findConflict(DatabaseVersion tip, AddedKey added, Tree<byte[]> own) {
         byte[] holder = findInIndex(tip, added, own);
         return holder != null || added.index.index().isPublic()
                 ? holder
-                : transaction.context().pipeline.preparedHolder(added.table, added.index, added.key, added.rowKey, own);
+                : transaction
+                        .context()
+                        .pipeline
+                        .findPreparedDuplicate(added.table, added.index, added.key, added.rowKey, own);
     }
 
-    private byte @Nullable [] findInIndex(DatabaseVersion version, Taken added, Tree<byte[]> own) {
+    private byte @Nullable [] findInIndex(DatabaseVersion version, AddedKey added, Tree<byte[]> own) {
         Cursor<byte[]> entries = entries(version, added).cursor(KeyRange.prefix(added.key));
         while (entries.next()) {
             byte[] holder = added.index.rowKey(entries);
@@ -116,7 +119,7 @@ final class UniqueChecks {
         return null;
     }
 
-    private Tree<byte[]> entries(DatabaseVersion database, Taken added) {
+    private Tree<byte[]> entries(DatabaseVersion database, AddedKey added) {
         long indexId = added.index.index().id();
         if (transaction.changes().isRewritten(added.table.id())) {
             return Tree.empty(); // All rows are in the write set.

@@ -28,6 +28,7 @@ import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.IndexBuild;
 import org.tarndb.txn.indexbuild.ManualBuild;
+import org.tarndb.txn.isolation.IsolationLevel;
 
 /** Tests {@code ALTER TABLE} with concurrent writers, readers and index builds. */
 class AlterTableTest {

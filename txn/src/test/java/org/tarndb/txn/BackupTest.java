@@ -18,6 +18,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.check.CheckReport;
 import org.tarndb.txn.check.DirectoryCheck;
 import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.recovery.BackupResult;
 
 /** Tests that a backup either contains exactly the version at its CSN or cannot be opened. */

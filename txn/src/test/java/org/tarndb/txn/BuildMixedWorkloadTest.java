@@ -51,6 +51,7 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.BuildSettings;
 import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
  * Runs online builds on a parent and a child table under a seeded random workload: DML with referential actions, DDL,

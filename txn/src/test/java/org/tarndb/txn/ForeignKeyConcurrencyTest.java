@@ -23,6 +23,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.TableAlteration;
+import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
  * Races a transaction that references a parent key against one that removes it, in both orders, at every isolation

@@ -15,6 +15,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
+import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
  * Runs random transactions on a parent and a child table, with random isolation levels and outcomes. After each event,

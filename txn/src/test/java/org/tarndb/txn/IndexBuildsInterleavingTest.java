@@ -25,6 +25,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.isolation.IsolationLevel;
 
 /** Explores thread interleavings of starting, pausing and canceling builds while a writer commits. */
 @Tag(Interleavings.TAG)

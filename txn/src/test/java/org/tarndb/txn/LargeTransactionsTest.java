@@ -27,6 +27,7 @@ import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
  * Races large transactions, which are applied outside the commit latch, against small transactions and index builds on

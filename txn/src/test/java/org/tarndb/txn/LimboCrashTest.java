@@ -42,9 +42,9 @@ class LimboCrashTest {
         }
 
         @Override
-        public void appended(long csn) {
+        public void onAppend(long csn) {
             if (available) {
-                listener.reached(csn);
+                listener.onAcknowledged(csn);
             }
         }
 

@@ -15,9 +15,9 @@ import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.commit.CommitMode;
 import org.tarndb.txn.commit.CommitRecord;
+import org.tarndb.txn.commit.ConfirmedState;
 import org.tarndb.txn.commit.JournalEntry;
 import org.tarndb.txn.commit.LimboEntry;
-import org.tarndb.txn.commit.Origin;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.quorum.LocalQuorum;
 import org.tarndb.txn.recovery.Replays;
@@ -266,12 +266,12 @@ final class LimboModelRun {
 
     /** Checks that a crash at this point would recover exactly the confirmed commits. */
     private void checkRecovered(Map<Long, Object> rows) {
-        Origin recovered = Replays.replay(db.journal.durableRecords());
+        ConfirmedState recovered = Replays.replay(db.journal.durableRecords());
         assertEquals(rows, db.rows(recovered.version()), "recovered rows");
         for (ModelCommit commit : commits) {
             TransactionStatus expected =
                     commit.fate == Outcome.CONFIRMED ? TransactionStatus.COMMITTED : TransactionStatus.ROLLED_BACK;
-            assertEquals(expected, recovered.outcomes().of(commit.id, 2, 0), "recovered status of " + commit.key);
+            assertEquals(expected, recovered.outcomes().statusOf(commit.id, 2, 0), "recovered status of " + commit.key);
         }
     }
 

@@ -20,7 +20,7 @@ import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.commit.CommitMode;
 import org.tarndb.txn.commit.LimboEntry;
-import org.tarndb.txn.commit.LimboEntry.Awaited;
+import org.tarndb.txn.commit.LimboEntry.WaitReason;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.IndexBuild;
@@ -95,18 +95,18 @@ class LimboTest {
                 commit.failure(TarnException.class).code());
     }
 
-    private List<Awaited> awaited() {
-        return db.database.limbo().stream().map(LimboEntry::awaited).toList();
+    private List<WaitReason> awaited() {
+        return db.database.limbo().stream().map(LimboEntry::waitReason).toList();
     }
 
     @Test
     void synchronousCommitWaitsForJournalQuorumAndDecision() {
         Call<?> commit = insert(true, 1, 1);
-        assertEquals(List.of(Awaited.JOURNAL), awaited());
+        assertEquals(List.of(WaitReason.JOURNAL), awaited());
         flushJournal();
-        assertEquals(List.of(Awaited.QUORUM), awaited());
+        assertEquals(List.of(WaitReason.QUORUM), awaited());
         acknowledge();
-        assertEquals(List.of(Awaited.DECISION), awaited());
+        assertEquals(List.of(WaitReason.DECISION), awaited());
         assertTrue(commit.isBlocked());
         flushJournal();
         commit.result();
@@ -130,7 +130,7 @@ class LimboTest {
         flushJournal();
         first.result();
         assertTrue(third.isBlocked());
-        assertEquals(List.of(Awaited.QUORUM, Awaited.EARLIER_COMMIT), awaited());
+        assertEquals(List.of(WaitReason.QUORUM, WaitReason.EARLIER_COMMIT), awaited());
         acknowledge();
         flushJournal();
         second.result();
@@ -268,7 +268,7 @@ class LimboTest {
     @Test
     void statusTracksTransactionLifecycle() {
         Transaction transaction = begin(true);
-        transaction.show();
+        transaction.register();
         assertEquals(TransactionStatus.IN_PROGRESS, db.database.status(transaction.id()));
         call(() -> db.insert(transaction, 1, 1L)).result();
         assertEquals(TransactionStatus.IN_PROGRESS, db.database.status(transaction.id()));
@@ -284,7 +284,7 @@ class LimboTest {
         assertEquals(TransactionStatus.ROLLED_BACK, db.database.status(undone.id()));
 
         Transaction changedNothing = begin(null);
-        changedNothing.show();
+        changedNothing.register();
         changedNothing.commit();
         assertEquals(TransactionStatus.COMMITTED, db.database.status(changedNothing.id()));
     }
@@ -368,7 +368,7 @@ class LimboTest {
         Call<IndexBuild> build = register(true);
         flushJournal();
         assertTrue(build.isBlocked(), "the registration waits for the earlier commit");
-        assertEquals(List.of(Awaited.QUORUM, Awaited.EARLIER_COMMIT), awaited());
+        assertEquals(List.of(WaitReason.QUORUM, WaitReason.EARLIER_COMMIT), awaited());
         acknowledge();
         flushJournal();
         commit.result();

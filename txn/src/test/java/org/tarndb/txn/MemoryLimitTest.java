@@ -21,6 +21,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.TableSpec;
+import org.tarndb.txn.isolation.IsolationLevel;
 
 class MemoryLimitTest {
     private static final int LIMIT = 1 << 20;

@@ -22,6 +22,7 @@ import org.tarndb.storage.journal.SyncPolicy;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockMode;
 
 /**
@@ -323,7 +324,7 @@ final class ModelRun {
         log(fault + " at the journal's next " + operation);
         files.fail(operation, "**/journal/*", 0, random.nextBoolean() ? 1 : SimulatedFileSystem.ALWAYS, fault);
         db.scheduler.background("tarn journal").proceed();
-        journalFailed = db.database.refusal() != null;
+        journalFailed = db.database.writeError() != null;
         if (journalFailed) {
             confirm();
             List<Map<Long, Object>> unknownAfterCrash = model.possibleAfterCrash(quorum);
@@ -485,7 +486,7 @@ final class ModelRun {
         assertTrue(build.isOver(), "the build ends");
         db.checkNoLeaks();
         if (!journalFailed) {
-            assertNull(db.database.refusal());
+            assertNull(db.database.writeError());
         }
     }
 }

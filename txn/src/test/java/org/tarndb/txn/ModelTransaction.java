@@ -21,7 +21,9 @@ import org.tarndb.storage.journal.SyncPolicy;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.commit.CommitMode;
+import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.lock.LockWait;
 import org.tarndb.txn.view.ReadView;
 
 /**
@@ -144,7 +146,7 @@ final class ModelTransaction {
         if (!isIdle()
                 || transaction.isolation() == IsolationLevel.SERIALIZABLE // A scan would extend its read set.
                 || !transaction.isActive()
-                || transaction.dependent().doom().isCancelled()) {
+                || transaction.dependent().abortSignal().isCancelled()) {
             return;
         }
         ReadView view = transaction.view();

@@ -28,6 +28,7 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
  * Runs random transactions while a foreign key is added online. No commit may create an orphan once the key is

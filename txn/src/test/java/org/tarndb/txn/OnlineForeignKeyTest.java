@@ -26,10 +26,11 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitMode;
-import org.tarndb.txn.commit.LateKeys;
+import org.tarndb.txn.commit.LateForeignKeys;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
  * Tests adding a foreign key online: validation of existing rows, transactions that write before the key is enforced
@@ -341,7 +342,7 @@ class OnlineForeignKeyTest {
             Changes changes = t.transaction.changes();
             f.enforce();
             assertThrows(
-                    LateKeys.AddedException.class,
+                    LateForeignKeys.AddedException.class,
                     () -> f.db.database.pipeline().prepare(changes, CommitMode.DEFAULT, null, null, before));
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, t.submit(t.transaction::commit));
             f.finish(BuildPhase.DONE);

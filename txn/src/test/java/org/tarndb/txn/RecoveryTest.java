@@ -526,12 +526,14 @@ class RecoveryTest {
         files.setContents(journal, java.util.Arrays.copyOf(bytes, end - 3));
         TestDatabase reopened = open();
         assertEquals(Map.of(1L, 10L), reopened.rows());
-        assertEquals(1, reopened.database.notes().size());
-        assertTrue(
-                reopened.database.notes().get(0).contains(journal.getFileName().toString()));
+        assertEquals(1, reopened.database.recoveryWarnings().size());
+        assertTrue(reopened.database
+                .recoveryWarnings()
+                .get(0)
+                .contains(journal.getFileName().toString()));
         close(reopened);
         TestDatabase third = open();
-        assertEquals(List.of(), third.database.notes());
+        assertEquals(List.of(), third.database.recoveryWarnings());
         close(third);
     }
 

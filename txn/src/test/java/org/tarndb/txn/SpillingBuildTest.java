@@ -170,14 +170,16 @@ class SpillingBuildTest {
         close();
         db = open();
         assertEquals(leftovers, temporaryFiles());
-        assertEquals(leftovers.size(), db.database.notes().size());
-        assertTrue(db.database.notes().get(0).contains(leftovers.get(0).toString()), db.database.notes()::toString);
+        assertEquals(leftovers.size(), db.database.recoveryWarnings().size());
+        assertTrue(
+                db.database.recoveryWarnings().get(0).contains(leftovers.get(0).toString()),
+                db.database.recoveryWarnings()::toString);
         assertEquals(BuildPhase.DONE, buildAllowingLeftovers("K").status().phase());
         files.heal();
         close();
         db = open();
         assertEquals(List.of(), temporaryFiles());
-        assertEquals(List.of(), db.database.notes());
+        assertEquals(List.of(), db.database.recoveryWarnings());
         assertIndexMatchesRows();
     }
 

@@ -41,6 +41,7 @@ import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
  * A test database that runs on a deterministic scheduler, with either a test-controlled journal or simulated files. By
@@ -340,7 +341,7 @@ public final class TestDatabase implements AutoCloseable {
                 database.locks().heldCount(),
                 () -> "locks held: " + database.locks().snapshot());
         assertEquals(0, database.locks().waitingCount(), "waiting lock requests");
-        assertEquals(0, database.pipeline().dependentCount(), "registered transactions");
+        assertEquals(0, database.pipeline().activeTransactionCount(), "registered transactions");
         assertEquals(0, database.pipeline().limboSize(), "prepared transactions");
         assertEquals(0, database.memory().transactionBytes(), "memory of transactions");
     }

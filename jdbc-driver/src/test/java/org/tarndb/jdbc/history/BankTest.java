@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.tarndb.txn.IsolationLevel;
+import org.tarndb.txn.isolation.IsolationLevel;
 
 /** Tests that concurrent transfers preserve the total balance and never overdraw an account. */
 @Timeout(300)

@@ -17,7 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.txn.IsolationLevel;
+import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
  * A harness that runs client threads through a connection pool. While they run, one more thread builds and drops

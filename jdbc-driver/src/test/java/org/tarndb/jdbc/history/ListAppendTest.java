@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.tarndb.txn.IsolationLevel;
-import org.tarndb.txn.history.Anomaly;
-import org.tarndb.txn.history.HistoryRecorder;
-import org.tarndb.txn.history.HistoryTransaction;
-import org.tarndb.txn.history.ListAppendCheck;
-import org.tarndb.txn.history.Outcome;
+import org.tarndb.txn.anomaly.Anomaly;
+import org.tarndb.txn.anomaly.HistoryRecorder;
+import org.tarndb.txn.anomaly.HistoryTransaction;
+import org.tarndb.txn.anomaly.ListAppendCheck;
+import org.tarndb.txn.anomaly.Outcome;
+import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
  * Checks list-append histories for isolation anomalies. Each list is a text value such as {@code 03:,1,7}. Clients

@@ -31,9 +31,9 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.view.Delta;
-import org.tarndb.txn.view.DeltaIndexes;
 import org.tarndb.txn.view.VersionReadView;
+import org.tarndb.txn.view.WriteSet;
+import org.tarndb.txn.view.WriteSetIndexes;
 
 /**
  * A binder for deterministic expressions over a single row: check constraints, index keys and index predicates. Simple
@@ -168,7 +168,7 @@ public final class RowBinder {
                 .build();
         Catalog catalog = Catalog.empty().withSchema(table.name().schema()).withTable(unindexed);
         return PlanContext.of(
-                new VersionReadView(DatabaseVersion.empty(), catalog, Delta.EMPTY, new DeltaIndexes()),
+                new VersionReadView(DatabaseVersion.empty(), catalog, WriteSet.EMPTY, new WriteSetIndexes()),
                 table.name().schema());
     }
 

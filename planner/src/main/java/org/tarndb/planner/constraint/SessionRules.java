@@ -9,14 +9,14 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.txn.constraint.RowCheck;
-import org.tarndb.txn.constraint.RowRules;
+import org.tarndb.txn.statement.RowCheck;
+import org.tarndb.txn.statement.RowEvaluator;
 
 /**
  * The evaluator of check constraints and column defaults for one session's transactions. Confined to the session's
  * thread.
  */
-public final class SessionRules implements RowRules {
+public final class SessionRules implements RowEvaluator {
     private final TableChecks.Cache checks;
     private final Supplier<? extends EvaluationContext> context;
 

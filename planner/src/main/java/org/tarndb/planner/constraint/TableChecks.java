@@ -10,7 +10,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Values;
-import org.tarndb.txn.constraint.RowCheck;
+import org.tarndb.txn.statement.RowCheck;
 
 /** The compiled check constraints of a table. Immutable and thread-safe. */
 public final class TableChecks {

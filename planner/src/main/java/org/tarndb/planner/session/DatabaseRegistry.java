@@ -163,7 +163,7 @@ public final class DatabaseRegistry implements SessionFactory {
                     engine = new SqlEngine(opener.open(settings.address(), parsed.options()), this::close);
                     openedWith = settings;
                     keepOpen = parsed.keepOpen() || (settings.isInMemory() && !isPrivate(settings));
-                    warnings = engine.database().notes();
+                    warnings = engine.database().recoveryWarnings();
                 } else {
                     requireCompatible(Objects.requireNonNull(openedWith), settings);
                 }

@@ -27,9 +27,9 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.IsolationLevel;
 import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.Transaction;
+import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.view.ReadView;
 
 /**

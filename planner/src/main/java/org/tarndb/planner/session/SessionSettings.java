@@ -11,7 +11,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
-import org.tarndb.txn.IsolationLevel;
+import org.tarndb.txn.isolation.IsolationLevel;
 
 /** A session's configuration parameters, as read by SHOW and changed by SET. Not thread-safe. */
 final class SessionSettings {

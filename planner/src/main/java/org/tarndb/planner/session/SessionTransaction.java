@@ -10,11 +10,11 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.txn.Database;
-import org.tarndb.txn.IsolationLevel;
 import org.tarndb.txn.Savepoint;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.commit.CommitMode;
-import org.tarndb.txn.constraint.RowRules;
+import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.ReadView;
 
@@ -29,7 +29,7 @@ import org.tarndb.txn.view.ReadView;
  */
 final class SessionTransaction implements TransactionQueries {
     private final Database database;
-    private final RowRules rules;
+    private final RowEvaluator rules;
     private final List<TransactionSavepoint> savepoints = new ArrayList<>();
 
     private boolean autoCommit = true;
@@ -52,7 +52,7 @@ final class SessionTransaction implements TransactionQueries {
 
     private int lastSavepointId;
 
-    SessionTransaction(Database database, RowRules rules) {
+    SessionTransaction(Database database, RowEvaluator rules) {
         this.database = database;
         this.rules = rules;
     }
@@ -185,7 +185,7 @@ final class SessionTransaction implements TransactionQueries {
         Transaction transaction = open;
         if (transaction == null) {
             transaction = beginNew();
-            transaction.show();
+            transaction.register();
             open = transaction;
         }
         return transaction;
@@ -235,7 +235,7 @@ final class SessionTransaction implements TransactionQueries {
         if (transaction == null) {
             return null;
         }
-        transaction.show();
+        transaction.register();
         return transaction.id().toString();
     }
 

@@ -89,7 +89,7 @@ final class LiveViews {
                         null,
                         prepared.rows(),
                         null,
-                        words(prepared.awaited())));
+                        words(prepared.waitReason())));
             }
         }
     }
@@ -142,7 +142,7 @@ final class LiveViews {
                             yesNo(entry.synchronous()),
                             entry.ageNanos() / NANOS_PER_MICRO,
                             entry.rows(),
-                            words(entry.awaited())));
+                            words(entry.waitReason())));
                 }
             }
             return rows;

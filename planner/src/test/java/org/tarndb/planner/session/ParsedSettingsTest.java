@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.storage.journal.SyncPolicy;
 import org.tarndb.txn.DatabaseOptions;
-import org.tarndb.txn.IsolationLevel;
+import org.tarndb.txn.isolation.IsolationLevel;
 
 class ParsedSettingsTest {
     private static ParsedSettings parse(String address) {

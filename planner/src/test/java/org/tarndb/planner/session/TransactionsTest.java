@@ -13,7 +13,7 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.IsolationLevel;
+import org.tarndb.txn.isolation.IsolationLevel;
 
 /** Tests transaction control through SQL statements and through the session API. */
 class TransactionsTest {

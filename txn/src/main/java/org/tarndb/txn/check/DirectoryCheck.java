@@ -147,10 +147,10 @@ public final class DirectoryCheck {
     }
 
     private void checkRecovery(DatabaseFiles files, CheckpointStore checkpoints) {
-        Recovery.Recovered recovered = Recovery.run(
+        Recovery.RecoveredState recovered = Recovery.run(
                 env, files, checkpoints, SortFiles.inSystemDirectory(env.files(), env.entropy()::nextUuid));
         reportJournalEnd(recovered.journalEnd(), recovered.records());
-        DatabaseVersion version = recovered.origin().version();
+        DatabaseVersion version = recovered.state().version();
         for (TableDef table : version.catalog().tables()) {
             for (CheckResult result : TableCheck.check(version, table, Cancellation.never())) {
                 String line = table.name() + ", " + result.object() + ": " + result.entries() + " entries, "

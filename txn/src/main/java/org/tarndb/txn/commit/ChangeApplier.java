@@ -13,7 +13,9 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.view.Delta;
+import org.tarndb.txn.index.IndexLoader;
+import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.view.WriteSet;
 
 /** Applies a transaction's changes to a database version: first the catalog changes, then the row changes. */
 public final class ChangeApplier {
@@ -39,9 +41,9 @@ public final class ChangeApplier {
             version = apply(version, change, changes, sorts);
         }
         requireUnreferenced(version.catalog(), changes);
-        Delta delta = changes.delta();
-        Set<Long> builtIndexIds = changes.madeIndexIds();
-        for (int i = 0; i < delta.tables(); i++) {
+        WriteSet delta = changes.writeSet();
+        Set<Long> builtIndexIds = changes.builtIndexIds();
+        for (int i = 0; i < delta.tableCount(); i++) {
             Tree<byte[]> rows = delta.changes(i);
             TableDef table = version.catalog().table(delta.tableId(i));
             if (rows.isEmpty() || (table == null && isDropped(changes, delta.tableId(i)))) {
@@ -55,7 +57,7 @@ public final class ChangeApplier {
             if (before == null) {
                 throw TarnException.internal("table " + table + " is in the catalog but not in the version");
             }
-            version = version.withTable(table.id(), TableChanges.apply(table, before, rows, builtIndexIds, guard));
+            version = version.withTable(table.id(), RowChangeApplier.apply(table, before, rows, builtIndexIds, guard));
         }
         return version;
     }
@@ -92,7 +94,7 @@ public final class ChangeApplier {
             TableDef table = catalog.table(alter.alteredId());
             return table == null ? changed : changed.withTable(table.id(), emptyTable(table));
         }
-        if (change instanceof CatalogChange.PublishIndex activate) {
+        if (change instanceof CatalogChange.ActivateIndex activate) {
             return changed.withTable(
                     activate.index().tableId(), activateIndex(version, activate.index(), changes, sorts));
         }
@@ -167,8 +169,9 @@ public final class ChangeApplier {
         if (def == null) {
             throw TarnException.internal("index " + index.name() + " has no table");
         }
-        Tree<byte[]> changed = changes.delta().changesOf(index.tableId());
-        return IndexLoad.entries(def.entries(index), table.rows(), changed, sorts, SortSpace.defaultBytes(), () -> {});
+        Tree<byte[]> changed = changes.writeSet().changesOf(index.tableId());
+        return IndexLoader.entries(
+                def.entries(index), table.rows(), changed, sorts, SortSpace.defaultBytes(), () -> {});
     }
 
     private static TableVersion requireTable(DatabaseVersion version, long tableId) {

@@ -9,7 +9,7 @@ import java.util.Set;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.tree.Tree;
 import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.view.Delta;
+import org.tarndb.txn.view.WriteSet;
 
 /**
  * The catalog changes and row changes of a transaction. Immutable.
@@ -19,11 +19,11 @@ import org.tarndb.txn.view.Delta;
  *     the table's rows before the write set is applied, except for rows that the write set replaces and whose index
  *     expression fails. An index that is absent here is built when the changes are applied.
  */
-public record Changes(List<CatalogChange> catalogChanges, Delta delta, Map<Long, Tree<byte[]>> builtIndexes) {
+public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map<Long, Tree<byte[]>> builtIndexes) {
     /** The estimated heap size of an index entry: the index key, the row key and a share of a tree node. */
     public static final long INDEX_ENTRY_BYTES = 64;
 
-    public static final Changes NONE = new Changes(List.of(), Delta.EMPTY, Map.of());
+    public static final Changes NONE = new Changes(List.of(), WriteSet.EMPTY, Map.of());
 
     public Changes {
         catalogChanges = List.copyOf(catalogChanges);
@@ -31,10 +31,10 @@ public record Changes(List<CatalogChange> catalogChanges, Delta delta, Map<Long,
     }
 
     public static Changes ofCatalog(CatalogChange change) {
-        return new Changes(List.of(change), Delta.EMPTY, Map.of());
+        return new Changes(List.of(change), WriteSet.EMPTY, Map.of());
     }
 
-    public static Changes ofRows(Delta delta) {
+    public static Changes ofRows(WriteSet delta) {
         return new Changes(List.of(), delta, Map.of());
     }
 
@@ -44,22 +44,22 @@ public record Changes(List<CatalogChange> catalogChanges, Delta delta, Map<Long,
         for (CatalogChange change : catalogChanges) {
             change.tableId().ifPresent(ids::add);
         }
-        for (int i = 0; i < delta.tables(); i++) {
-            ids.add(delta.tableId(i));
+        for (int i = 0; i < writeSet.tableCount(); i++) {
+            ids.add(writeSet.tableId(i));
         }
         return ids;
     }
 
     /** Returns the estimated heap size. */
     public long bytes() {
-        long bytes = delta.bytes();
+        long bytes = writeSet.bytes();
         for (Tree<byte[]> entries : builtIndexes.values()) {
             bytes += entries.size() * INDEX_ENTRY_BYTES;
         }
         return bytes;
     }
 
-    public Changes withDelta(Delta changed) {
+    public Changes withWriteSet(WriteSet changed) {
         return new Changes(catalogChanges, changed, builtIndexes);
     }
 
@@ -67,14 +67,14 @@ public record Changes(List<CatalogChange> catalogChanges, Delta delta, Map<Long,
     public Changes with(CatalogChange change) {
         List<CatalogChange> extended = new ArrayList<>(catalogChanges);
         extended.add(change);
-        return new Changes(extended, delta, builtIndexes);
+        return new Changes(extended, writeSet, builtIndexes);
     }
 
     /** Returns a copy with a catalog change appended, together with the index entries built for it. */
     public Changes withEntries(CatalogChange change, long indexId, Tree<byte[]> entries) {
         Map<Long, Tree<byte[]>> built = new HashMap<>(builtIndexes);
         built.put(indexId, entries);
-        return new Changes(with(change).catalogChanges, delta, built);
+        return new Changes(with(change).catalogChanges, writeSet, built);
     }
 
     /** Returns the catalog with the catalog changes applied. */
@@ -95,7 +95,7 @@ public record Changes(List<CatalogChange> catalogChanges, Delta delta, Map<Long,
     }
 
     /** Returns the IDs of the indexes that are created or rebuilt. */
-    Set<Long> madeIndexIds() {
+    Set<Long> builtIndexIds() {
         Set<Long> ids = new HashSet<>();
         for (CatalogChange change : catalogChanges) {
             if (change instanceof CatalogChange.CreateIndex create) {
@@ -108,6 +108,6 @@ public record Changes(List<CatalogChange> catalogChanges, Delta delta, Map<Long,
     }
 
     public boolean isEmpty() {
-        return catalogChanges.isEmpty() && delta.isEmpty();
+        return catalogChanges.isEmpty() && writeSet.isEmpty();
     }
 }

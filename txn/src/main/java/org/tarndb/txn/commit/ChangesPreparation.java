@@ -9,8 +9,8 @@ import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.status.TransactionId;
-import org.tarndb.txn.view.Delta;
-import org.tarndb.txn.view.DeltaIndexes;
+import org.tarndb.txn.view.WriteSet;
+import org.tarndb.txn.view.WriteSetIndexes;
 
 /**
  * The preparation of a transaction's changes.
@@ -38,7 +38,7 @@ final class ChangesPreparation implements Preparation {
     private final @Nullable JournalRecord record;
     private final boolean small;
     /** The index entries of a large write set, computed outside the latch. */
-    private @Nullable DeltaIndexes entries;
+    private @Nullable WriteSetIndexes entries;
 
     private @Nullable DatabaseVersion base;
     private @Nullable DatabaseVersion applied;
@@ -48,14 +48,14 @@ final class ChangesPreparation implements Preparation {
             CommitPipeline pipeline,
             Changes changes,
             CommitMode mode,
-            @Nullable Dependent transaction,
+            @Nullable ActiveTransaction transaction,
             @Nullable ReadSet reads,
             @Nullable Catalog checkedCatalog) {
         this.changes = changes;
         this.mode = mode;
         this.reads = reads;
         this.checkedCatalog = checkedCatalog;
-        this.small = changes.delta().size() <= SMALL_ROWS;
+        this.small = changes.writeSet().size() <= SMALL_ROWS;
         this.id = transaction == null ? null : transaction.id();
         this.synchronous = pipeline.hasQuorum()
                 && Synchrony.isSynchronous(mode.synchronous(), pipeline.tip().catalog(), changes);
@@ -67,7 +67,7 @@ final class ChangesPreparation implements Preparation {
             CommitPipeline pipeline,
             Changes changes,
             CommitMode mode,
-            @Nullable Dependent transaction,
+            @Nullable ActiveTransaction transaction,
             @Nullable ReadSet reads,
             @Nullable Catalog checkedCatalog) {
         ChangesPreparation preparation =
@@ -93,7 +93,7 @@ final class ChangesPreparation implements Preparation {
         DatabaseVersion from = base;
         DatabaseVersion computed = applied;
         DatabaseVersion tip = pipeline.tip();
-        DeltaIndexes ownEntries = computeEntries(tip);
+        WriteSetIndexes ownEntries = computeEntries(tip);
         DatabaseVersion rebased = from == null || computed == null
                 ? null
                 : Rebase.onto(
@@ -102,23 +102,23 @@ final class ChangesPreparation implements Preparation {
                         tip,
                         changes,
                         ownEntries,
-                        changes.delta().size());
+                        changes.writeSet().size());
         applied = rebased != null ? rebased : ChangeApplier.apply(tip, changes, pipeline.keyGuard());
         base = tip;
     }
 
     /** Precomputes the entries that later commits search under the latch while a unique index is being built. */
-    private DeltaIndexes computeEntries(DatabaseVersion tip) {
-        DeltaIndexes computed = entries == null ? new DeltaIndexes() : entries;
+    private WriteSetIndexes computeEntries(DatabaseVersion tip) {
+        WriteSetIndexes computed = entries == null ? new WriteSetIndexes() : entries;
         entries = computed;
-        Delta delta = changes.delta();
+        WriteSet delta = changes.writeSet();
         Catalog catalog = changes.applyTo(tip.catalog());
-        for (int i = 0; i < delta.tables(); i++) {
+        for (int i = 0; i < delta.tableCount(); i++) {
             TableDef table = catalog.table(delta.tableId(i));
             if (table != null) {
                 for (IndexEntries index : table.entries()) {
                     if (index.index().unique() && !index.index().isPublic()) {
-                        computed.computable(index, delta.changes(i));
+                        computed.computableEntries(index, delta.changes(i));
                     }
                 }
             }
@@ -132,7 +132,7 @@ final class ChangesPreparation implements Preparation {
         validate(tip);
         DatabaseVersion from = base;
         DatabaseVersion computed = applied;
-        DeltaIndexes ownEntries = entries;
+        WriteSetIndexes ownEntries = entries;
         if (small || lastRound || from == null || computed == null || ownEntries == null) {
             return ChangeApplier.apply(tip, changes, guard);
         }
@@ -147,8 +147,9 @@ final class ChangesPreparation implements Preparation {
         Catalog checked = checkedCatalog;
         if (checked != null
                 && checked != tip.catalog()
-                && !LateKeys.between(checked, tip.catalog(), changes.delta()).isEmpty()) {
-            throw new LateKeys.AddedException();
+                && !LateForeignKeys.between(checked, tip.catalog(), changes.writeSet())
+                        .isEmpty()) {
+            throw new LateForeignKeys.AddedException();
         }
     }
 
@@ -158,7 +159,7 @@ final class ChangesPreparation implements Preparation {
         }
         if (lastRound) {
             reads.validate(tip);
-        } else if (!reads.validateQuickly(tip)) {
+        } else if (!reads.tryValidate(tip)) {
             throw new TipMovedException();
         }
     }
@@ -184,13 +185,13 @@ final class ChangesPreparation implements Preparation {
     }
 
     @Override
-    public @Nullable DeltaIndexes entries() {
+    public @Nullable WriteSetIndexes entries() {
         return entries;
     }
 
     @Override
-    public Delta delta() {
-        return changes.delta();
+    public WriteSet writeSet() {
+        return changes.writeSet();
     }
 
     /** Signals that the tip changed too much since the work done outside the latch. */

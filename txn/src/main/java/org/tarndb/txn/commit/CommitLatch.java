@@ -8,13 +8,13 @@ import java.util.concurrent.locks.ReentrantLock;
  * The reentrant, eventually fair lock that serializes commits.
  *
  * <p>Arriving threads may overtake waiting ones, because waking a parked thread costs more than a typical critical
- * section. To prevent starvation, once a thread has waited for {@link #PATIENCE_NANOS}, all arriving threads queue
+ * section. To prevent starvation, once a thread has waited for {@link #FAIRNESS_THRESHOLD_NANOS}, all arriving threads queue
  * behind it. The idea comes from WebKit's {@code ParkingLot} (F. Pizlo, "Locking in WebKit", 2016).
  *
  * <p>Waiting is uninterruptible and preserves the interrupt status.
  */
 final class CommitLatch {
-    static final long PATIENCE_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
+    static final long FAIRNESS_THRESHOLD_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
     /** Roughly ten microseconds of spinning, or two to three critical sections. */
     private static final int SPINS = Runtime.getRuntime().availableProcessors() > 1 ? 200 : 0;
 
@@ -41,8 +41,8 @@ final class CommitLatch {
         return lock.getHoldCount();
     }
 
-    /** Returns the number of threads that have waited longer than {@link #PATIENCE_NANOS}. */
-    int impatientThreads() {
+    /** Returns the number of threads that have waited longer than {@link #FAIRNESS_THRESHOLD_NANOS}. */
+    int starvingThreads() {
         return starving.get();
     }
 
@@ -58,7 +58,7 @@ final class CommitLatch {
 
     private boolean tryInQueue() {
         try {
-            return lock.tryLock(PATIENCE_NANOS, TimeUnit.NANOSECONDS);
+            return lock.tryLock(FAIRNESS_THRESHOLD_NANOS, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

@@ -44,7 +44,7 @@ final class CommitLog {
             journal.append(csn, record, durability);
         }
         if (quorum != null && (record != null || journal == null)) {
-            quorum.appended(csn);
+            quorum.onAppend(csn);
         }
     }
 

@@ -23,7 +23,7 @@ import org.tarndb.txn.status.TransactionStatus;
 final class CommitOrder {
     private final CommitLog log;
     private final Limbo limbo = new Limbo();
-    private final Decisions decisions = new Decisions();
+    private final QuorumDecisions decisions = new QuorumDecisions();
     private final TakenBack takenBack = new TakenBack();
     private final Dependents dependents;
     private final TransactionOutcomes outcomes;
@@ -39,7 +39,7 @@ final class CommitOrder {
      */
     private volatile long rollbackSequence;
 
-    CommitOrder(Origin initial, CommitLog log, Dependents dependents, Consumer<DatabaseVersion> onConfirmed) {
+    CommitOrder(ConfirmedState initial, CommitLog log, Dependents dependents, Consumer<DatabaseVersion> onConfirmed) {
         this.tip = initial.version();
         this.confirmed = initial.version();
         this.outcomes = initial.outcomes();
@@ -56,13 +56,13 @@ final class CommitOrder {
         return confirmed;
     }
 
-    long cascades() {
+    long rollbackSequence() {
         return rollbackSequence;
     }
 
     /** Returns why writes are rejected (journal failure or shutdown), or null if they are accepted. */
     @Nullable
-    TarnException refusal() {
+    TarnException writeError() {
         return writeError;
     }
 
@@ -79,7 +79,7 @@ final class CommitOrder {
         limbo.add(commit);
         append(commit, record, preparation.durability());
         tip = version;
-        settle();
+        advance();
         return commit;
     }
 
@@ -97,20 +97,20 @@ final class CommitOrder {
     }
 
     /** Records that the journal is durable up to the CSN and confirms the eligible commits. */
-    void durable(long csn) {
-        limbo.durable(csn);
-        decisions.durable(csn);
+    void markDurable(long csn) {
+        limbo.markDurable(csn);
+        decisions.markDurable(csn);
         takenBack.durable(csn);
         confirmEligible();
     }
 
-    /** Records a quorum acknowledgment, which takes effect in {@link #settle}. */
-    void reached(long csn) {
-        decisions.reached(Math.min(csn, log.lastCsn()));
+    /** Records a quorum acknowledgment, which takes effect in {@link #advance}. */
+    void acknowledge(long csn) {
+        decisions.acknowledge(Math.min(csn, log.lastCsn()));
     }
 
     /** Writes any pending quorum decision and confirms the eligible commits. */
-    void settle() {
+    void advance() {
         decide();
         confirmEligible();
     }
@@ -124,7 +124,7 @@ final class CommitOrder {
             try {
                 TransactionId id = commit.transactionId();
                 if (id != null) {
-                    outcomes.committed(id);
+                    outcomes.markCommitted(id);
                 }
                 onConfirmed.accept(confirmed);
             } finally {
@@ -140,7 +140,7 @@ final class CommitOrder {
      */
     private void decide() {
         while (writeError == null && decisions.pollDue()) {
-            PendingCommit last = limbo.lastSynchronousUpTo(decisions.reachedCsn());
+            PendingCommit last = limbo.lastSynchronousUpTo(decisions.acknowledgedCsn());
             if (last != null && last.csn() > decisions.decidedCsn()) {
                 decideUpTo(last.csn());
             }
@@ -154,20 +154,20 @@ final class CommitOrder {
             return;
         }
         long recordCsn = log.nextCsn();
-        decisions.appended(recordCsn, csn);
+        decisions.addConfirm(recordCsn, csn);
         boolean appended = false;
         try {
             log.append(recordCsn, new JournalEntry.Confirm(csn));
             appended = true;
         } finally {
             if (!appended) {
-                decisions.refused(recordCsn);
+                decisions.discardConfirms(recordCsn);
             }
         }
     }
 
     /** Handles a journal failure; see {@link org.tarndb.storage.journal.Journal.Listener#failed}. */
-    void failed(long fromCsn, boolean permanent, TarnException cause) {
+    void handleJournalFailure(long fromCsn, boolean permanent, TarnException cause) {
         if (fromCsn <= limbo.durableCsn()) {
             throw TarnException.internal(
                     "journal rejected CSN " + fromCsn + " although CSN " + limbo.durableCsn() + " is durable");
@@ -180,12 +180,12 @@ final class CommitOrder {
         }
         // Recovery discards synchronous commits without a decision, so their rollback is certain.
         long certainFrom = csnOf(limbo.firstSynchronousAfter(decisions.decidedCsn()));
-        decisions.refused(fromCsn);
+        decisions.discardConfirms(fromCsn);
         // After a permanent failure, no further decision can be written.
         long undecidable = permanent ? csnOf(limbo.firstSynchronousAfter(decisions.decidedCsn())) : Long.MAX_VALUE;
         rollBackFrom(Math.min(fromCsn, undecidable), cause, certainFrom);
-        takenBack.refused(fromCsn).forEach(this::takeBack);
-        settle();
+        takenBack.refused(fromCsn).forEach(this::appendRollback);
+        advance();
     }
 
     private static long csnOf(@Nullable PendingCommit commit) {
@@ -220,7 +220,7 @@ final class CommitOrder {
     private void rollBack(PendingCommit commit, TarnException cause, boolean cascaded) {
         TransactionId id = commit.transactionId();
         if (id != null && cause.code() == ErrorCode.OUTCOME_UNKNOWN) {
-            outcomes.unknown(id);
+            outcomes.markUnknown(id);
         }
         commit.rollBack(cause, cascaded);
     }
@@ -233,11 +233,11 @@ final class CommitOrder {
         }
         long lastCsn = log.lastCsn();
         rollBackFrom(first.csn(), cause, first.csn());
-        takeBack(new JournalEntry.TakeBack(first.csn(), lastCsn));
+        appendRollback(new JournalEntry.Rollback(first.csn(), lastCsn));
     }
 
     /** Appends a rollback record without waiting. If a crash loses it, recovery discards the same commits anyway. */
-    void takeBack(JournalEntry.TakeBack entry) {
+    void appendRollback(JournalEntry.Rollback entry) {
         if (log.isJournaled() && writeError == null) {
             long recordCsn = log.nextCsn();
             takenBack.appended(recordCsn, entry);
@@ -270,23 +270,23 @@ final class CommitOrder {
                         commit.isSynchronous(),
                         commit.isStep(),
                         nowNanos - commit.preparedNanos(),
-                        commit.delta().size(),
+                        commit.writeSet().size(),
                         waitReason(commit))));
         return entries;
     }
 
-    private LimboEntry.Awaited waitReason(PendingCommit commit) {
+    private LimboEntry.WaitReason waitReason(PendingCommit commit) {
         if (!limbo.isDurable(commit)) {
-            return LimboEntry.Awaited.JOURNAL;
+            return LimboEntry.WaitReason.JOURNAL;
         }
         if (!commit.isSynchronous() || commit.csn() <= decisions.settledCsn()) {
-            return LimboEntry.Awaited.EARLIER_COMMIT;
+            return LimboEntry.WaitReason.EARLIER_COMMIT;
         }
-        return commit.csn() <= decisions.decidedCsn() ? LimboEntry.Awaited.DECISION : LimboEntry.Awaited.QUORUM;
+        return commit.csn() <= decisions.decidedCsn() ? LimboEntry.WaitReason.DECISION : LimboEntry.WaitReason.QUORUM;
     }
 
-    void committedNothing(TransactionId id) {
-        outcomes.committed(id);
+    void recordEmptyCommit(TransactionId id) {
+        outcomes.markCommitted(id);
     }
 
     /** See {@link CommitPipeline#status}. */
@@ -298,12 +298,12 @@ final class CommitOrder {
         }
         // No race: preparing needs the latch, and a transaction stays registered until it has prepared or rolled back.
         boolean inProgress = dependents.contains(id);
-        TransactionStatus status = outcomes.of(id, epoch, lastNumber);
+        TransactionStatus status = outcomes.statusOf(id, epoch, lastNumber);
         return inProgress && status == TransactionStatus.ROLLED_BACK ? TransactionStatus.IN_PROGRESS : status;
     }
 
     /** Returns a snapshot of the confirmed version and the matching transaction outcomes. */
-    Origin state() {
-        return new Origin(confirmed, log.lastCsn(), outcomes.copy());
+    ConfirmedState state() {
+        return new ConfirmedState(confirmed, log.lastCsn(), outcomes.copy());
     }
 }

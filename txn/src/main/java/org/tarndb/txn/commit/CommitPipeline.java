@@ -17,6 +17,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionOutcomes;
@@ -35,7 +36,7 @@ public final class CommitPipeline implements Journal.Listener {
     private final long quorumTimeoutNanos;
     private final boolean journaled;
     private final boolean hasQuorum;
-    private final Dependents dependents = new Dependents();
+    private final Dependents activeTransactions = new Dependents();
     private final Expiry expiry = new Expiry();
 
     /** Guarded by the latch, except for its volatile fields. */
@@ -48,7 +49,7 @@ public final class CommitPipeline implements Journal.Listener {
      */
     public CommitPipeline(DatabaseVersion start, long lastCsn, @Nullable Journal journal) {
         this(
-                new Origin(start, lastCsn, new TransactionOutcomes()),
+                new ConfirmedState(start, lastCsn, new TransactionOutcomes()),
                 journal,
                 new QuorumOptions(null, Long.MAX_VALUE, Clock.system()),
                 version -> {});
@@ -61,9 +62,12 @@ public final class CommitPipeline implements Journal.Listener {
      * @param onConfirmed called under the latch with each confirmed version in order; must be fast and must not throw
      */
     public CommitPipeline(
-            Origin initial, @Nullable Journal journal, QuorumOptions options, Consumer<DatabaseVersion> onConfirmed) {
+            ConfirmedState initial,
+            @Nullable Journal journal,
+            QuorumOptions options,
+            Consumer<DatabaseVersion> onConfirmed) {
         CommitLog log = new CommitLog(journal, options.quorum(), initial.lastCsn());
-        this.order = new CommitOrder(initial, log, dependents, onConfirmed);
+        this.order = new CommitOrder(initial, log, activeTransactions, onConfirmed);
         this.journaled = journal != null;
         this.hasQuorum = options.quorum() != null;
         this.clock = options.clock();
@@ -81,31 +85,31 @@ public final class CommitPipeline implements Journal.Listener {
     }
 
     /** Returns why writes are rejected, or null if they are accepted. */
-    public @Nullable TarnException refusal() {
-        return order.refusal();
+    public @Nullable TarnException writeError() {
+        return order.writeError();
     }
 
     /** Registers a transaction so that a cascading rollback or a shutdown can abort it. */
-    public void register(Dependent transaction) {
-        dependents.add(transaction);
+    public void register(ActiveTransaction transaction) {
+        activeTransactions.add(transaction);
     }
 
-    public void unregister(Dependent transaction) {
-        dependents.remove(transaction);
+    public void unregister(ActiveTransaction transaction) {
+        activeTransactions.remove(transaction);
     }
 
     /** Returns the number of registered transactions. */
-    public int dependentCount() {
-        return dependents.count();
+    public int activeTransactionCount() {
+        return activeTransactions.count();
     }
 
     /**
      * Returns the tip and records that the registered transaction depends on it. The transaction is aborted if that
      * version is rolled back.
      */
-    public DatabaseVersion tipFor(Dependent transaction) {
+    public DatabaseVersion tipFor(ActiveTransaction transaction) {
         while (true) {
-            long before = order.cascades();
+            long before = order.rollbackSequence();
             if ((before & 1) != 0) {
                 latch.lock();
                 latch.unlock();
@@ -114,7 +118,7 @@ public final class CommitPipeline implements Journal.Listener {
             DatabaseVersion version = order.tip();
             transaction.dependOn(version.csn());
             // A concurrent rollback either saw the dependency or has changed the sequence.
-            if (order.cascades() == before) {
+            if (order.rollbackSequence() == before) {
                 return version;
             }
         }
@@ -127,12 +131,12 @@ public final class CommitPipeline implements Journal.Listener {
      * @param transaction the committing transaction, or null
      * @throws TarnException the preparation's error, DEPENDENCY_ROLLED_BACK, DATABASE_READ_ONLY or DATABASE_CLOSED
      */
-    public PendingCommit prepare(Preparation preparation, @Nullable Dependent transaction) {
+    public PendingCommit prepare(Preparation preparation, @Nullable ActiveTransaction transaction) {
         latch.lock();
         try {
-            throwIfRefused();
+            requireWritable();
             if (transaction != null) {
-                transaction.doom().throwIfCancelled();
+                transaction.abortSignal().throwIfCancelled();
             }
             return order.add(preparation, this::checkPreparedKeys, clock.nanoTime(), expiry);
         } finally {
@@ -160,27 +164,27 @@ public final class CommitPipeline implements Journal.Listener {
      *     {@link #prepare(Preparation, Dependent)}
      */
     public PendingCommit prepare(
-            Changes changes, CommitMode mode, @Nullable Dependent transaction, @Nullable ReadSet reads) {
+            Changes changes, CommitMode mode, @Nullable ActiveTransaction transaction, @Nullable ReadSet reads) {
         return ChangesPreparation.prepare(this, changes, mode, transaction, reads, null);
     }
 
     /**
      * Prepares changes that were checked against the foreign keys of {@code checkedCatalog}.
      *
-     * @throws LateKeys.AddedException if the tip enforces additional foreign keys on the changed tables; nothing is
+     * @throws LateForeignKeys.AddedException if the tip enforces additional foreign keys on the changed tables; nothing is
      *     prepared
      */
     public PendingCommit prepare(
             Changes changes,
             CommitMode mode,
-            @Nullable Dependent transaction,
+            @Nullable ActiveTransaction transaction,
             @Nullable ReadSet reads,
             Catalog checkedCatalog) {
         return ChangesPreparation.prepare(this, changes, mode, transaction, reads, checkedCatalog);
     }
 
     /** Prepares changes without validating a read set. */
-    public PendingCommit prepare(Changes changes, CommitMode mode, @Nullable Dependent transaction) {
+    public PendingCommit prepare(Changes changes, CommitMode mode, @Nullable ActiveTransaction transaction) {
         return prepare(changes, mode, transaction, null);
     }
 
@@ -200,19 +204,19 @@ public final class CommitPipeline implements Journal.Listener {
     public void durable(long csn) {
         latch.lock();
         try {
-            order.durable(csn);
+            order.markDurable(csn);
         } finally {
             latch.unlock();
         }
     }
 
     /** Reports that a quorum holds all records up to the CSN. May be called reentrantly during an append. */
-    public void quorumReached(long csn) {
+    public void acknowledge(long csn) {
         latch.lock();
         try {
-            order.reached(csn);
+            order.acknowledge(csn);
             if (latch.holdCount() == 1) { // If reentrant, the outer call advances after its append.
-                order.settle();
+                order.advance();
             }
         } finally {
             latch.unlock();
@@ -223,17 +227,17 @@ public final class CommitPipeline implements Journal.Listener {
     public void failed(long fromCsn, boolean permanent, TarnException cause) {
         latch.lock();
         try {
-            order.failed(fromCsn, permanent, cause);
+            order.handleJournalFailure(fromCsn, permanent, cause);
         } finally {
             latch.unlock();
         }
     }
 
     /** Journals the rollback of the undecided commits that recovery found. Must precede the first prepare. */
-    public void takeBackLeftovers(long fromCsn, long toCsn) {
+    public void rollBackUndecided(long fromCsn, long toCsn) {
         latch.lock();
         try {
-            order.takeBack(new JournalEntry.TakeBack(fromCsn, toCsn));
+            order.appendRollback(new JournalEntry.Rollback(fromCsn, toCsn));
         } finally {
             latch.unlock();
         }
@@ -267,15 +271,15 @@ public final class CommitPipeline implements Journal.Listener {
         latch.lock();
         try {
             order.close(reason);
-            dependents.doomAll(reason);
+            activeTransactions.doomAll(reason);
         } finally {
             latch.unlock();
         }
     }
 
     /** Throws DATABASE_READ_ONLY or DATABASE_CLOSED if writes are rejected. */
-    public void throwIfRefused() {
-        TarnException reason = order.refusal();
+    public void requireWritable() {
+        TarnException reason = order.writeError();
         if (reason != null) {
             throw reason.wrap(reason.code(), reason.primaryMessage());
         }
@@ -322,7 +326,7 @@ public final class CommitPipeline implements Journal.Listener {
      * @param ownChanges the caller's changes to the table; these rows are ignored
      * @return the row key of the conflicting row, or null
      */
-    public byte @Nullable [] preparedHolder(
+    public byte @Nullable [] findPreparedDuplicate(
             TableDef table, IndexEntries index, byte[] key, byte[] rowKey, Tree<byte[]> ownChanges) {
         List<PendingCommit> prepared = new ArrayList<>();
         DatabaseVersion version;
@@ -343,9 +347,9 @@ public final class CommitPipeline implements Journal.Listener {
 
     private void checkPreparedKeys(
             TableDef table, IndexEntries index, byte[] key, byte[] rowKey, Tree<byte[]> ownChanges) {
-        byte[] holder = preparedHolder(table, index, key, rowKey, ownChanges);
+        byte[] holder = findPreparedDuplicate(table, index, key, rowKey, ownChanges);
         if (holder != null) {
-            throw Duplicates.ofIndex(table, index, key, holder);
+            throw DuplicateKeys.uniqueViolation(table, index, key, holder);
         }
     }
 
@@ -370,15 +374,15 @@ public final class CommitPipeline implements Journal.Listener {
     }
 
     /** Returns the registered transactions. */
-    public List<Dependent> dependents() {
-        return dependents.all();
+    public List<ActiveTransaction> activeTransactions() {
+        return activeTransactions.all();
     }
 
     /** Records the commit of a transaction without changes for {@link #status}. The outcome is not journaled. */
-    public void committedNothing(TransactionId id) {
+    public void recordEmptyCommit(TransactionId id) {
         latch.lock();
         try {
-            order.committedNothing(id);
+            order.recordEmptyCommit(id);
         } finally {
             latch.unlock();
         }
@@ -400,7 +404,7 @@ public final class CommitPipeline implements Journal.Listener {
     }
 
     /** Returns a snapshot of the confirmed version and the matching transaction outcomes. */
-    public Origin confirmedState() {
+    public ConfirmedState confirmedState() {
         latch.lock();
         try {
             return order.state();

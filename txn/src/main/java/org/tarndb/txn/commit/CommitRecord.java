@@ -14,7 +14,7 @@ import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.tree.TreeBuilder;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.status.TransactionId;
-import org.tarndb.txn.view.Delta;
+import org.tarndb.txn.view.WriteSet;
 
 /**
  * The binary encoding of {@link JournalEntry}, specified in docs/internals/file-format.md. Records contain object IDs
@@ -71,7 +71,7 @@ public final class CommitRecord {
             write(writer, commit);
         } else if (entry instanceof JournalEntry.Confirm confirm) {
             writer.putByte(CONFIRM).putUnsigned(confirm.upToCsn());
-        } else if (entry instanceof JournalEntry.TakeBack rollback) {
+        } else if (entry instanceof JournalEntry.Rollback rollback) {
             writer.putByte(ROLLBACK).putUnsigned(rollback.fromCsn()).putUnsigned(rollback.toCsn());
         }
         return JournalRecord.ofParts(writer.toParts());
@@ -81,7 +81,7 @@ public final class CommitRecord {
         TransactionId id = commit.id();
         writer.putByte((id == null ? 0 : HAS_ID) | (commit.awaitsDecision() ? AWAITS_DECISION : 0));
         if (id != null) {
-            writer.putUnsigned(id.open()).putUnsigned(id.number());
+            writer.putUnsigned(id.epoch()).putUnsigned(id.number());
         }
         write(writer, commit.changes());
     }
@@ -91,13 +91,13 @@ public final class CommitRecord {
         for (CatalogChange change : changes.catalogChanges()) {
             write(writer, change);
         }
-        Delta delta = changes.delta();
-        writer.putUnsigned(delta.tables());
-        for (int i = 0; i < delta.tables(); i++) {
+        WriteSet delta = changes.writeSet();
+        writer.putUnsigned(delta.tableCount());
+        for (int i = 0; i < delta.tableCount(); i++) {
             writer.putUnsigned(delta.tableId(i)).putUnsigned(delta.changes(i).size());
             Cursor<byte[]> rows = delta.changes(i).cursor(KeyRange.all());
             while (rows.next()) {
-                boolean deleted = rows.value() == Delta.DELETED;
+                boolean deleted = rows.value() == WriteSet.DELETED;
                 writer.putBytes(rows.key()).putBoolean(deleted);
                 if (!deleted) {
                     writer.putBytes(rows.value());
@@ -119,7 +119,7 @@ public final class CommitRecord {
         JournalEntry entry = switch (kind) {
             case COMMIT -> readCommit(reader);
             case CONFIRM -> new JournalEntry.Confirm(reader.getUnsigned());
-            case ROLLBACK -> new JournalEntry.TakeBack(reader.getUnsigned(), reader.getUnsigned());
+            case ROLLBACK -> new JournalEntry.Rollback(reader.getUnsigned(), reader.getUnsigned());
             default -> throw reader.damaged("unknown record kind " + kind);
         };
         reader.requireEnd();
@@ -149,7 +149,7 @@ public final class CommitRecord {
         for (int i = reader.getCount(); i > 0; i--) {
             catalogChanges.add(readChange(reader));
         }
-        Delta delta = Delta.EMPTY;
+        WriteSet delta = WriteSet.EMPTY;
         for (int i = reader.getCount(); i > 0; i--) {
             long tableId = reader.getUnsigned();
             delta = delta.with(tableId, readRows(reader));
@@ -166,7 +166,7 @@ public final class CommitRecord {
                 throw reader.damaged("row keys are not in order");
             }
             last = key;
-            rows.add(key, reader.getBoolean() ? Delta.DELETED : reader.getBytes());
+            rows.add(key, reader.getBoolean() ? WriteSet.DELETED : reader.getBytes());
         }
         return rows.build();
     }
@@ -182,7 +182,7 @@ public final class CommitRecord {
             writer.putByte(DROP_TABLE).putUnsigned(drop.droppedId());
         } else if (change instanceof CatalogChange.CreateIndex create) {
             CatalogCodec.writeIndex(writer.putByte(CREATE_INDEX), create.index());
-        } else if (change instanceof CatalogChange.PublishIndex activate) {
+        } else if (change instanceof CatalogChange.ActivateIndex activate) {
             CatalogCodec.writeIndex(writer.putByte(ACTIVATE_INDEX), activate.index());
         } else if (change instanceof CatalogChange.DropIndex drop) {
             CatalogCodec.writeIndex(writer.putByte(DROP_INDEX), drop.index());
@@ -215,7 +215,7 @@ public final class CommitRecord {
             writer.putByte(DROP_CHECK).putUnsigned(drop.changedId()).putString(drop.name());
         } else if (change instanceof CatalogChange.AddForeignKey add) {
             CatalogCodec.writeForeignKey(writer.putByte(ADD_FOREIGN_KEY).putUnsigned(add.changedId()), add.key());
-        } else if (change instanceof CatalogChange.PublishForeignKey activate) {
+        } else if (change instanceof CatalogChange.ActivateForeignKey activate) {
             writer.putByte(ACTIVATE_FOREIGN_KEY)
                     .putUnsigned(activate.changedId())
                     .putUnsigned(activate.keyId());
@@ -234,7 +234,7 @@ public final class CommitRecord {
             case CREATE_TABLE -> new CatalogChange.CreateTable(CatalogCodec.readTable(reader));
             case DROP_TABLE -> new CatalogChange.DropTable(reader.getUnsigned());
             case CREATE_INDEX -> new CatalogChange.CreateIndex(CatalogCodec.readIndex(reader));
-            case ACTIVATE_INDEX -> new CatalogChange.PublishIndex(CatalogCodec.readIndex(reader));
+            case ACTIVATE_INDEX -> new CatalogChange.ActivateIndex(CatalogCodec.readIndex(reader));
             case ALTER_TABLE -> new CatalogChange.AlterTable(reader.getUnsigned(), TableChangeCodec.read(reader));
             case DROP_INDEX -> new CatalogChange.DropIndex(CatalogCodec.readIndex(reader));
             case SET_PROPERTY ->
@@ -252,7 +252,7 @@ public final class CommitRecord {
                 new CatalogChange.AddForeignKey(reader.getUnsigned(), CatalogCodec.readForeignKey(reader));
             case DROP_FOREIGN_KEY -> new CatalogChange.DropForeignKey(reader.getUnsigned(), reader.getUnsigned());
             case ACTIVATE_FOREIGN_KEY ->
-                new CatalogChange.PublishForeignKey(reader.getUnsigned(), reader.getUnsigned());
+                new CatalogChange.ActivateForeignKey(reader.getUnsigned(), reader.getUnsigned());
             case REINDEX -> new CatalogChange.Reindex(reader.getUnsigned(), reader.getUnsigned());
             default -> throw reader.damaged("unknown catalog change kind " + kind);
         };

@@ -8,13 +8,13 @@ import org.tarndb.txn.status.TransactionId;
 
 /** The transactions in progress that have registered. Thread-safe. */
 final class Dependents {
-    private final Set<Dependent> registered = ConcurrentHashMap.newKeySet();
+    private final Set<ActiveTransaction> registered = ConcurrentHashMap.newKeySet();
 
-    void add(Dependent dependent) {
+    void add(ActiveTransaction dependent) {
         registered.add(dependent);
     }
 
-    void remove(Dependent dependent) {
+    void remove(ActiveTransaction dependent) {
         registered.remove(dependent);
     }
 
@@ -22,7 +22,7 @@ final class Dependents {
         return registered.size();
     }
 
-    List<Dependent> all() {
+    List<ActiveTransaction> all() {
         return List.copyOf(registered);
     }
 
@@ -32,10 +32,10 @@ final class Dependents {
 
     /** Dooms those that read a tip with this CSN or a later one. */
     void doomFrom(long csn, TarnException cause) {
-        registered.forEach(each -> each.doomIfDependsOn(csn, cause));
+        registered.forEach(each -> each.abortIfDependsOn(csn, cause));
     }
 
     void doomAll(TarnException why) {
-        registered.forEach(each -> each.doom().cancel(why));
+        registered.forEach(each -> each.abortSignal().cancel(why));
     }
 }

@@ -17,5 +17,5 @@ public sealed interface JournalEntry {
     record Confirm(long upToCsn) implements JournalEntry {}
 
     /** The rollback of all commits in an inclusive range of CSNs. The range may contain unused CSNs. */
-    record TakeBack(long fromCsn, long toCsn) implements JournalEntry {}
+    record Rollback(long fromCsn, long toCsn) implements JournalEntry {}
 }

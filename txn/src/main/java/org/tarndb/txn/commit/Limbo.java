@@ -35,7 +35,7 @@ final class Limbo {
         queue.pollLast();
     }
 
-    void durable(long csn) {
+    void markDurable(long csn) {
         durableCsn = Math.max(durableCsn, csn);
     }
 

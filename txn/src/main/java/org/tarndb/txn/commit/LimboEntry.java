@@ -19,9 +19,9 @@ public record LimboEntry(
         boolean step,
         long ageNanos,
         long rows,
-        Awaited awaited) {
+        WaitReason waitReason) {
     /** The reason why a commit is not confirmed yet. The first applicable reason is reported. */
-    public enum Awaited {
+    public enum WaitReason {
         /** The commit record is not durable. */
         JOURNAL,
         /** The quorum has not acknowledged the commit. */

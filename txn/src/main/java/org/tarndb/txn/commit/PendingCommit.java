@@ -10,8 +10,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.status.TransactionId;
-import org.tarndb.txn.view.Delta;
-import org.tarndb.txn.view.DeltaIndexes;
+import org.tarndb.txn.view.WriteSet;
+import org.tarndb.txn.view.WriteSetIndexes;
 
 /** A prepared commit in the limbo. Its outcome is decided once, and any thread may wait for it. */
 public final class PendingCommit {
@@ -25,7 +25,7 @@ public final class PendingCommit {
     /** A waiter adds its signal here before it checks {@code decided}, so no wakeup is lost. */
     private final Queue<Signal> cancellableWaiters = new ConcurrentLinkedQueue<>();
     /** Lazily initialized. The race is benign because the value is only a cache. */
-    private volatile @Nullable DeltaIndexes entries;
+    private volatile @Nullable WriteSetIndexes entries;
 
     /** Written under the commit latch before the signal is set. */
     private volatile @Nullable TarnException rollbackCause;
@@ -74,8 +74,8 @@ public final class PendingCommit {
         return before;
     }
 
-    Delta delta() {
-        return preparation.delta();
+    WriteSet writeSet() {
+        return preparation.writeSet();
     }
 
     /** Returns the committing transaction, or null for a commit by an online build. */
@@ -97,10 +97,10 @@ public final class PendingCommit {
     }
 
     /** Returns the index entries of the write set. */
-    DeltaIndexes entries() {
-        DeltaIndexes cached = entries;
+    WriteSetIndexes entries() {
+        WriteSetIndexes cached = entries;
         if (cached == null) {
-            cached = new DeltaIndexes();
+            cached = new WriteSetIndexes();
             entries = cached;
         }
         return cached;
@@ -135,7 +135,7 @@ public final class PendingCommit {
     }
 
     /** Returns whether the commit was rolled back only because an earlier commit was. */
-    public boolean isRolledBackWithEarlier() {
+    public boolean isCascadingRollback() {
         return cascadingRollback;
     }
 
@@ -173,7 +173,9 @@ public final class PendingCommit {
         awaitDecided(waits);
         TarnException cause = rollbackCause;
         if (cause != null) {
-            throw cause.code() == ErrorCode.OUTCOME_UNKNOWN ? asCommitFailure(cause) : Dependent.failure(cause);
+            throw cause.code() == ErrorCode.OUTCOME_UNKNOWN
+                    ? asCommitFailure(cause)
+                    : ActiveTransaction.dependencyError(cause);
         }
     }
 

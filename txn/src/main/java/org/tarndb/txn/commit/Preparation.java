@@ -5,8 +5,8 @@ import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.status.TransactionId;
-import org.tarndb.txn.view.Delta;
-import org.tarndb.txn.view.DeltaIndexes;
+import org.tarndb.txn.view.WriteSet;
+import org.tarndb.txn.view.WriteSetIndexes;
 
 /** A change to be committed. All methods run under the commit latch, so they must be fast and must not block. */
 @FunctionalInterface
@@ -43,12 +43,12 @@ public interface Preparation {
     }
 
     /** Returns the changed rows, which later commits search for unique keys. */
-    default Delta delta() {
-        return Delta.EMPTY;
+    default WriteSet writeSet() {
+        return WriteSet.EMPTY;
     }
 
     /** Returns the index entries of the write set if they are precomputed, or null. */
-    default @Nullable DeltaIndexes entries() {
+    default @Nullable WriteSetIndexes entries() {
         return null;
     }
 }

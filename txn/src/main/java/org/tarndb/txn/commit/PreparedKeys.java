@@ -49,11 +49,12 @@ final class PreparedKeys {
             byte[] rowKey,
             Tree<byte[]> ownChanges) {
         TableVersion version = tip.table(table.id());
-        Tree<byte[]> written = commit.delta().changesOf(table.id());
+        Tree<byte[]> written = commit.writeSet().changesOf(table.id());
         if (version == null || written.isEmpty()) {
             return null;
         }
-        Cursor<byte[]> entries = commit.entries().computable(index, written).cursor(KeyRange.prefix(key));
+        Cursor<byte[]> entries =
+                commit.entries().computableEntries(index, written).cursor(KeyRange.prefix(key));
         while (entries.next()) {
             byte[] holder = index.rowKey(entries);
             if (!Arrays.equals(holder, rowKey)

@@ -11,7 +11,8 @@ import org.tarndb.storage.tree.TreeEditor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
-import org.tarndb.txn.view.DeltaIndexes;
+import org.tarndb.txn.index.DuplicateKeys;
+import org.tarndb.txn.view.WriteSetIndexes;
 
 /**
  * A three-way merge that moves a version built outside the commit latch onto a newer tip. The transaction still holds
@@ -22,7 +23,7 @@ final class Rebase {
     private final DatabaseVersion applied;
     private final DatabaseVersion tip;
     private final Changes changes;
-    private final DeltaIndexes entries;
+    private final WriteSetIndexes entries;
     private long budget;
 
     private Rebase(
@@ -30,7 +31,7 @@ final class Rebase {
             DatabaseVersion applied,
             DatabaseVersion tip,
             Changes changes,
-            DeltaIndexes entries,
+            WriteSetIndexes entries,
             long budget) {
         this.changes = changes;
         this.entries = entries;
@@ -54,7 +55,7 @@ final class Rebase {
             DatabaseVersion applied,
             DatabaseVersion tip,
             Changes changes,
-            DeltaIndexes entries,
+            WriteSetIndexes entries,
             long budget) {
         return new Rebase(base, applied, tip, changes, entries, budget).run();
     }
@@ -142,7 +143,7 @@ final class Rebase {
             byte[] entry = diff.key();
             if (diff.after() != null && codec.isConstrained(entry)) {
                 byte[] key = Arrays.copyOf(entry, codec.keyLength(entry));
-                if (Duplicates.otherHolder(entries, codec, key, codec.rowKey(entry)) != null) {
+                if (DuplicateKeys.findDuplicate(entries, codec, key, codec.rowKey(entry)) != null) {
                     return true;
                 }
             }
@@ -164,15 +165,15 @@ final class Rebase {
     }
 
     private void checkKeys(TableDef table, IndexEntries index, IndexVersion version, DiffCursor<byte[]> others) {
-        Tree<byte[]> own = changes.delta().changesOf(table.id());
-        Tree<byte[]> ownEntries = entries.computable(index, own);
+        Tree<byte[]> own = changes.writeSet().changesOf(table.id());
+        Tree<byte[]> ownEntries = entries.computableEntries(index, own);
         while (others.next()) {
             byte[] row = others.after();
             byte[] key = row == null || version.cursor().covers(others.key()) ? null : index.keyIfComputable(row);
             if (key != null && index.isConstrained(key)) {
-                byte[] holder = Duplicates.otherHolder(ownEntries, index, key, others.key());
+                byte[] holder = DuplicateKeys.findDuplicate(ownEntries, index, key, others.key());
                 if (holder != null && own.get(others.key()) == null) {
-                    throw Duplicates.ofIndex(table, index, key, others.key());
+                    throw DuplicateKeys.uniqueViolation(table, index, key, others.key());
                 }
             }
         }

@@ -26,7 +26,7 @@ final class TableChangeCodec {
     static void write(ByteWriter writer, TableChange change) {
         if (change instanceof TableChange.AddColumn add) {
             CatalogCodec.writeColumn(writer.putByte(ADD_COLUMN).putUnsigned(add.schemaId()), add.column());
-            CatalogCodec.writeValue(writer, add.column().type(), add.absent());
+            CatalogCodec.writeValue(writer, add.column().type(), add.missingValue());
         } else if (change instanceof TableChange.DropColumn drop) {
             writer.putByte(DROP_COLUMN).putUnsigned(drop.schemaId()).putUnsigned(drop.ordinal());
         } else if (change instanceof TableChange.ChangeColumn changed) {
@@ -39,7 +39,7 @@ final class TableChangeCodec {
         } else if (change instanceof TableChange.RenameIndex rename) {
             writer.putByte(RENAME_INDEX).putUnsigned(rename.indexId()).putString(rename.name());
         } else if (change instanceof TableChange.RenameConstraint rename) {
-            writer.putByte(RENAME_CONSTRAINT).putString(rename.before()).putString(rename.name());
+            writer.putByte(RENAME_CONSTRAINT).putString(rename.oldName()).putString(rename.name());
         } else if (change instanceof TableChange.Rewrite rewrite) {
             writeRewrite(writer.putByte(REWRITE), rewrite);
         }

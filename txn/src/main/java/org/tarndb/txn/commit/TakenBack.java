@@ -11,11 +11,11 @@ import java.util.List;
  * set aside what follows them. Not thread-safe: the commit latch guards it.
  */
 final class TakenBack {
-    private record Appended(long csn, JournalEntry.TakeBack entry) {}
+    private record Appended(long csn, JournalEntry.Rollback entry) {}
 
     private final Deque<Appended> appended = new ArrayDeque<>();
 
-    void appended(long csn, JournalEntry.TakeBack entry) {
+    void appended(long csn, JournalEntry.Rollback entry) {
         appended.addLast(new Appended(csn, entry));
     }
 
@@ -31,12 +31,12 @@ final class TakenBack {
      *
      * @return what has to be said again, in order: of the commits that are taken back by those records, the earlier ones
      */
-    List<JournalEntry.TakeBack> refused(long fromCsn) {
-        List<JournalEntry.TakeBack> lost = new ArrayList<>();
+    List<JournalEntry.Rollback> refused(long fromCsn) {
+        List<JournalEntry.Rollback> lost = new ArrayList<>();
         while (!appended.isEmpty() && appended.getLast().csn >= fromCsn) {
-            JournalEntry.TakeBack entry = appended.removeLast().entry;
+            JournalEntry.Rollback entry = appended.removeLast().entry;
             if (entry.fromCsn() < fromCsn) {
-                lost.add(0, new JournalEntry.TakeBack(entry.fromCsn(), Math.min(entry.toCsn(), fromCsn - 1)));
+                lost.add(0, new JournalEntry.Rollback(entry.fromCsn(), Math.min(entry.toCsn(), fromCsn - 1)));
             }
         }
         return lost;

@@ -8,11 +8,11 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.view.Delta;
-import org.tarndb.txn.view.DeltaIndexes;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 import org.tarndb.txn.view.VersionReadView;
+import org.tarndb.txn.view.WriteSet;
+import org.tarndb.txn.view.WriteSetIndexes;
 
 /**
  * Foreign key checks against the tip merged with the write set. Before reporting a violation, a check waits for any
@@ -20,7 +20,7 @@ import org.tarndb.txn.view.VersionReadView;
  */
 final class ReferenceChecks {
     private final StatementAccess access;
-    private final DeltaIndexes entriesAtStart = new DeltaIndexes();
+    private final WriteSetIndexes entriesAtStart = new WriteSetIndexes();
 
     ReferenceChecks(StatementAccess access) {
         this.access = access;
@@ -31,15 +31,15 @@ final class ReferenceChecks {
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
-    void keyExists(KeyMapping mapping, byte[] referencedKey) {
+    void requireKeyExists(ForeignKeyMapping mapping, byte[] referencedKey) {
         access.lock(mapping.lockKey(referencedKey), LockMode.SHARED);
-        KeyedRows rows = mapping.rowsWith(referencedKey);
+        RowLookup rows = mapping.rowsWith(referencedKey);
         boolean waited = false;
-        while (rows.firstOwn(access) == null) {
+        while (rows.firstInWriteSet(access) == null) {
             DatabaseVersion tip = access.tip();
             DatabaseVersion confirmed = access.confirmed();
-            boolean isConfirmed = rows.firstOfOthers(access, confirmed) != null;
-            if (rows.firstOfOthers(access, tip) != null) {
+            boolean isConfirmed = rows.firstUnchanged(access, confirmed) != null;
+            if (rows.firstUnchanged(access, tip) != null) {
                 if (!isConfirmed) {
                     access.buildOn(tip);
                 }
@@ -65,9 +65,9 @@ final class ReferenceChecks {
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
-    void allKeysExist(KeyMapping mapping) {
+    void requireAllKeysExist(ForeignKeyMapping mapping) {
         DatabaseVersion tip = access.tip();
-        Delta delta = access.changes().delta();
+        WriteSet delta = access.changes().writeSet();
         TableView rows =
                 new VersionReadView(tip, access.catalog(), delta, access.ownEntries()).table(mapping.referencing());
         RowCursor cursor = rows.scan(KeyRange.all(), false);
@@ -80,9 +80,9 @@ final class ReferenceChecks {
         }
     }
 
-    private @Nullable FoundRow findOwnReference(KeyMapping mapping, byte[] referencedKey) {
-        KeyedRows rows = mapping.rowsReferringTo(referencedKey);
-        return rows == null ? null : rows.firstOwn(access);
+    private @Nullable FoundRow findOwnReference(ForeignKeyMapping mapping, byte[] referencedKey) {
+        RowLookup rows = mapping.rowsReferringTo(referencedKey);
+        return rows == null ? null : rows.firstInWriteSet(access);
     }
 
     /**
@@ -90,19 +90,19 @@ final class ReferenceChecks {
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
-    void notReferenced(KeyMapping mapping, byte[] referencedKey) {
-        KeyedRows rows = mapping.rowsReferringTo(referencedKey);
+    void requireUnreferenced(ForeignKeyMapping mapping, byte[] referencedKey) {
+        RowLookup rows = mapping.rowsReferringTo(referencedKey);
         if (rows == null) {
             return;
         }
         byte[] waitedFor = null;
         while (true) {
             DatabaseVersion tip = access.tip();
-            FoundRow own = rows.firstOwn(access);
-            FoundRow other = own == null ? rows.firstOfOthers(access, tip) : null;
+            FoundRow own = rows.firstInWriteSet(access);
+            FoundRow other = own == null ? rows.firstUnchanged(access, tip) : null;
             if (own == null && other == null) {
                 DatabaseVersion confirmed = access.confirmed();
-                if (!rows.isCompleteIn(confirmed) || rows.firstOfOthers(access, confirmed) != null) {
+                if (!rows.isCompleteIn(confirmed) || rows.firstUnchanged(access, confirmed) != null) {
                     access.buildOn(tip);
                 }
                 return;
@@ -122,8 +122,8 @@ final class ReferenceChecks {
      * the row is confirmed and has already been waited for.
      */
     private byte[] awaitReferencingRow(
-            KeyedRows rows,
-            KeyMapping mapping,
+            RowLookup rows,
+            ForeignKeyMapping mapping,
             byte[] referencedKey,
             @Nullable FoundRow referencingRow,
             DatabaseVersion tip,
@@ -142,12 +142,12 @@ final class ReferenceChecks {
         return referencingRow.key();
     }
 
-    private boolean exists(KeyMapping mapping, byte[] referencedKey, DatabaseVersion tip) {
-        KeyedRows rows = mapping.rowsWith(referencedKey);
-        return rows.firstOwn(access) != null || rows.firstOfOthers(access, tip) != null;
+    private boolean exists(ForeignKeyMapping mapping, byte[] referencedKey, DatabaseVersion tip) {
+        RowLookup rows = mapping.rowsWith(referencedKey);
+        return rows.firstInWriteSet(access) != null || rows.firstUnchanged(access, tip) != null;
     }
 
-    private boolean isConfirmed(KeyedRows rows, FoundRow found) {
+    private boolean isConfirmed(RowLookup rows, FoundRow found) {
         TableVersion table = access.confirmed().table(rows.table().id());
         return table != null && table.rows().get(found.key()) == found.row();
     }
@@ -158,8 +158,8 @@ final class ReferenceChecks {
      * @param except the row key of the referenced row, which may reference itself
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
-    void wasNotReferenced(KeyMapping mapping, byte[] referencedKey, byte[] except) {
-        KeyedRows rows = mapping.rowsReferringTo(referencedKey);
+    void enforceRestrict(ForeignKeyMapping mapping, byte[] referencedKey, byte[] except) {
+        RowLookup rows = mapping.rowsReferringTo(referencedKey);
         if (rows == null) {
             return;
         }

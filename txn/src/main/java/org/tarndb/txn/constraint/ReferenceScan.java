@@ -19,12 +19,12 @@ import org.tarndb.storage.version.TableVersion;
  * if each key missing from it is resolved in some later version, the last of those versions has no violations.
  */
 public final class ReferenceScan {
-    private final KeyMapping mapping;
+    private final ForeignKeyMapping mapping;
     private final DatabaseVersion version;
     private final Cursor<byte[]> rows;
     private byte @Nullable [] referencedKey;
 
-    private ReferenceScan(KeyMapping mapping, DatabaseVersion version, Tree<byte[]> rows) {
+    private ReferenceScan(ForeignKeyMapping mapping, DatabaseVersion version, Tree<byte[]> rows) {
         this.mapping = mapping;
         this.version = version;
         this.rows = rows.cursor(KeyRange.all());
@@ -37,15 +37,15 @@ public final class ReferenceScan {
      * @param tableId the referencing table
      */
     public static @Nullable ReferenceScan of(DatabaseVersion version, long tableId, long keyId) {
-        KeyMapping mapping = mappingIn(version.catalog(), tableId, keyId);
+        ForeignKeyMapping mapping = mappingIn(version.catalog(), tableId, keyId);
         TableVersion table = version.table(tableId);
         return mapping == null || table == null ? null : new ReferenceScan(mapping, version, table.rows());
     }
 
-    private static @Nullable KeyMapping mappingIn(Catalog catalog, long tableId, long keyId) {
+    private static @Nullable ForeignKeyMapping mappingIn(Catalog catalog, long tableId, long keyId) {
         TableDef table = catalog.table(tableId);
         ForeignKeyDef key = table == null ? null : table.foreignKey(keyId);
-        return table == null || key == null ? null : KeyMapping.of(catalog, new Reference(table, key));
+        return table == null || key == null ? null : ForeignKeyMapping.of(catalog, new Reference(table, key));
     }
 
     /** Advances to the next row, or returns false at the end. */
@@ -66,19 +66,19 @@ public final class ReferenceScan {
     }
 
     private @Nullable FoundRow findOrphan(DatabaseVersion later) {
-        KeyMapping laterMapping = mappingIn(
+        ForeignKeyMapping laterMapping = mappingIn(
                 later.catalog(), mapping.referencing().id(), mapping.key().id());
         byte[] key = referencedKey;
         if (laterMapping == null || key == null || laterMapping.rowsWith(key).firstIn(later) != null) {
             return null;
         }
-        KeyedRows found = laterMapping.rowsReferringTo(key);
+        RowLookup found = laterMapping.rowsReferringTo(key);
         return found == null ? null : found.firstIn(later);
     }
 
     /** Creates the FOREIGN_KEY_VIOLATION for a version in which {@link #isMissingIn} is true. */
     public TarnException violation(DatabaseVersion later) {
-        KeyMapping laterMapping = mappingIn(
+        ForeignKeyMapping laterMapping = mappingIn(
                 later.catalog(), mapping.referencing().id(), mapping.key().id());
         FoundRow row = findOrphan(later);
         byte[] key = referencedKey;

@@ -28,10 +28,10 @@ final class ReferentialActions {
     /**
      * The deletion or update of a referenced key.
      *
-     * @param origin the row's key when the statement began, or null if it had none
+     * @param originalKey the row's key when the statement began, or null if it had none
      * @param newRow the updated row, or null for a deletion
      */
-    record Departure(KeyMapping mapping, byte[] key, byte @Nullable [] origin, byte @Nullable [] newRow) {
+    record KeyRemoval(ForeignKeyMapping mapping, byte[] key, byte @Nullable [] originalKey, byte @Nullable [] newRow) {
         ReferentialAction action() {
             ForeignKeyDef foreignKey = mapping.key();
             return newRow == null ? foreignKey.onDelete() : foreignKey.onUpdate();
@@ -39,15 +39,15 @@ final class ReferentialActions {
     }
 
     private final StatementAccess access;
-    private final RowOrigins origins;
-    private List<Departure> pending = new ArrayList<>(0);
+    private final OriginalRows origins;
+    private List<KeyRemoval> pending = new ArrayList<>(0);
 
-    ReferentialActions(StatementAccess access, RowOrigins origins) {
+    ReferentialActions(StatementAccess access, OriginalRows origins) {
         this.access = access;
         this.origins = origins;
     }
 
-    void add(Departure removal) {
+    void add(KeyRemoval removal) {
         pending.add(removal);
     }
 
@@ -57,9 +57,9 @@ final class ReferentialActions {
             return false;
         }
         long foreignKeyId = pending.get(0).mapping.key().id();
-        List<Departure> round = new ArrayList<>();
-        List<Departure> later = new ArrayList<>();
-        for (Departure removal : pending) {
+        List<KeyRemoval> round = new ArrayList<>();
+        List<KeyRemoval> later = new ArrayList<>();
+        for (KeyRemoval removal : pending) {
             (removal.mapping.key().id() == foreignKeyId ? round : later).add(removal);
         }
         pending = later;
@@ -67,16 +67,16 @@ final class ReferentialActions {
         return true;
     }
 
-    private void run(Departure removal) {
+    private void run(KeyRemoval removal) {
         ForeignKeyDef key = removal.mapping.key();
         TableDef table = access.lockForWriting(removal.mapping.referencing().id());
         if (table == null || table.foreignKey(key.id()) == null) {
             return; // Dropped concurrently.
         }
-        KeyMapping mapping = table == removal.mapping.referencing()
+        ForeignKeyMapping mapping = table == removal.mapping.referencing()
                 ? removal.mapping
-                : KeyMapping.of(access.catalog(), new Reference(table, key));
-        KeyedRows rows = mapping.rowsReferringTo(removal.key);
+                : ForeignKeyMapping.of(access.catalog(), new Reference(table, key));
+        RowLookup rows = mapping.rowsReferringTo(removal.key);
         if (rows == null) {
             return;
         }
@@ -89,15 +89,15 @@ final class ReferentialActions {
         }
     }
 
-    private boolean isMatching(KeyMapping mapping, Departure removal, byte[] key, byte[] current) {
-        if (removal.origin == null || !Arrays.equals(mapping.referencedBy(current), removal.key)) {
+    private boolean isMatching(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current) {
+        if (removal.originalKey == null || !Arrays.equals(mapping.referencedBy(current), removal.key)) {
             return false;
         }
         byte[] before = origins.atStart(mapping.referencing(), key, current);
-        return before != null && Arrays.equals(mapping.referencedBy(before), removal.origin);
+        return before != null && Arrays.equals(mapping.referencedBy(before), removal.originalKey);
     }
 
-    private void applyAction(KeyMapping mapping, Departure removal, byte[] key, byte[] current) {
+    private void applyAction(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current) {
         TableDef table = mapping.referencing();
         if (removal.action() == ReferentialAction.CASCADE && removal.newRow == null) {
             access.delete(table, key, current);
@@ -116,7 +116,7 @@ final class ReferentialActions {
         access.update(table, key, current, table.layout().encode(values));
     }
 
-    private @Nullable Object[] newReferences(KeyMapping mapping, Departure removal) {
+    private @Nullable Object[] newReferences(ForeignKeyMapping mapping, KeyRemoval removal) {
         List<Integer> columns = mapping.key().columns();
         return switch (removal.action()) {
             case SET_DEFAULT -> access.defaults(mapping.referencing(), columns);
@@ -125,7 +125,7 @@ final class ReferentialActions {
         };
     }
 
-    private static @Nullable Object[] cascadeValues(KeyMapping mapping, byte @Nullable [] newRow) {
+    private static @Nullable Object[] cascadeValues(ForeignKeyMapping mapping, byte @Nullable [] newRow) {
         TableDef table = mapping.referencing();
         @Nullable
         Object[] values =

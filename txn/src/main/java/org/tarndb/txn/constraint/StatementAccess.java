@@ -8,8 +8,8 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.view.Delta;
-import org.tarndb.txn.view.DeltaIndexes;
+import org.tarndb.txn.view.WriteSet;
+import org.tarndb.txn.view.WriteSetIndexes;
 
 /** What checks and referential actions need of the statement that runs. Used by its thread. */
 public interface StatementAccess {
@@ -25,10 +25,10 @@ public interface StatementAccess {
     Changes changes();
 
     /** The transaction's changes of rows when the statement began. */
-    Delta atStart();
+    WriteSet atStart();
 
     /** The entries of own rows. */
-    DeltaIndexes ownEntries();
+    WriteSetIndexes ownEntries();
 
     /** Waits for the lock; throws as {@link org.tarndb.txn.lock.LockTable#acquire} does. */
     void lock(LockKey key, LockMode mode);

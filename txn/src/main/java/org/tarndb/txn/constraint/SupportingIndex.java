@@ -23,7 +23,7 @@ public final class SupportingIndex {
         for (IndexDef index : table.indexes()) {
             List<Integer> ordinals =
                     index.columns().stream().map(IndexColumn::ordinal).toList();
-            if (index.findsAllRows() && !isOfForeignKey(index) && startsWith(ordinals, columns)) {
+            if (index.findsAllRows() && !isOwnedByForeignKey(index) && startsWith(ordinals, columns)) {
                 return OptionalLong.of(index.id());
             }
         }
@@ -44,7 +44,7 @@ public final class SupportingIndex {
     }
 
     /** Returns whether the index was created for a foreign key and is dropped with it. */
-    public static boolean isOfForeignKey(IndexDef index) {
+    public static boolean isOwnedByForeignKey(IndexDef index) {
         return index.constraint() && !index.unique();
     }
 }

@@ -9,7 +9,7 @@ import org.tarndb.storage.error.TarnException;
 final class Violations {
     private Violations() {}
 
-    static TarnException noSuchKey(KeyMapping mapping, byte[] referencedKey, FoundRow row) {
+    static TarnException noSuchKey(ForeignKeyMapping mapping, byte[] referencedKey, FoundRow row) {
         TableDef table = mapping.referencing();
         return new TarnException(
                         ErrorCode.FOREIGN_KEY_VIOLATION,
@@ -20,7 +20,7 @@ final class Violations {
                         + mapping.referenced().name() + "\".");
     }
 
-    static TarnException stillReferenced(KeyMapping mapping, byte[] referencedKey, FoundRow row) {
+    static TarnException stillReferenced(ForeignKeyMapping mapping, byte[] referencedKey, FoundRow row) {
         TableDef table = mapping.referencing();
         return new TarnException(
                         ErrorCode.FOREIGN_KEY_VIOLATION,
@@ -32,7 +32,7 @@ final class Violations {
     }
 
     /** Creates the retryable error for a referential action missed because the foreign key was added concurrently. */
-    static TarnException addedMeanwhile(KeyMapping mapping, TarnException violation) {
+    static TarnException addedMeanwhile(ForeignKeyMapping mapping, TarnException violation) {
         return new TarnException(
                         ErrorCode.SERIALIZATION_FAILURE,
                         "foreign key \"" + mapping.key().name() + "\" was added to table \""
@@ -42,7 +42,7 @@ final class Violations {
                 .withHint("Retry the transaction.");
     }
 
-    static TarnException setToNull(KeyMapping mapping, ColumnDef column, byte[] rowKey) {
+    static TarnException setToNull(ForeignKeyMapping mapping, ColumnDef column, byte[] rowKey) {
         TableDef table = mapping.referencing();
         return new TarnException(
                         ErrorCode.NOT_NULL_VIOLATION,

@@ -56,7 +56,7 @@ public sealed interface CatalogChange {
     record DropTable(long droppedId) implements CatalogChange {
         /** Throws SCHEMA_CHANGED if a foreign key still references the dropped table. */
         public void requireUnreferenced(Catalog catalog) {
-            KeptReferences.requireUnreferenced(catalog, droppedId);
+            ForeignKeyConflicts.requireUnreferenced(catalog, droppedId);
         }
 
         @Override
@@ -130,7 +130,7 @@ public sealed interface CatalogChange {
      * Activates an index at the end of its online build. The index is looked up by ID because it may have been altered.
      * A replacement index is removed, and the original index takes over its entries.
      */
-    record PublishIndex(IndexDef index) implements CatalogChange {
+    record ActivateIndex(IndexDef index) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             TableDef table = catalog.table(index.tableId());
@@ -151,7 +151,7 @@ public sealed interface CatalogChange {
     record DropIndex(IndexDef index) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            KeptReferences.requireUnused(catalog, index);
+            ForeignKeyConflicts.requireUnused(catalog, index);
             return catalog.withoutIndex(index);
         }
 
@@ -215,7 +215,7 @@ public sealed interface CatalogChange {
     }
 
     /** Marks a foreign key that was added online as validated. */
-    record PublishForeignKey(long changedId, long keyId) implements CatalogChange {
+    record ActivateForeignKey(long changedId, long keyId) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             TableDef table = catalog.table(changedId);
@@ -275,7 +275,7 @@ public sealed interface CatalogChange {
             }
             TableDef changed = change.applyTo(table);
             if (isRewrite()) {
-                KeptReferences.requireKept(catalog, table, changed);
+                ForeignKeyConflicts.requireCompatibleRewrite(catalog, table, changed);
             }
             return catalog.withTable(changed);
         }

@@ -17,9 +17,9 @@ public sealed interface TableAlteration {
     /**
      * Adds a column without rewriting rows. A NOT NULL column without a value requires an empty table.
      *
-     * @param absent the column's value in existing rows, in the internal form of its type
+     * @param missingValue the column's value in existing rows, in the internal form of its type
      */
-    record AddColumn(ColumnDef column, @Nullable Object absent) implements TableAlteration {}
+    record AddColumn(ColumnDef column, @Nullable Object missingValue) implements TableAlteration {}
 
     /**
      * Drops a column. Rewrites the table only if the column is part of the primary key.

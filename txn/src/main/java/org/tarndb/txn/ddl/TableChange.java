@@ -43,14 +43,14 @@ public sealed interface TableChange {
     /**
      * Appends a column.
      *
-     * @param absent the column's value in existing rows, in internal form
+     * @param missingValue the column's value in existing rows, in internal form
      */
     record AddColumn(
-            int schemaId, ColumnDef column, @Nullable Object absent) implements TableChange {
+            int schemaId, ColumnDef column, @Nullable Object missingValue) implements TableChange {
         @Override
         public TableDef applyTo(TableDef table) {
             requireSchema(table, schemaId);
-            return TableAlterations.withColumn(table, column, absent);
+            return TableAlterations.withColumn(table, column, missingValue);
         }
     }
 
@@ -113,12 +113,12 @@ public sealed interface TableChange {
     }
 
     /** Renames the primary key, a CHECK constraint or a foreign key. */
-    record RenameConstraint(String before, String name) implements TableChange {
+    record RenameConstraint(String oldName, String name) implements TableChange {
         @Override
         public TableDef applyTo(TableDef table) {
-            TableDef renamed = TableAlterations.withConstraintName(table, before, name);
+            TableDef renamed = TableAlterations.withConstraintName(table, oldName, name);
             if (!hasConstraint(renamed)) {
-                throw conflict(table, "Constraint \"" + before + "\" was dropped.");
+                throw conflict(table, "Constraint \"" + oldName + "\" was dropped.");
             }
             return renamed;
         }

@@ -24,7 +24,7 @@ import org.tarndb.txn.memory.MemoryAccount;
  * <p>Timestamps come from the wall clock but are strictly increasing, even if the clock is set back.
  *
  * <p>Thread-safe. Versions are added under the commit latch, so this object's monitor is only held briefly. Measuring
- * and expiring versions is deferred to {@link #settle}.
+ * and expiring versions is deferred to {@link #trim}.
  */
 public final class VersionHistory implements Evictable {
     /** The number of versions dropped per hold of the monitor, which bounds the delay for commits. */
@@ -68,14 +68,14 @@ public final class VersionHistory implements Evictable {
         this.memory = memory;
         this.retentionOf = retentionOf;
         memory.setHistory(this);
-        confirmed(start);
+        onConfirmed(start);
     }
 
     /**
      * Adds a newly confirmed version. Called under the commit latch in CSN order. Clears the history instead of
      * throwing if the heap is exhausted.
      */
-    public synchronized void confirmed(DatabaseVersion version) {
+    public synchronized void onConfirmed(DatabaseVersion version) {
         try {
             if (version.catalog() != catalog) {
                 catalog = version.catalog();
@@ -124,7 +124,7 @@ public final class VersionHistory implements Evictable {
      * @throws TarnException VERSION_NOT_AVAILABLE
      */
     public DatabaseVersion atCsn(long csn) {
-        settle();
+        trim();
         synchronized (this) {
             HistoryEntry last = requireNewest();
             if (csn > last.version.csn()) {
@@ -147,7 +147,7 @@ public final class VersionHistory implements Evictable {
      * @throws TarnException VERSION_NOT_AVAILABLE
      */
     public DatabaseVersion atTime(long micros) {
-        settle();
+        trim();
         synchronized (this) {
             requireNewest();
             long now = Math.max(now(), lastMicros);
@@ -214,7 +214,7 @@ public final class VersionHistory implements Evictable {
     }
 
     public HistoryStatus currentStatus() {
-        settle();
+        trim();
         synchronized (this) {
             return status();
         }
@@ -234,7 +234,7 @@ public final class VersionHistory implements Evictable {
      * Measures new versions and drops those beyond the retention period or the memory limit. Call after a commit,
      * without the commit latch. The cost is proportional to the changes since the previous call.
      */
-    public void settle() {
+    public void trim() {
         if (retentionMicros == 0) {
             return;
         }

@@ -1,7 +1,7 @@
 package org.tarndb.txn.indexbuild;
 
-import org.tarndb.txn.commit.RowGate;
-import org.tarndb.txn.commit.SortSpace;
+import org.tarndb.txn.index.RowGate;
+import org.tarndb.txn.index.SortSpace;
 
 /**
  * Tuning parameters for all online builds of a database. {@link BuildSettings} holds the options of a single build.

@@ -5,7 +5,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.Cancellation;
-import org.tarndb.txn.commit.RowGate;
+import org.tarndb.txn.index.RowGate;
 
 /** Paces a running build: as fast as its limit allows, until it is paused or stopped. Used by the build's thread. */
 final class BuildPacer implements StepControl {
@@ -94,7 +94,7 @@ final class BuildPacer implements StepControl {
         }
 
         @Override
-        public void spilled(long bytes) {
+        public void onSpill(long bytes) {
             progress.recordSpill(bytes);
         }
 

@@ -10,7 +10,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.PendingCommit;
-import org.tarndb.txn.commit.SortSpace;
+import org.tarndb.txn.index.SortSpace;
 
 /**
  * The body of a build's background thread. It runs the build's steps, waits for commits, retries work that was rolled
@@ -145,7 +145,7 @@ final class BuildWorker implements Runnable {
         activation = commit;
         await(BuildWait.Reason.ACTIVATION, commit, stop);
         if (!commit.isConfirmed()) {
-            pipeline.throwIfRefused();
+            pipeline.requireWritable();
             progress.recordRestart();
             return false;
         }

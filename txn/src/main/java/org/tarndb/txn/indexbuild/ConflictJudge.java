@@ -5,8 +5,8 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.CommitPipeline;
-import org.tarndb.txn.commit.IndexLoad;
-import org.tarndb.txn.commit.UncomputableKeyException;
+import org.tarndb.txn.index.IndexLoader;
+import org.tarndb.txn.index.UncomputableKeyException;
 import org.tarndb.txn.indexbuild.StepTree.Conflict;
 
 /** Decides what becomes of a build that met rows which can't be indexed as they are. Used by the build's thread. */
@@ -58,12 +58,12 @@ final class ConflictJudge {
             byte[] second = IndexEntries.join(duplicate.key(), duplicate.rowKey());
             return new StepOutcome.Failed(
                     index.isReplacement()
-                            ? IndexLoad.damaged(state.table(), entries, first, second)
-                            : IndexLoad.cannotBeUnique(state.table(), entries, first, second));
+                            ? IndexLoader.corruptionError(state.table(), entries, first, second)
+                            : IndexLoader.duplicateError(state.table(), entries, first, second));
         }
         Conflict.UncomputableKey uncomputable = (Conflict.UncomputableKey) conflict;
         return new StepOutcome.NoKey(
-                UncomputableKeyException.cannotBeMade(entries, uncomputable.rowKey(), uncomputable.reason()));
+                UncomputableKeyException.buildError(entries, uncomputable.rowKey(), uncomputable.reason()));
     }
 
     /** Returns whether {@code version} contains the conflicting rows exactly as they are in {@code state}. */

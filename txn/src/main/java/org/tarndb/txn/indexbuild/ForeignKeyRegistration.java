@@ -13,9 +13,9 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.constraint.ReferencedKey;
 import org.tarndb.txn.constraint.SupportingIndex;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
-import org.tarndb.txn.ddl.Names;
 import org.tarndb.txn.lock.LockKey;
 
 /**
@@ -52,14 +52,14 @@ final class ForeignKeyRegistration extends Registration {
     /** Returns the index created for {@code key}, or a placeholder if the key uses an existing index. */
     static IndexDef indexOrPlaceholder(TableDef table, ForeignKeyDef key) {
         IndexDef supporting = table.index(key.supportingIndexId());
-        return supporting != null && SupportingIndex.isOfForeignKey(supporting)
+        return supporting != null && SupportingIndex.isOwnedByForeignKey(supporting)
                 ? supporting
                 : index(key.id(), key.name(), table.id(), key.columns());
     }
 
     @Override
     List<LockKey> nameLocks() {
-        return List.of(Names.ofConstraint(qualify(spec.name())), Names.ofIndex(qualify(spec.name())));
+        return List.of(CatalogLocks.ofConstraint(qualify(spec.name())), CatalogLocks.ofIndex(qualify(spec.name())));
     }
 
     @Override

@@ -15,10 +15,10 @@ import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.commit.Preparation;
-import org.tarndb.txn.commit.RowGate;
 import org.tarndb.txn.constraint.ReferenceScan;
 import org.tarndb.txn.constraint.SupportingIndex;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.index.RowGate;
 
 /**
  * The operations that validate, activate or remove a foreign key that is added online. Each is a single attempt that
@@ -126,7 +126,7 @@ final class ForeignKeyValidator {
         return prepare(new KeyChange() {
             @Override
             List<CatalogChange> changes(TableDef table, ForeignKeyDef key) {
-                return List.of(new CatalogChange.PublishForeignKey(table.id(), key.id()));
+                return List.of(new CatalogChange.ActivateForeignKey(table.id(), key.id()));
             }
         });
     }
@@ -139,7 +139,7 @@ final class ForeignKeyValidator {
                 List<CatalogChange> changes = new ArrayList<>();
                 changes.add(new CatalogChange.DropForeignKey(table.id(), key.id()));
                 IndexDef index = table.index(key.supportingIndexId());
-                if (index != null && SupportingIndex.isOfForeignKey(index)) {
+                if (index != null && SupportingIndex.isOwnedByForeignKey(index)) {
                     changes.add(new CatalogChange.DropIndex(index));
                 }
                 return changes;

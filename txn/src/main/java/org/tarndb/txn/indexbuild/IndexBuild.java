@@ -218,7 +218,7 @@ public final class IndexBuild {
                 .map(TransactionId::toString)
                 .toList();
         return transactions.isEmpty() && !entries.isEmpty()
-                ? List.of(entries.get(entries.size() - 1).awaited().name().replace('_', ' '))
+                ? List.of(entries.get(entries.size() - 1).waitReason().name().replace('_', ' '))
                 : transactions;
     }
 
@@ -346,7 +346,7 @@ public final class IndexBuild {
             commit = pipeline.prepare(preparation, null);
             apply(preparation.settings());
             commit.awaitDecided(waits, Waits.NO_DEADLINE, waitCancellation);
-        } while (commit.isRolledBackWithEarlier() && pipeline.refusal() == null);
+        } while (commit.isCascadingRollback() && pipeline.writeError() == null);
         commit.awaitConfirmed(waits);
     }
 

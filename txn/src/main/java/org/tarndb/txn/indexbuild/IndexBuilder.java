@@ -17,14 +17,14 @@ import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.CommitRecord;
-import org.tarndb.txn.commit.IndexLoad;
 import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.commit.Preparation;
-import org.tarndb.txn.commit.RowGate;
-import org.tarndb.txn.commit.SortSpace;
-import org.tarndb.txn.commit.UncomputableKeyException;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.index.IndexLoader;
+import org.tarndb.txn.index.RowGate;
+import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.index.UncomputableKeyException;
 import org.tarndb.txn.indexbuild.StepTree.Conflict;
 
 /**
@@ -85,8 +85,8 @@ final class IndexBuilder {
         long rowCount = state.rows().count(range);
         Cursor<byte[]> cursor = state.rows().cursor(range);
         Tree<byte[]> tree;
-        IndexLoad.Duplicate duplicate;
-        try (IndexLoad load = IndexLoad.read(
+        IndexLoader.Duplicate duplicate;
+        try (IndexLoader load = IndexLoader.read(
                 entries,
                 cursor,
                 rowCount,
@@ -102,7 +102,7 @@ final class IndexBuilder {
             }
             progress.setRowsDone(state.rowsCovered() + load.rowsRead(), clock.nanoTime());
             progress.setPhase(BuildPhase.SORTING);
-            tree = load.into(state.index().entries());
+            tree = load.mergeInto(state.index().entries());
             duplicate = load.duplicate();
         } catch (UncomputableKeyException e) {
             return judge.resolveConflict(state, new Conflict.UncomputableKey(e.rowKey(), e.reason()));
@@ -130,7 +130,7 @@ final class IndexBuilder {
         return configured == 0 ? options.sortMemoryBytes() : configured;
     }
 
-    private static Conflict conflict(IndexEntries entries, IndexLoad.Duplicate found) {
+    private static Conflict conflict(IndexEntries entries, IndexLoader.Duplicate found) {
         return new Conflict.DuplicateKey(
                 Arrays.copyOf(found.next(), entries.keyLength(found.next())),
                 entries.rowKey(found.entry()),
@@ -222,7 +222,7 @@ final class IndexBuilder {
 
     /** Prepares the commit that makes the index public, provided that the index is complete in the tip. */
     StepOutcome activate() {
-        return prepare(new CatalogChange.PublishIndex(index), true);
+        return prepare(new CatalogChange.ActivateIndex(index), true);
     }
 
     /** Prepares the commit that removes the index. */

@@ -22,9 +22,9 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.PendingCommit;
-import org.tarndb.txn.commit.SortSpace;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
+import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockOwner;
@@ -199,7 +199,7 @@ public final class IndexBuilds implements AutoCloseable {
             build = handleFor(registration, build);
             track(build);
             awaitDecided(build, commit, cancellation);
-        } while (commit.isRolledBackWithEarlier() && pipeline.refusal() == null);
+        } while (commit.isCascadingRollback() && pipeline.writeError() == null);
         try {
             commit.awaitConfirmed(env.waits());
         } catch (TarnException e) {

@@ -69,7 +69,7 @@ final class ProcessorShare {
     private boolean isDatabaseInUse() {
         long before = seenCsn;
         seenCsn = pipeline.tip().csn();
-        return seenCsn != before || pipeline.dependentCount() > 0;
+        return seenCsn != before || pipeline.activeTransactionCount() > 0;
     }
 
     private void rest(long deadlineNanos) {

@@ -9,7 +9,7 @@ import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.commit.RowGate;
+import org.tarndb.txn.index.RowGate;
 
 /**
  * Limits the rows that a build reads: never more than the limit in any second, spread evenly over it.

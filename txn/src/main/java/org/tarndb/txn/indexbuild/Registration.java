@@ -16,7 +16,7 @@ import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.commit.Preparation;
 import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.ddl.Names;
+import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.lock.LockKey;
 
 /**
@@ -115,8 +115,10 @@ abstract class Registration implements Preparation {
         return new Registration(plannedTable) {
             @Override
             List<LockKey> nameLocks() {
-                LockKey name = Names.ofIndex(qualify(index.name()));
-                return index.constraint() ? List.of(name, Names.ofConstraint(qualify(index.name()))) : List.of(name);
+                LockKey name = CatalogLocks.ofIndex(qualify(index.name()));
+                return index.constraint()
+                        ? List.of(name, CatalogLocks.ofConstraint(qualify(index.name())))
+                        : List.of(name);
             }
 
             @Override

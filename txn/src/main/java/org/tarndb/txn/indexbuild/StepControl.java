@@ -1,6 +1,6 @@
 package org.tarndb.txn.indexbuild;
 
-import org.tarndb.txn.commit.RowGate;
+import org.tarndb.txn.index.RowGate;
 
 /** What a step asks while it works. Called by the thread that makes it. */
 interface StepControl {

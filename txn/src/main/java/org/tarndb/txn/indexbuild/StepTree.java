@@ -11,7 +11,7 @@ import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.tree.TreeEditor;
-import org.tarndb.txn.commit.Duplicates;
+import org.tarndb.txn.index.DuplicateKeys;
 
 /**
  * The private index tree of a step. It holds exactly the entries for the rows up to the step's end in one version of
@@ -115,7 +115,7 @@ final class StepTree {
         for (byte[] entry : written) {
             byte[] key = Arrays.copyOf(entry, index.keyLength(entry));
             byte[] rowKey = index.rowKey(entry);
-            byte[] other = Duplicates.otherHolder(changed, index, key, rowKey);
+            byte[] other = DuplicateKeys.findDuplicate(changed, index, key, rowKey);
             if (other != null) {
                 return new Conflict.DuplicateKey(key, rowKey, other);
             }

@@ -55,7 +55,7 @@ public final class ReadSet {
     }
 
     /** Registers a scan with unrecorded progress. Returns false if the read set is closed. */
-    boolean addOpen(ScanReads scan) {
+    boolean registerScan(ScanReads scan) {
         if (!open) {
             return false;
         }
@@ -67,7 +67,7 @@ public final class ReadSet {
     }
 
     private void flushScans() {
-        openScans.forEach(ScanReads::addReached);
+        openScans.forEach(ScanReads::flush);
         openScans.clear();
     }
 
@@ -87,7 +87,7 @@ public final class ReadSet {
      * @return false if too many rows have changed since the last validation to decide
      * @throws TarnException SERIALIZATION_FAILURE
      */
-    public boolean validateQuickly(DatabaseVersion version) {
+    public boolean tryValidate(DatabaseVersion version) {
         return check(version, true);
     }
 
@@ -109,11 +109,11 @@ public final class ReadSet {
                 throw tableDroppedError(before);
             }
             TableValidation validation = new TableValidation(before, now, read, from, to);
-            if (!validation.byChanges(MAX_ROW_CHECKS)) {
+            if (!validation.checkChangedRows(MAX_ROW_CHECKS)) {
                 if (bounded) {
                     return false;
                 }
-                validation.byRanges();
+                validation.checkReadRanges();
             }
         }
         validated = version;

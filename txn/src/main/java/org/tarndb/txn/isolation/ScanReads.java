@@ -13,7 +13,7 @@ public final class ScanReads {
     private final KeyRange range;
     private final boolean descending;
     private byte @Nullable [] lastKey;
-    private boolean exhausted;
+    private boolean markExhausted;
     /** Whether this scan is registered with the read set as having unrecorded progress. */
     private boolean registered;
 
@@ -25,25 +25,25 @@ public final class ScanReads {
     }
 
     /** Records that the scan has consumed the range up to and including the key. */
-    public void reached(byte[] key) {
+    public void advanceTo(byte[] key) {
         lastKey = key;
         if (!registered) {
-            registered = reads.addOpen(this);
+            registered = reads.registerScan(this);
         }
     }
 
     /** Records that the scan has consumed the whole range. */
-    public void exhausted() {
-        exhausted = true;
+    public void markExhausted() {
+        markExhausted = true;
         if (!registered) {
-            registered = reads.addOpen(this);
+            registered = reads.registerScan(this);
         }
     }
 
     /** Adds the consumed range to the read set. The scan may continue afterward. */
-    void addReached() {
+    void flush() {
         byte[] key = lastKey;
-        if (exhausted) {
+        if (markExhausted) {
             ranges.add(range);
         } else if (key != null) {
             ranges.add(

@@ -31,14 +31,14 @@ public final class TableReads {
     }
 
     /** Records a lookup by row key, whether or not the row exists. */
-    public void row(byte[] key) {
+    public void addRow(byte[] key) {
         if (reads.isOpen()) {
             rows.add(key);
         }
     }
 
     /** Records a read of the whole table, such as a row count. */
-    public void allRows() {
+    public void addAllRows() {
         if (reads.isOpen()) {
             rows.add(KeyRange.all());
         }

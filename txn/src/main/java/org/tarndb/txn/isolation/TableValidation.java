@@ -19,8 +19,8 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.isolation.TableReads.IndexReads;
 
 /**
- * The validation of one table's reads between two versions. The two strategies are equivalent: {@link #byChanges} looks
- * up each changed row in the read set, and {@link #byRanges} searches each read range for changes.
+ * The validation of one table's reads between two versions. The two strategies are equivalent: {@link #checkChangedRows} looks
+ * up each changed row in the read set, and {@link #checkReadRanges} searches each read range for changes.
  */
 final class TableValidation {
     private final TableDef table;
@@ -88,7 +88,7 @@ final class TableValidation {
      * @return false if validation stopped because more than {@code budget} rows changed
      * @throws TarnException SERIALIZATION_FAILURE
      */
-    boolean byChanges(long budget) {
+    boolean checkChangedRows(long budget) {
         long remaining = budget;
         DiffCursor<byte[]> changes = Tree.diff(from.rows(), to.rows());
         while (changes.next()) {
@@ -123,7 +123,7 @@ final class TableValidation {
      *
      * @throws TarnException SERIALIZATION_FAILURE
      */
-    void byRanges() {
+    void checkReadRanges() {
         if (wholeTable) {
             checkRange(KeyRange.all());
             return;

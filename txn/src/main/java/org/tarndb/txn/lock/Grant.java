@@ -36,7 +36,7 @@ final class Grant {
         return mode;
     }
 
-    void strengthen(LockMode stronger) {
+    void upgrade(LockMode stronger) {
         mode = stronger;
     }
 

@@ -37,7 +37,7 @@ final class LockEntry {
     }
 
     /** Returns whether the mode can be granted now. An upgrade bypasses the queue. */
-    boolean isFree(LockOwner owner, LockMode mode, boolean upgrade) {
+    boolean canGrant(LockOwner owner, LockMode mode, boolean upgrade) {
         return isCompatibleWithHolders(owner, mode) && (upgrade || isCompatibleWithQueue(mode, queue().size()));
     }
 
@@ -85,7 +85,7 @@ final class LockEntry {
     }
 
     /** Grants all unblocked requests and returns the number of new holders, excluding upgrades. */
-    int grantFree() {
+    int grantWaiters() {
         int newHolders = 0;
         for (int i = 0; i < queue().size(); ) {
             LockRequest request = queue().get(i);
@@ -104,9 +104,9 @@ final class LockEntry {
     private int grant(LockRequest request) {
         Grant held = holder(request.owner());
         if (held == null) {
-            addHolder(request.grantToGive());
+            addHolder(request.pendingGrant());
         } else {
-            held.strengthen(request.mode());
+            held.upgrade(request.mode());
         }
         request.grant();
         return held == null ? 1 : 0;

@@ -15,12 +15,12 @@ public enum LockMode {
     }
 
     /** Returns the weakest mode that covers both modes. */
-    public LockMode and(LockMode other) {
+    public LockMode combine(LockMode other) {
         return this == other ? this : EXCLUSIVE;
     }
 
     /** Returns whether this mode is at least as strong as the other. */
     public boolean covers(LockMode other) {
-        return and(other) == this;
+        return combine(other) == this;
     }
 }

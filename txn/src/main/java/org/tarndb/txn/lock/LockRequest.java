@@ -35,7 +35,7 @@ final class LockRequest {
         return mode;
     }
 
-    Grant grantToGive() {
+    Grant pendingGrant() {
         return pendingGrant;
     }
 

@@ -29,19 +29,19 @@ final class LockStripe {
         }
         Grant held = entry.holder(owner);
         if (held == null) {
-            if (!entry.isFree(owner, mode, false)) {
+            if (!entry.canGrant(owner, mode, false)) {
                 return false;
             }
             entry.addHolder(owner, mode);
             heldCount++;
             return true;
         }
-        LockMode combined = held.mode().and(mode);
+        LockMode combined = held.mode().combine(mode);
         if (combined != held.mode()) {
-            if (!entry.isFree(owner, combined, true)) {
+            if (!entry.canGrant(owner, combined, true)) {
                 return false;
             }
-            held.strengthen(combined);
+            held.upgrade(combined);
         }
         return true;
     }
@@ -56,7 +56,7 @@ final class LockStripe {
             throw TarnException.internal("lock on " + key + " is unavailable but has no holder");
         }
         Grant held = entry.holder(owner);
-        LockMode combined = held == null ? mode : held.mode().and(mode);
+        LockMode combined = held == null ? mode : held.mode().combine(mode);
         LockRequest request = new LockRequest(owner, entry, combined);
         entry.enqueue(request, held != null);
         return request;
@@ -126,7 +126,7 @@ final class LockStripe {
 
     @GuardedBy("this")
     private void grantWaiters(LockEntry entry) {
-        heldCount += entry.grantFree();
+        heldCount += entry.grantWaiters();
         if (entry.isUnused()) {
             entries.remove(entry.key());
         }

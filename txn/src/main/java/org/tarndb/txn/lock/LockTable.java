@@ -24,7 +24,7 @@ public final class LockTable {
 
     private final Clock clock;
     private final Waits waits;
-    private final LockMessages errors;
+    private final LockErrors errors;
     private final LockStripe[] stripes;
     private final WaitGraph graph = new WaitGraph();
 
@@ -36,7 +36,7 @@ public final class LockTable {
     public LockTable(Clock clock, Waits waits, Function<LockKey, String> describer) {
         this.clock = clock;
         this.waits = waits;
-        this.errors = new LockMessages(describer);
+        this.errors = new LockErrors(describer);
         this.stripes = Stream.generate(LockStripe::new).limit(1L << STRIPE_BITS).toArray(LockStripe[]::new);
     }
 

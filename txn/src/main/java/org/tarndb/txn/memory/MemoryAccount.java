@@ -92,7 +92,7 @@ public final class MemoryAccount {
         }
     }
 
-    TarnException exceeded(long bytes, long held) {
+    TarnException limitExceededError(long bytes, long held) {
         return new TarnException(ErrorCode.OUT_OF_MEMORY, "transaction memory limit exceeded")
                 .withDetail("The transaction holds " + formatSize(held) + " and needs " + formatSize(bytes)
                         + " more. All transactions together hold " + formatSize(transactionBytes.get())

@@ -3,7 +3,7 @@ package org.tarndb.txn.memory;
 /** A memory reservation for a sort. Under pressure the sort gets less and spills earlier. Not thread-safe. */
 public final class SortMemory implements AutoCloseable {
     /** The budget that a sort gets even if the account is exhausted. */
-    static final long LEAST_BYTES = 1 << 20;
+    static final long MIN_BYTES = 1 << 20;
 
     private final MemoryAccount account;
     private final long bytes;
@@ -16,15 +16,15 @@ public final class SortMemory implements AutoCloseable {
     }
 
     /** Reserves up to {@code requestedBytes}, halving the request until it fits. */
-    public static SortMemory take(MemoryAccount account, long requestedBytes) {
+    public static SortMemory reserve(MemoryAccount account, long requestedBytes) {
         long bytes = requestedBytes;
-        while (bytes > LEAST_BYTES) {
+        while (bytes > MIN_BYTES) {
             if (account.tryReserve(bytes, 0)) {
                 return new SortMemory(account, bytes, bytes);
             }
             bytes /= 2;
         }
-        return new SortMemory(account, Math.min(requestedBytes, LEAST_BYTES), 0);
+        return new SortMemory(account, Math.min(requestedBytes, MIN_BYTES), 0);
     }
 
     /** Returns the granted budget. */

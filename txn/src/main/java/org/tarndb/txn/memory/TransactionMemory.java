@@ -16,7 +16,7 @@ public final class TransactionMemory {
      *
      * @throws org.tarndb.storage.error.TarnException OUT_OF_MEMORY; the reservation is unchanged
      */
-    public void hold(long bytes) {
+    public void ensureReserved(long bytes) {
         if (bytes > reserved) {
             grow(bytes);
         }
@@ -26,7 +26,7 @@ public final class TransactionMemory {
         long ahead = roundUp(bytes + bytes / 4);
         long target = account.tryReserve(ahead - reserved, reserved) ? ahead : bytes;
         if (target != ahead && !account.tryReserve(bytes - reserved, reserved)) {
-            throw account.exceeded(bytes - reserved, reserved);
+            throw account.limitExceededError(bytes - reserved, reserved);
         }
         reserved = target;
     }

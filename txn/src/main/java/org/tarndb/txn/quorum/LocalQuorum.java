@@ -28,11 +28,11 @@ public final class LocalQuorum implements Quorum {
         long reached;
         synchronized (this) {
             counter.acknowledge(replica, csn);
-            reached = counter.reached();
+            reached = counter.acknowledgedCsn();
             target = listener;
         }
         if (target != null && reached > Long.MIN_VALUE) {
-            target.reached(reached);
+            target.onAcknowledged(reached);
         }
     }
 
@@ -47,7 +47,7 @@ public final class LocalQuorum implements Quorum {
     }
 
     @Override
-    public synchronized void appended(long csn) {
+    public synchronized void onAppend(long csn) {
         appendedCsn = csn;
     }
 

@@ -28,7 +28,7 @@ public final class QuorumCounter {
     }
 
     /** Returns the highest CSN acknowledged by a quorum, or {@code Long.MIN_VALUE} if there is none. */
-    public long reached() {
+    public long acknowledgedCsn() {
         long[] sorted = acknowledged.clone();
         Arrays.sort(sorted);
         return sorted[sorted.length - needed];

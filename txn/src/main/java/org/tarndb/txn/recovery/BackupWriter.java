@@ -9,7 +9,7 @@ import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.commit.Origin;
+import org.tarndb.txn.commit.ConfirmedState;
 
 /**
  * Writes a confirmed version as a standalone database: a checkpoint and an empty journal. The copy gets a new database
@@ -26,7 +26,7 @@ public final class BackupWriter {
      * @throws org.tarndb.storage.error.TarnException BACKUP_TARGET_NOT_EMPTY, IO_ERROR, DISK_FULL or the cancellation
      *     error
      */
-    public static BackupResult write(Env env, Origin state, Path target, Cancellation cancellation) {
+    public static BackupResult write(Env env, ConfirmedState state, Path target, Cancellation cancellation) {
         DatabaseVersion version = state.version();
         long[] sizeBytes = new long[1];
         Path directory = DatabaseFiles.createWith(env, target, version.csn(), files -> {

@@ -6,7 +6,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.ByteReader;
 import org.tarndb.storage.codec.ByteWriter;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.commit.Origin;
+import org.tarndb.txn.commit.ConfirmedState;
 import org.tarndb.txn.status.TransactionOutcomes;
 
 /**
@@ -21,7 +21,7 @@ record CheckpointProperties(TransactionOutcomes outcomes, Map<Long, Long> rowsCs
         return new CheckpointProperties(new TransactionOutcomes(), Map.of());
     }
 
-    static CheckpointProperties of(Origin state) {
+    static CheckpointProperties of(ConfirmedState state) {
         DatabaseVersion version = state.version();
         Map<Long, Long> rowsCsns = new TreeMap<>();
         for (TableDef table : version.catalog().tables()) {

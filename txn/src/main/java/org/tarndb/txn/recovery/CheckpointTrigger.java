@@ -19,7 +19,7 @@ final class CheckpointTrigger {
      */
     CheckpointTrigger(long limitBytes, long checkpointBytes) {
         this.limitBytes = limitBytes;
-        succeeded(checkpointBytes);
+        onSuccess(checkpointBytes);
     }
 
     boolean isDue(long journalBytes) {
@@ -31,13 +31,13 @@ final class CheckpointTrigger {
         return dueAtBytes;
     }
 
-    void succeeded(long checkpointBytes) {
+    void onSuccess(long checkpointBytes) {
         intervalBytes = Math.min(limitBytes, Math.max(FLOOR_BYTES, checkpointBytes / 2));
         dueAtBytes = intervalBytes;
     }
 
     /** Postpones the next attempt until the journal has grown by another interval. */
-    void failed(long journalBytes) {
+    void onFailure(long journalBytes) {
         dueAtBytes = journalBytes + intervalBytes;
     }
 }

@@ -23,7 +23,7 @@ import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
-import org.tarndb.txn.commit.Origin;
+import org.tarndb.txn.commit.ConfirmedState;
 
 /**
  * The background thread that writes checkpoints. It reads an immutable confirmed version, so it never blocks writers
@@ -160,14 +160,14 @@ public final class Checkpointer implements AutoCloseable {
     private void serve(List<Request> batch) {
         TarnException error = null;
         try {
-            trigger.succeeded(write(pipeline.confirmedState()).sizeBytes());
+            trigger.onSuccess(write(pipeline.confirmedState()).sizeBytes());
             journal.expectCheckpointAt(trigger.dueAtBytes());
         } catch (TarnException e) {
             error = e;
-            trigger.failed(journal.sizeBytes());
+            trigger.onFailure(journal.sizeBytes());
         } catch (RuntimeException | Error e) {
             error = new TarnException(ErrorCode.INTERNAL_ERROR, "checkpoint failed: " + e, e);
-            trigger.failed(journal.sizeBytes());
+            trigger.onFailure(journal.sizeBytes());
         } finally {
             if (error != null && batch.isEmpty()) {
                 LOGGER.log(System.Logger.Level.WARNING, "Background checkpoint failed; keeping the journal", error);
@@ -179,7 +179,7 @@ public final class Checkpointer implements AutoCloseable {
         }
     }
 
-    private Checkpoint write(Origin state) {
+    private Checkpoint write(ConfirmedState state) {
         DatabaseVersion version = state.version();
         byte[] properties = CheckpointProperties.of(state).encode();
         Checkpoint committed;

@@ -27,8 +27,8 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.CommitRecord;
-import org.tarndb.txn.commit.Origin;
-import org.tarndb.txn.commit.SortSpace;
+import org.tarndb.txn.commit.ConfirmedState;
+import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.status.TransactionOutcomes;
 
@@ -37,13 +37,13 @@ public final class Recovery {
     /**
      * The result of recovery.
      *
-     * @param origin the state after all confirmed commits
+     * @param state the state after all confirmed commits
      * @param undecided the ascending CSNs of journaled commits that were not applied: the first synchronous commit
      *     without a decision and all commits after it
      * @param journalEnd the position at which appending resumes
      * @param records the number of journal records read
      */
-    public record Recovered(Origin origin, List<Long> undecided, JournalEnd journalEnd, long records) {}
+    public record RecoveredState(ConfirmedState state, List<Long> undecided, JournalEnd journalEnd, long records) {}
 
     private Recovery() {}
 
@@ -53,7 +53,7 @@ public final class Recovery {
      * @param sorts temporary files for rebuilding indexes created since the checkpoint
      * @throws TarnException FILE_CORRUPTED, with the file and offset
      */
-    public static Recovered run(Env env, DatabaseFiles files, CheckpointStore checkpoints, SortFiles sorts) {
+    public static RecoveredState run(Env env, DatabaseFiles files, CheckpointStore checkpoints, SortFiles sorts) {
         Optional<Checkpoint> newest = checkpoints.newest();
         CheckpointProperties properties = newest.map(Recovery::properties).orElseGet(CheckpointProperties::none);
         DatabaseVersion version =
@@ -69,8 +69,8 @@ public final class Recovery {
                 records++;
             }
             JournalEnd end = journal.end();
-            return new Recovered(
-                    new Origin(replay.version(), end.lastCsn(), outcomes), replay.undecided(), end, records);
+            return new RecoveredState(
+                    new ConfirmedState(replay.version(), end.lastCsn(), outcomes), replay.undecided(), end, records);
         }
     }
 

@@ -13,7 +13,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.JournalEntry;
 import org.tarndb.txn.commit.KeyGuard;
-import org.tarndb.txn.commit.SortSpace;
+import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionOutcomes;
 
@@ -27,9 +27,9 @@ final class Replay {
     private static final Set<ErrorCode> SORT_FAILURES =
             EnumSet.of(ErrorCode.DISK_FULL, ErrorCode.IO_ERROR, ErrorCode.OUT_OF_MEMORY);
 
-    private record SetAside(long csn, JournalEntry.Commit commit) {}
+    private record HeldCommit(long csn, JournalEntry.Commit commit) {}
 
-    private final Deque<SetAside> heldBack = new ArrayDeque<>();
+    private final Deque<HeldCommit> heldBack = new ArrayDeque<>();
     private final TransactionOutcomes outcomes;
     private final SortSpace sorts;
     private DatabaseVersion version;
@@ -65,24 +65,24 @@ final class Replay {
             if (heldBack.isEmpty() && !commit.awaitsDecision()) {
                 apply(csn, commit);
             } else {
-                heldBack.addLast(new SetAside(csn, commit));
+                heldBack.addLast(new HeldCommit(csn, commit));
             }
         } else if (entry instanceof JournalEntry.Confirm confirm) {
             confirm(confirm.upToCsn());
-        } else if (entry instanceof JournalEntry.TakeBack rollback) {
+        } else if (entry instanceof JournalEntry.Rollback rollback) {
             heldBack.removeIf(held -> held.csn >= rollback.fromCsn() && held.csn <= rollback.toCsn());
         }
     }
 
     private void confirm(long upToCsn) {
-        for (SetAside first; (first = firstConfirmed(upToCsn)) != null; ) {
+        for (HeldCommit first; (first = firstConfirmed(upToCsn)) != null; ) {
             heldBack.removeFirst();
             apply(first.csn, first.commit);
         }
     }
 
-    private @Nullable SetAside firstConfirmed(long upToCsn) {
-        SetAside first = heldBack.peekFirst();
+    private @Nullable HeldCommit firstConfirmed(long upToCsn) {
+        HeldCommit first = heldBack.peekFirst();
         return first != null && (!first.commit.awaitsDecision() || first.csn <= upToCsn) ? first : null;
     }
 
@@ -106,7 +106,7 @@ final class Replay {
         }
         TransactionId id = commit.id();
         if (id != null) {
-            outcomes.committed(id);
+            outcomes.markCommitted(id);
         }
     }
 

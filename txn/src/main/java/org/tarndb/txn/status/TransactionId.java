@@ -6,13 +6,13 @@ import org.tarndb.storage.error.TarnException;
 /**
  * A transaction ID such as {@code 3-1042}. A database never reuses an ID, even after a crash.
  *
- * @param open the epoch, which starts at 1 and increases each time the database is opened
+ * @param epoch the epoch, which starts at 1 and increases each time the database is opened
  * @param number the sequence number within the epoch, starting at 1
  */
-public record TransactionId(long open, long number) {
+public record TransactionId(long epoch, long number) {
     public TransactionId {
-        if (open <= 0 || number <= 0) {
-            throw new IllegalArgumentException("invalid transaction ID " + open + "-" + number);
+        if (epoch <= 0 || number <= 0) {
+            throw new IllegalArgumentException("invalid transaction ID " + epoch + "-" + number);
         }
     }
 
@@ -34,6 +34,6 @@ public record TransactionId(long open, long number) {
 
     @Override
     public String toString() {
-        return open + "-" + number;
+        return epoch + "-" + number;
     }
 }

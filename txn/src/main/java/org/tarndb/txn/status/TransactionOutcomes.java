@@ -9,38 +9,38 @@ import org.tarndb.storage.codec.ByteReader;
 import org.tarndb.storage.codec.ByteWriter;
 
 /**
- * The outcomes of the last {@value OpenOutcomes#WINDOW} transactions in each of the last {@value #OPENS} {@linkplain
+ * The outcomes of the last {@value EpochOutcomes#WINDOW} transactions in each of the last {@value #MAX_EPOCHS} {@linkplain
  * TransactionId epochs}. Stored in checkpoints and brought up to date from the journal during recovery. Guarded by the
  * commit latch.
  */
 public final class TransactionOutcomes {
-    static final int OPENS = 64;
+    static final int MAX_EPOCHS = 64;
 
     /** The outcomes by epoch. Only the newest epoch is modified. */
-    private final TreeMap<Long, OpenOutcomes> epochs;
+    private final TreeMap<Long, EpochOutcomes> epochs;
 
     /** The transactions of the current epoch whose outcome only recovery can determine. */
-    private final Set<Long> unknown = new HashSet<>();
+    private final Set<Long> markUnknown = new HashSet<>();
 
     public TransactionOutcomes() {
         this(new TreeMap<>());
     }
 
-    private TransactionOutcomes(TreeMap<Long, OpenOutcomes> epochs) {
+    private TransactionOutcomes(TreeMap<Long, EpochOutcomes> epochs) {
         this.epochs = epochs;
     }
 
     /** Returns the newest epoch that has a commit, or 0. */
-    public long lastOpen() {
+    public long lastEpoch() {
         return epochs.isEmpty() ? 0 : epochs.lastKey();
     }
 
-    public void committed(TransactionId id) {
-        OpenOutcomes epoch = epochs.get(id.open());
+    public void markCommitted(TransactionId id) {
+        EpochOutcomes epoch = epochs.get(id.epoch());
         if (epoch == null) {
-            epoch = new OpenOutcomes();
-            epochs.put(id.open(), epoch);
-            while (epochs.size() > OPENS) {
+            epoch = new EpochOutcomes();
+            epochs.put(id.epoch(), epoch);
+            while (epochs.size() > MAX_EPOCHS) {
                 epochs.pollFirstEntry();
             }
         }
@@ -48,8 +48,8 @@ public final class TransactionOutcomes {
     }
 
     /** Records that a transaction's outcome is unknown until the database is reopened. */
-    public void unknown(TransactionId id) {
-        unknown.add(id.number());
+    public void markUnknown(TransactionId id) {
+        markUnknown.add(id.number());
     }
 
     /**
@@ -57,29 +57,29 @@ public final class TransactionOutcomes {
      *
      * @param lastNumber the last transaction number assigned in the current epoch
      */
-    public TransactionStatus of(TransactionId id, long currentEpoch, long lastNumber) {
-        boolean current = id.open() == currentEpoch;
-        if (id.open() > currentEpoch || (current && (id.number() > lastNumber || unknown.contains(id.number())))) {
+    public TransactionStatus statusOf(TransactionId id, long currentEpoch, long lastNumber) {
+        boolean current = id.epoch() == currentEpoch;
+        if (id.epoch() > currentEpoch || (current && (id.number() > lastNumber || markUnknown.contains(id.number())))) {
             return TransactionStatus.UNKNOWN;
         }
-        OpenOutcomes epoch = epochs.get(id.open());
+        EpochOutcomes epoch = epochs.get(id.epoch());
         if (epoch != null && epoch.isCommitted(id.number())) {
             return TransactionStatus.COMMITTED;
         }
         return isTracked(id, epoch, currentEpoch) ? TransactionStatus.ROLLED_BACK : TransactionStatus.UNKNOWN;
     }
 
-    private boolean isTracked(TransactionId id, @Nullable OpenOutcomes epoch, long currentEpoch) {
+    private boolean isTracked(TransactionId id, @Nullable EpochOutcomes epoch, long currentEpoch) {
         if (epoch != null) {
-            return epoch.isRemembered(id.number());
+            return epoch.isTracked(id.number());
         }
         // A missing epoch had no commits, unless it is old enough to have been evicted.
-        return id.open() == currentEpoch || epochs.size() < OPENS || id.open() > epochs.firstKey();
+        return id.epoch() == currentEpoch || epochs.size() < MAX_EPOCHS || id.epoch() > epochs.firstKey();
     }
 
     /** Returns an independent copy of the recorded commits. */
     public TransactionOutcomes copy() {
-        TreeMap<Long, OpenOutcomes> copied = new TreeMap<>(epochs);
+        TreeMap<Long, EpochOutcomes> copied = new TreeMap<>(epochs);
         if (!copied.isEmpty()) {
             copied.put(copied.lastKey(), copied.lastEntry().getValue().copy());
         }
@@ -89,16 +89,16 @@ public final class TransactionOutcomes {
     /** Writes the outcomes in the format specified in docs/internals/file-format.md. */
     public void write(ByteWriter writer) {
         writer.putUnsigned(epochs.size());
-        for (Map.Entry<Long, OpenOutcomes> epoch : epochs.entrySet()) {
+        for (Map.Entry<Long, EpochOutcomes> epoch : epochs.entrySet()) {
             writer.putUnsigned(epoch.getKey());
             epoch.getValue().write(writer);
         }
     }
 
     public static TransactionOutcomes read(ByteReader reader) {
-        TreeMap<Long, OpenOutcomes> epochs = new TreeMap<>();
+        TreeMap<Long, EpochOutcomes> epochs = new TreeMap<>();
         for (int i = reader.getCount(); i > 0; i--) {
-            epochs.put(reader.getUnsigned(), OpenOutcomes.read(reader));
+            epochs.put(reader.getUnsigned(), EpochOutcomes.read(reader));
         }
         return new TransactionOutcomes(epochs);
     }

@@ -36,7 +36,7 @@ final class MergingRowCursor implements RowCursor {
             atRow = order <= 0;
             atChange = order >= 0;
             current = atChange ? changes : rows;
-        } while (atChange && changes.value() == Delta.DELETED);
+        } while (atChange && changes.value() == WriteSet.DELETED);
         return true;
     }
 

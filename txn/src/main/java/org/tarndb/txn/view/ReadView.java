@@ -5,7 +5,7 @@ import org.tarndb.storage.catalog.TableDef;
 
 /**
  * The immutable state that a statement reads: a database version merged with the transaction's own changes. Thread-safe
- * unless it {@linkplain #notesReads tracks reads}.
+ * unless it {@linkplain #tracksReads tracks reads}.
  */
 public interface ReadView {
     /** Returns the CSN of the underlying version. */
@@ -18,7 +18,7 @@ public interface ReadView {
      * Returns whether reads are recorded for serializable validation. If so, reading ahead can cause unnecessary
      * conflicts, and the view is not thread-safe.
      */
-    default boolean notesReads() {
+    default boolean tracksReads() {
         return false;
     }
 

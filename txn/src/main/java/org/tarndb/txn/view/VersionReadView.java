@@ -11,12 +11,12 @@ import org.tarndb.txn.isolation.TableReads;
 /** A read view over a database version and a write set. */
 public final class VersionReadView implements ReadView {
     /** A placeholder for views with an empty write set, which never use it. */
-    private static final DeltaIndexes NO_INDEXES = new DeltaIndexes();
+    private static final WriteSetIndexes NO_INDEXES = new WriteSetIndexes();
 
     private final DatabaseVersion version;
     private final Catalog catalog;
-    private final Delta delta;
-    private final DeltaIndexes deltaIndexes;
+    private final WriteSet writeSet;
+    private final WriteSetIndexes deltaIndexes;
     private final @Nullable ReadSet reads;
 
     /**
@@ -26,30 +26,34 @@ public final class VersionReadView implements ReadView {
      * @param reads the read set to record reads in, or null
      */
     public VersionReadView(
-            DatabaseVersion version, Catalog catalog, Delta delta, DeltaIndexes deltaIndexes, @Nullable ReadSet reads) {
+            DatabaseVersion version,
+            Catalog catalog,
+            WriteSet writeSet,
+            WriteSetIndexes deltaIndexes,
+            @Nullable ReadSet reads) {
         this.version = version;
         this.catalog = catalog;
-        this.delta = delta;
+        this.writeSet = writeSet;
         this.deltaIndexes = deltaIndexes;
         this.reads = reads;
     }
 
     /** Creates a view that does not track reads. */
-    public VersionReadView(DatabaseVersion version, Catalog catalog, Delta delta, DeltaIndexes deltaIndexes) {
-        this(version, catalog, delta, deltaIndexes, null);
+    public VersionReadView(DatabaseVersion version, Catalog catalog, WriteSet writeSet, WriteSetIndexes deltaIndexes) {
+        this(version, catalog, writeSet, deltaIndexes, null);
     }
 
     /** Returns a view of the version with an empty write set. */
     public static VersionReadView of(DatabaseVersion version) {
-        return new VersionReadView(version, version.catalog(), Delta.EMPTY, NO_INDEXES);
+        return new VersionReadView(version, version.catalog(), WriteSet.EMPTY, NO_INDEXES);
     }
 
     public DatabaseVersion version() {
         return version;
     }
 
-    public Delta delta() {
-        return delta;
+    public WriteSet writeSet() {
+        return writeSet;
     }
 
     @Override
@@ -63,7 +67,7 @@ public final class VersionReadView implements ReadView {
     }
 
     @Override
-    public boolean notesReads() {
+    public boolean tracksReads() {
         return reads != null;
     }
 
@@ -71,8 +75,8 @@ public final class VersionReadView implements ReadView {
     public TableView table(TableDef table) {
         TableVersion found = version.table(table.id());
         VersionTableView view = new VersionTableView(
-                table, found == null ? TableVersion.empty() : found, delta.changesOf(table.id()), deltaIndexes);
+                table, found == null ? TableVersion.empty() : found, writeSet.changesOf(table.id()), deltaIndexes);
         TableReads tableReads = reads == null ? null : reads.table(table.id());
-        return tableReads == null ? view : new NotingTableView(view, tableReads);
+        return tableReads == null ? view : new ReadTrackingTableView(view, tableReads);
     }
 }

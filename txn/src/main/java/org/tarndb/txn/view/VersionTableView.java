@@ -16,9 +16,9 @@ final class VersionTableView implements TableView {
     private final TableDef table;
     private final TableVersion version;
     private final Tree<byte[]> changes;
-    private final DeltaIndexes deltaIndexes;
+    private final WriteSetIndexes deltaIndexes;
 
-    VersionTableView(TableDef table, TableVersion version, Tree<byte[]> changes, DeltaIndexes deltaIndexes) {
+    VersionTableView(TableDef table, TableVersion version, Tree<byte[]> changes, WriteSetIndexes deltaIndexes) {
         this.table = table;
         this.version = version;
         this.changes = changes;
@@ -35,7 +35,7 @@ final class VersionTableView implements TableView {
         if (!changes.isEmpty()) {
             byte[] changed = changes.get(key);
             if (changed != null) {
-                return changed == Delta.DELETED ? null : changed;
+                return changed == WriteSet.DELETED ? null : changed;
             }
         }
         return version.rows().get(key);
@@ -88,7 +88,7 @@ final class VersionTableView implements TableView {
         Cursor<byte[]> changed = changes.cursor(KeyRange.all());
         while (changed.next()) {
             boolean existed = version.rows().get(changed.key()) != null;
-            boolean exists = changed.value() != Delta.DELETED;
+            boolean exists = changed.value() != WriteSet.DELETED;
             count += existed == exists ? 0 : exists ? 1 : -1;
         }
         return count;

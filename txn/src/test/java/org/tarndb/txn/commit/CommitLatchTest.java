@@ -58,7 +58,7 @@ class CommitLatchTest {
         latch.unlock();
         waiter.join();
         assertEquals(List.of("waiter"), acquisitions);
-        assertEquals(0, latch.impatientThreads());
+        assertEquals(0, latch.starvingThreads());
     }
 
     @Test
@@ -72,7 +72,7 @@ class CommitLatchTest {
             latch.unlock();
         });
         waiter.start();
-        while (latch.impatientThreads() == 0) {
+        while (latch.starvingThreads() == 0) {
             Thread.onSpinWait();
         }
         assertFalse(interrupted[0]);

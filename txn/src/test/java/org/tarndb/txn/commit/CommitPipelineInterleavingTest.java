@@ -29,7 +29,7 @@ class CommitPipelineInterleavingTest {
     private final Waits waits = Waits.parking(Clock.system());
 
     /** A pipeline with its journal. */
-    private static final class Scene {
+    private static final class Fixture {
         final ThreadedJournal journal = new ThreadedJournal();
         final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, journal);
         final AtomicInteger confirmed = new AtomicInteger();
@@ -37,17 +37,17 @@ class CommitPipelineInterleavingTest {
         private final int commits;
 
         /** @param commits the number of commit attempts after which the journal stops */
-        Scene(int commits) {
+        Fixture(int commits) {
             this.commits = commits;
             journal.start(pipeline);
         }
 
-        PendingCommit prepare(@Nullable Dependent transaction) {
-            return pipeline.prepare(ThreadedJournal.NOTHING, transaction);
+        PendingCommit prepare(@Nullable ActiveTransaction transaction) {
+            return pipeline.prepare(ThreadedJournal.EMPTY_COMMIT, transaction);
         }
 
         /** Commits, counts the outcome, and returns whether the commit was confirmed. */
-        boolean commit(Waits waits, @Nullable Dependent transaction) {
+        boolean commit(Waits waits, @Nullable ActiveTransaction transaction) {
             try {
                 PendingCommit commit = prepare(transaction);
                 commit.awaitConfirmed(waits);
@@ -77,7 +77,7 @@ class CommitPipelineInterleavingTest {
     @Test
     void decidesEveryCommitAndWakesEveryWaiter() {
         explore(() -> {
-            Scene fixture = new Scene(3);
+            Fixture fixture = new Fixture(3);
             inParallel(
                     () -> fixture.commit(waits, null),
                     () -> fixture.commit(waits, null),
@@ -112,8 +112,8 @@ class CommitPipelineInterleavingTest {
     @Test
     void readerOfRolledBackVersionCannotCommit() {
         explore(() -> {
-            Scene fixture = new Scene(1);
-            Dependent reader = new Dependent(new TransactionId(1, 1));
+            Fixture fixture = new Fixture(1);
+            ActiveTransaction reader = new ActiveTransaction(new TransactionId(1, 1));
             fixture.pipeline.register(reader);
             PendingCommit pending = fixture.prepare(null);
             inParallel(
@@ -135,21 +135,21 @@ class CommitPipelineInterleavingTest {
     @Test
     void cascadingRollbackAbortsAllReaders() {
         explore(() -> {
-            Scene fixture = new Scene(0);
-            Dependent reader = new Dependent(new TransactionId(1, 1));
+            Fixture fixture = new Fixture(0);
+            ActiveTransaction reader = new ActiveTransaction(new TransactionId(1, 1));
             fixture.pipeline.register(reader);
             PendingCommit first = fixture.prepare(null);
             fixture.prepare(null);
             DatabaseVersion[] read = new DatabaseVersion[1];
             inParallel(() -> read[0] = fixture.pipeline.tipFor(reader), fixture.journal::rejectNext);
-            assertTrue(read[0].csn() < first.csn() || reader.doom().isCancelled());
+            assertTrue(read[0].csn() < first.csn() || reader.abortSignal().isCancelled());
         });
     }
 
     @Test
     void holdingLatchFreezesVersions() {
         explore(() -> {
-            Scene fixture = new Scene(2);
+            Fixture fixture = new Fixture(2);
             inParallel(
                     () -> fixture.commit(waits, null),
                     () -> fixture.commit(waits, null),
@@ -174,7 +174,7 @@ class CommitPipelineInterleavingTest {
     @Test
     void waitEndsOnOutcomeOrCancellation() {
         explore(() -> {
-            Scene fixture = new Scene(0);
+            Fixture fixture = new Fixture(0);
             PendingCommit other = fixture.prepare(null);
             Cancellation cancellation = new Cancellation();
             inParallel(
@@ -197,7 +197,7 @@ class CommitPipelineInterleavingTest {
     @Test
     void closeRejectsOrKeepsEachConcurrentCommit() {
         explore(() -> {
-            Scene fixture = new Scene(0);
+            Fixture fixture = new Fixture(0);
             TarnException reason = new TarnException(ErrorCode.DATABASE_CLOSED, "closed");
             AtomicInteger rejected = new AtomicInteger();
             Interleavings.Action preparer = () -> {

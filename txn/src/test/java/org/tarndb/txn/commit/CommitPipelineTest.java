@@ -121,7 +121,7 @@ class CommitPipelineTest {
         journal.start(pipeline);
         DatabaseVersion before = pipeline.tip();
         PendingCommit rejected = createSchema("rejected");
-        Dependent reader = new Dependent(new TransactionId(1, 1)) {
+        ActiveTransaction reader = new ActiveTransaction(new TransactionId(1, 1)) {
             @Override
             void dependOn(long csn) {
                 if (csn == rejected.csn()) {
@@ -136,7 +136,7 @@ class CommitPipelineTest {
     }
 
     /** A quorum that, once enabled, acknowledges each record from within {@code appended}. */
-    private static final class AnsweringQuorum implements Quorum {
+    private static final class ReentrantQuorum implements Quorum {
         private @Nullable Listener listener;
         private boolean enabled;
 
@@ -146,9 +146,9 @@ class CommitPipelineTest {
         }
 
         @Override
-        public void appended(long csn) {
+        public void onAppend(long csn) {
             if (enabled && listener != null) {
-                listener.reached(csn);
+                listener.onAcknowledged(csn);
             }
         }
 
@@ -158,21 +158,21 @@ class CommitPipelineTest {
 
     @Test
     void handlesAcknowledgmentDuringDecisionAppend() {
-        AnsweringQuorum quorum = new AnsweringQuorum();
+        ReentrantQuorum quorum = new ReentrantQuorum();
         CommitPipeline replicated = new CommitPipeline(
-                Origin.of(DatabaseVersion.empty()),
+                ConfirmedState.of(DatabaseVersion.empty()),
                 journal,
                 new QuorumOptions(quorum, Long.MAX_VALUE, Clock.system()),
                 version -> {});
         journal.start(replicated);
-        quorum.start(replicated::quorumReached);
+        quorum.start(replicated::acknowledge);
         CommitMode synchronous = CommitMode.DEFAULT.withSynchronous(true);
         PendingCommit first =
                 replicated.prepare(Changes.ofCatalog(new CatalogChange.CreateSchema("first")), synchronous, null);
         PendingCommit second =
                 replicated.prepare(Changes.ofCatalog(new CatalogChange.CreateSchema("second")), synchronous, null);
         quorum.enabled = true;
-        replicated.quorumReached(first.csn());
+        replicated.acknowledge(first.csn());
         journal.acknowledge();
         assertTrue(first.isConfirmed());
         assertTrue(second.isConfirmed());

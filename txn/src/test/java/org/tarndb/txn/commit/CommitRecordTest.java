@@ -32,7 +32,7 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.TableChange;
-import org.tarndb.txn.view.Delta;
+import org.tarndb.txn.view.WriteSet;
 
 class CommitRecordTest {
     private static byte[] bytes(JournalRecord record) {
@@ -46,13 +46,13 @@ class CommitRecordTest {
         for (int i = random.nextInt(4); i > 0; i--) {
             catalog.add(randomCatalogChange(random, i));
         }
-        Delta delta = Delta.EMPTY;
+        WriteSet delta = WriteSet.EMPTY;
         for (int i = random.nextInt(30); i > 0; i--) {
             byte[] key = new byte[random.nextInt(9)];
             random.nextBytes(key);
             byte[] row = new byte[random.nextInt(300)];
             random.nextBytes(row);
-            delta = delta.put(1 + random.nextInt(3), key, random.nextInt(4) == 0 ? Delta.DELETED : row);
+            delta = delta.put(1 + random.nextInt(3), key, random.nextInt(4) == 0 ? WriteSet.DELETED : row);
         }
         return new Changes(catalog, delta, Map.of());
     }
@@ -90,7 +90,7 @@ class CommitRecordTest {
             case 2 -> new CatalogChange.CreateTable(table);
             case 3 -> new CatalogChange.DropTable(id);
             case 4 -> new CatalogChange.CreateIndex(index);
-            case 5 -> new CatalogChange.PublishIndex(index);
+            case 5 -> new CatalogChange.ActivateIndex(index);
             case 6 -> new CatalogChange.SetProperty("p", "value");
             case 7 -> new CatalogChange.SetProperty("p", null);
             case 8 -> new CatalogChange.SetTableOptions(id, new TreeMap<>(Map.of("O", "TRUE")));
@@ -99,7 +99,7 @@ class CommitRecordTest {
             case 11 -> new CatalogChange.AddForeignKey(id, key);
             case 12 -> new CatalogChange.DropForeignKey(id, 1_000 + id);
             case 13 -> new CatalogChange.SetIndexOptions(id, 1_000 + id, new TreeMap<>(Map.of("O", "1")));
-            case 14 -> new CatalogChange.PublishForeignKey(id, 1_000 + id);
+            case 14 -> new CatalogChange.ActivateForeignKey(id, 1_000 + id);
             case 15 -> new CatalogChange.Reindex(id, 1_000 + id);
             case 16 -> new CatalogChange.AlterTable(id, new TableChange.RenameIndex(1_000 + id, "j"));
             case 17 -> new CatalogChange.AlterTable(id, new TableChange.RenameConstraint("a", "b"));
@@ -127,7 +127,7 @@ class CommitRecordTest {
             JournalRecord record = CommitRecord.encode(changes);
             Changes read = ((JournalEntry.Commit) CommitRecord.decode(record, "the test")).changes();
             assertArrayEquals(bytes(record), bytes(CommitRecord.encode(read)), "seed " + seed);
-            assertEquals(changes.delta().size(), read.delta().size());
+            assertEquals(changes.writeSet().size(), read.writeSet().size());
             assertEquals(changes.catalogChanges().size(), read.catalogChanges().size());
             for (int i = 0; i < changes.catalogChanges().size(); i++) {
                 CatalogChange change = changes.catalogChanges().get(i);
@@ -135,13 +135,14 @@ class CommitRecordTest {
                     assertEquals(change, read.catalogChanges().get(i));
                 }
             }
-            for (int i = 0; i < changes.delta().tables(); i++) {
-                Cursor<byte[]> rows = changes.delta().changes(i).cursor(KeyRange.all());
+            for (int i = 0; i < changes.writeSet().tableCount(); i++) {
+                Cursor<byte[]> rows = changes.writeSet().changes(i).cursor(KeyRange.all());
                 while (rows.next()) {
-                    byte[] row =
-                            read.delta().changesOf(changes.delta().tableId(i)).get(rows.key());
-                    if (rows.value() == Delta.DELETED) {
-                        assertSame(Delta.DELETED, row, "tombstone must keep its identity");
+                    byte[] row = read.writeSet()
+                            .changesOf(changes.writeSet().tableId(i))
+                            .get(rows.key());
+                    if (rows.value() == WriteSet.DELETED) {
+                        assertSame(WriteSet.DELETED, row, "tombstone must keep its identity");
                     } else {
                         assertArrayEquals(rows.value(), row);
                     }

@@ -31,8 +31,8 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.view.Delta;
-import org.tarndb.txn.view.DeltaIndexes;
+import org.tarndb.txn.view.WriteSet;
+import org.tarndb.txn.view.WriteSetIndexes;
 
 /** Verifies that rebasing changes onto a tip is equivalent to applying them to that tip. */
 class RebaseTest {
@@ -54,7 +54,7 @@ class RebaseTest {
         return TABLE.layout().encode(new Object[] {a, b});
     }
 
-    private static Delta put(Delta delta, long a, @Nullable Long b) {
+    private static WriteSet put(WriteSet delta, long a, @Nullable Long b) {
         return delta.put(1, TABLE.keyCodec().encode(a), row(a, b));
     }
 
@@ -63,17 +63,17 @@ class RebaseTest {
                 DatabaseVersion.empty(), Changes.ofCatalog(new CatalogChange.CreateTable(TABLE)), KeyGuard.NONE);
     }
 
-    private static DatabaseVersion apply(DatabaseVersion version, Delta delta) {
+    private static DatabaseVersion apply(DatabaseVersion version, WriteSet delta) {
         return ChangeApplier.apply(version, Changes.ofRows(delta), KeyGuard.NONE);
     }
 
     /** Returns random changes to even or odd keys. Write sets of different parity share no row or unique key. */
-    private static Delta randomWriteSet(Random random, int parity, int changes) {
-        Delta delta = Delta.EMPTY;
+    private static WriteSet randomWriteSet(Random random, int parity, int changes) {
+        WriteSet delta = WriteSet.EMPTY;
         for (int i = 0; i < changes; i++) {
             long a = 2L * random.nextInt(KEYS) + parity;
             delta = random.nextInt(4) == 0
-                    ? delta.put(1, TABLE.keyCodec().encode(a), Delta.DELETED)
+                    ? delta.put(1, TABLE.keyCodec().encode(a), WriteSet.DELETED)
                     : put(delta, a, random.nextInt(5) == 0 ? null : a + 2L * KEYS * random.nextInt(3));
         }
         return delta;
@@ -85,10 +85,11 @@ class RebaseTest {
             Random random = new Random(seed);
             DatabaseVersion base =
                     apply(apply(empty(), randomWriteSet(random, 0, 200)), randomWriteSet(random, 1, 200));
-            Delta own = randomWriteSet(random, 0, 1 + random.nextInt(100));
+            WriteSet own = randomWriteSet(random, 0, 1 + random.nextInt(100));
             DatabaseVersion applied = apply(base, own);
             DatabaseVersion tip = apply(base, randomWriteSet(random, 1, random.nextInt(50)));
-            DatabaseVersion rebased = Rebase.onto(base, applied, tip, Changes.ofRows(own), new DeltaIndexes(), 1_000);
+            DatabaseVersion rebased =
+                    Rebase.onto(base, applied, tip, Changes.ofRows(own), new WriteSetIndexes(), 1_000);
             assertNotNull(rebased, "seed " + seed);
             assertEquals(contents(apply(tip, own)), contents(rebased), "seed " + seed);
             assertTrue(
@@ -105,9 +106,9 @@ class RebaseTest {
             Random random = new Random(seed);
             DatabaseVersion tip = apply(empty(), randomWriteSet(random, 0, 200));
             DatabaseVersion base = apply(tip, randomWriteSet(random, 1, 50));
-            Delta own = randomWriteSet(random, 0, 50);
+            WriteSet own = randomWriteSet(random, 0, 50);
             DatabaseVersion rebased =
-                    Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), new DeltaIndexes(), 1_000);
+                    Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), new WriteSetIndexes(), 1_000);
             assertNotNull(rebased);
             assertEquals(contents(apply(tip, own)), contents(rebased), "seed " + seed);
         }
@@ -116,15 +117,15 @@ class RebaseTest {
     @Test
     void givesUpWhenBudgetIsExceeded() {
         DatabaseVersion base = empty();
-        Delta own = put(Delta.EMPTY, 1, 1L);
-        Delta others = Delta.EMPTY;
+        WriteSet own = put(WriteSet.EMPTY, 1, 1L);
+        WriteSet others = WriteSet.EMPTY;
         for (long a = 10; a < 20; a++) {
             others = put(others, a, a);
         }
         DatabaseVersion tip = apply(base, others);
-        assertNull(Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), new DeltaIndexes(), 29));
+        assertNull(Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), new WriteSetIndexes(), 29));
         assertNotNull(
-                Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), new DeltaIndexes(), 30),
+                Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), new WriteSetIndexes(), 30),
                 "10 rows, 20 entries");
     }
 
@@ -132,25 +133,25 @@ class RebaseTest {
     @Test
     void givesUpOnConcurrentDuplicateKey() {
         DatabaseVersion base = empty();
-        Delta own = put(Delta.EMPTY, 1, 7L);
-        DatabaseVersion tip = apply(base, put(Delta.EMPTY, 2, 7L));
-        assertNull(Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), new DeltaIndexes(), 1_000));
+        WriteSet own = put(WriteSet.EMPTY, 1, 7L);
+        DatabaseVersion tip = apply(base, put(WriteSet.EMPTY, 2, 7L));
+        assertNull(Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), new WriteSetIndexes(), 1_000));
     }
 
     @Test
     void givesUpWhenIndexIsAddedOrCursorMoves() {
         DatabaseVersion base = empty();
-        Delta own = put(Delta.EMPTY, 1, 7L);
+        WriteSet own = put(WriteSet.EMPTY, 1, 7L);
         IndexDef late = new IndexDef(
                 9, "late", 1, List.of(new IndexColumn(1, false, false)), false, false, IndexState.BUILDING);
         DatabaseVersion registered =
                 ChangeApplier.apply(base, Changes.ofCatalog(new CatalogChange.CreateIndex(late)), KeyGuard.NONE);
-        assertNull(Rebase.onto(base, apply(base, own), registered, Changes.ofRows(own), new DeltaIndexes(), 1_000));
+        assertNull(Rebase.onto(base, apply(base, own), registered, Changes.ofRows(own), new WriteSetIndexes(), 1_000));
         TableVersion table = registered.table(1);
         assertNotNull(table);
         DatabaseVersion stepped = registered.withTable(1, table.withIndex(IndexVersion.empty(9)));
         assertNull(Rebase.onto(
-                registered, apply(registered, own), stepped, Changes.ofRows(own), new DeltaIndexes(), 1_000));
+                registered, apply(registered, own), stepped, Changes.ofRows(own), new WriteSetIndexes(), 1_000));
     }
 
     /** The old and new trees share no nodes, so the budget would not bound the cost of comparing them. */
@@ -160,15 +161,15 @@ class RebaseTest {
                         9, "plain", 1, List.of(new IndexColumn(1, false, false)), false, false, IndexState.BUILDING)
                 .replacing(2);
         DatabaseVersion base = ChangeApplier.apply(
-                apply(empty(), put(Delta.EMPTY, 2, 5L)),
+                apply(empty(), put(WriteSet.EMPTY, 2, 5L)),
                 Changes.ofCatalog(new CatalogChange.CreateIndex(replacement)),
                 KeyGuard.NONE);
         DatabaseVersion tip = ChangeApplier.apply(
-                base, Changes.ofCatalog(new CatalogChange.PublishIndex(replacement)), KeyGuard.NONE);
-        Delta own = put(Delta.EMPTY, 1, 7L);
-        assertNull(Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), new DeltaIndexes(), 1_000));
+                base, Changes.ofCatalog(new CatalogChange.ActivateIndex(replacement)), KeyGuard.NONE);
+        WriteSet own = put(WriteSet.EMPTY, 1, 7L);
+        assertNull(Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), new WriteSetIndexes(), 1_000));
         assertNull(
-                Rebase.onto(tip, apply(tip, own), base, Changes.ofRows(own), new DeltaIndexes(), 1_000),
+                Rebase.onto(tip, apply(tip, own), base, Changes.ofRows(own), new WriteSetIndexes(), 1_000),
                 "must also give up when the replacement is rolled back");
     }
 
@@ -179,16 +180,16 @@ class RebaseTest {
                 new IndexDef(9, "late", 1, List.of(new IndexColumn(1, false, false)), true, false, IndexState.BUILDING);
         DatabaseVersion base =
                 ChangeApplier.apply(empty(), Changes.ofCatalog(new CatalogChange.CreateIndex(late)), KeyGuard.NONE);
-        Delta own = put(put(Delta.EMPTY, 1, 7L), 3, 8L);
+        WriteSet own = put(put(WriteSet.EMPTY, 1, 7L), 3, 8L);
         DatabaseVersion applied = apply(base, own);
         TarnException e = assertThrows(
                 TarnException.class,
                 () -> Rebase.onto(
                         base,
                         applied,
-                        apply(base, put(Delta.EMPTY, 2, 7L)),
+                        apply(base, put(WriteSet.EMPTY, 2, 7L)),
                         Changes.ofRows(own),
-                        new DeltaIndexes(),
+                        new WriteSetIndexes(),
                         1_000));
         assertEquals(ErrorCode.UNIQUE_VIOLATION, e.code());
         assertTrue(String.valueOf(e.getMessage()).contains("late"), e.getMessage());
@@ -196,13 +197,18 @@ class RebaseTest {
                 Rebase.onto(
                         base,
                         applied,
-                        apply(base, put(Delta.EMPTY, 2, 7L)),
+                        apply(base, put(WriteSet.EMPTY, 2, 7L)),
                         Changes.ofRows(own),
-                        new DeltaIndexes(),
+                        new WriteSetIndexes(),
                         0),
                 "rows beyond the budget must not be scanned");
         assertNotNull(Rebase.onto(
-                base, applied, apply(base, put(Delta.EMPTY, 2, 9L)), Changes.ofRows(own), new DeltaIndexes(), 1_000));
+                base,
+                applied,
+                apply(base, put(WriteSet.EMPTY, 2, 9L)),
+                Changes.ofRows(own),
+                new WriteSetIndexes(),
+                1_000));
     }
 
     private static List<TreeSet<String>> contents(DatabaseVersion version) {

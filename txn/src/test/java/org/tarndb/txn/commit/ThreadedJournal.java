@@ -13,7 +13,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 /** A journal driven by a test thread, which waits for records and confirms or rejects them. */
 final class ThreadedJournal implements Journal {
     /** A journaled commit that only advances the CSN. */
-    static final Preparation NOTHING = new Preparation() {
+    static final Preparation EMPTY_COMMIT = new Preparation() {
         @Override
         public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
             return tip;

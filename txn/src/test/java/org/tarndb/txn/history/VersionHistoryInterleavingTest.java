@@ -27,9 +27,9 @@ class VersionHistoryInterleavingTest {
             VersionHistory history = new VersionHistory(
                     start, new ManualClock(), memory, catalog -> catalog == switchedOff.catalog() ? 0 : 1_000);
             for (int csn = 2; csn <= VERSIONS; csn++) {
-                history.confirmed(start.withCsn(csn));
+                history.onConfirmed(start.withCsn(csn));
             }
-            inParallel(history::settle, () -> history.confirmed(switchedOff.withCsn(VERSIONS + 1)));
+            inParallel(history::trim, () -> history.onConfirmed(switchedOff.withCsn(VERSIONS + 1)));
             assertEquals(0, memory.historyBytes());
         });
     }

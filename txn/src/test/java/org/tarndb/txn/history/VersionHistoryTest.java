@@ -75,7 +75,7 @@ class VersionHistoryTest {
                         clock.advanceNanos(1_000); // Gives each version a distinct timestamp.
                         csn += 1 + random.nextInt(3);
                         all.add(new Confirmed(version(csn), now()));
-                        history.confirmed(all.get(all.size() - 1).version);
+                        history.onConfirmed(all.get(all.size() - 1).version);
                     }
                     case 2 -> checkCsn(random.nextInt((int) csn + 4) - 1);
                     default -> checkTime(now() - random.nextInt(1_500) + 20);
@@ -120,7 +120,7 @@ class VersionHistoryTest {
     @Test
     void keepsNothingWithZeroRetention() {
         VersionHistory history = history(0);
-        history.confirmed(version(2));
+        history.onConfirmed(version(2));
         assertNotAvailable("SET DATABASE RETENTION", () -> history.atCsn(2));
         assertEquals(new HistoryStatus(0, 0, -1, -1, 0), history.currentStatus());
     }
@@ -130,7 +130,7 @@ class VersionHistoryTest {
         VersionHistory history = history(RETENTION);
         clock.advanceNanos(5_000);
         DatabaseVersion found = history.atTime(5);
-        history.confirmed(version(2)); // Confirmed in the same microsecond as the lookup.
+        history.onConfirmed(version(2)); // Confirmed in the same microsecond as the lookup.
         assertSame(found, history.atTime(5));
         clock.advanceNanos(1_000);
         assertEquals(2, history.atTime(6).csn());
@@ -152,7 +152,7 @@ class VersionHistoryTest {
         };
         VersionHistory history = new VersionHistory(version(1), adjustable, memory, catalog -> RETENTION);
         now[0] = Instant.ofEpochSecond(50);
-        history.confirmed(version(2));
+        history.onConfirmed(version(2));
         assertEquals(1, history.atTime(100_000_000).csn());
         assertEquals(2, history.atTime(100_000_001).csn());
     }
@@ -184,14 +184,14 @@ class VersionHistoryTest {
         MemoryAccount small = new MemoryAccount(100_000);
         VersionHistory history = new VersionHistory(version(1), clock, small, catalog -> RETENTION);
         for (int csn = 2; csn <= 200; csn++) {
-            history.confirmed(withRow(csn, 100));
+            history.onConfirmed(withRow(csn, 100));
         }
-        history.settle();
+        history.trim();
         assertEquals(200, history.currentStatus().versions());
         long held = small.historyBytes();
         assertTrue(held > 199 * 200 && held < 199 * 400, "held " + held);
         TransactionMemory transaction = new TransactionMemory(small);
-        transaction.hold(60_000);
+        transaction.ensureReserved(60_000);
         assertTrue(small.historyBytes() + small.transactionBytes() <= 100_000);
         HistoryStatus status = history.currentStatus();
         assertTrue(status.versions() > 10 && status.versions() < 190, status.toString());
@@ -206,8 +206,8 @@ class VersionHistoryTest {
         MemoryAccount small = new MemoryAccount(10_000);
         VersionHistory history = new VersionHistory(version(1), clock, small, catalog -> RETENTION);
         for (int csn = 2; csn <= 200; csn++) {
-            history.confirmed(version(csn));
-            history.settle();
+            history.onConfirmed(version(csn));
+            history.trim();
             assertTrue(small.historyBytes() <= 10_000);
         }
         assertTrue(history.currentStatus().versions() > 10);
@@ -222,12 +222,12 @@ class VersionHistoryTest {
             }
             return RETENTION;
         });
-        history.confirmed(version(2));
+        history.onConfirmed(version(2));
         failing[0] = true;
-        history.confirmed(version(3).withCatalog(version(3).catalog().withSchema("s")));
+        history.onConfirmed(version(3).withCatalog(version(3).catalog().withSchema("s")));
         failing[0] = false;
         assertNotAvailable("restarts with the next commit", () -> history.atCsn(2));
-        history.confirmed(version(4));
+        history.onConfirmed(version(4));
         assertEquals(4, history.atCsn(4).csn());
         assertNotAvailable("goes back to CSN 4", () -> history.atCsn(3));
     }
@@ -236,10 +236,10 @@ class VersionHistoryTest {
     void clearsHistoryWhenRetentionIsDisabled() {
         long[] retention = {RETENTION};
         VersionHistory history = new VersionHistory(version(1), clock, memory, catalog -> retention[0]);
-        history.confirmed(version(2));
+        history.onConfirmed(version(2));
         retention[0] = 0;
         DatabaseVersion changed = version(3).withCatalog(version(3).catalog().withSchema("s"));
-        history.confirmed(changed);
+        history.onConfirmed(changed);
         assertEquals(new HistoryStatus(0, 0, -1, -1, 0), history.currentStatus());
         assertEquals(0, memory.historyBytes());
     }

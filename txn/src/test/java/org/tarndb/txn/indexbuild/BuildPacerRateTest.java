@@ -22,7 +22,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
-import org.tarndb.txn.commit.RowGate;
+import org.tarndb.txn.index.RowGate;
 
 /** Tests how {@code BuildPacer} limits the scan rate and reacts to pauses and cancellation. */
 class BuildPacerRateTest {

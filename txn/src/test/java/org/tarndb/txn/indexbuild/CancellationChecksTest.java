@@ -34,11 +34,11 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitMode;
 import org.tarndb.txn.commit.CommitPipeline;
-import org.tarndb.txn.commit.RowGate;
-import org.tarndb.txn.commit.SortSpace;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.index.RowGate;
+import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.memory.MemoryAccount;
-import org.tarndb.txn.view.Delta;
+import org.tarndb.txn.view.WriteSet;
 
 /**
  * Tests that every loop of a build checks for cancellation at least once per {@link RowGate#CHECK_ROWS} rows, and that
@@ -115,7 +115,7 @@ class CancellationChecksTest {
 
     /** Commits {@code count} rows {@code (a, a + offset)} with consecutive keys. */
     private void write(long first, long count, long offset) {
-        Delta delta = Delta.EMPTY;
+        WriteSet delta = WriteSet.EMPTY;
         for (long a = first; a < first + count; a++) {
             byte[] row = TABLE.layout().encode(new Object[] {a, a + offset});
             delta = delta.put(TABLE.id(), TABLE.keyCodec().encode(a), row);

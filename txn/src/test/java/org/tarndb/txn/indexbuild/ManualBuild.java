@@ -4,7 +4,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.txn.commit.CommitPipeline;
-import org.tarndb.txn.commit.SortSpace;
+import org.tarndb.txn.index.SortSpace;
 
 /** A driver that runs a build's steps on the test thread. The build's own thread must be suspended meanwhile. */
 public final class ManualBuild {

@@ -32,12 +32,12 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitMode;
 import org.tarndb.txn.commit.CommitPipeline;
-import org.tarndb.txn.commit.IndexLoad;
 import org.tarndb.txn.commit.PendingCommit;
-import org.tarndb.txn.commit.RowGate;
-import org.tarndb.txn.commit.SortSpace;
 import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.view.Delta;
+import org.tarndb.txn.index.IndexLoader;
+import org.tarndb.txn.index.RowGate;
+import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.view.WriteSet;
 
 /** Tests changes that occur between a step's last catch-up round and its installation under the commit latch. */
 class StepCommitTest {
@@ -71,7 +71,7 @@ class StepCommitTest {
 
     /** Prepares rows {@code (a, a, 0)} for the keys from {@code first} to {@code last}, inclusive. */
     private PendingCommit write(long first, long last) {
-        Delta writeSet = Delta.EMPTY;
+        WriteSet writeSet = WriteSet.EMPTY;
         for (long a = first; a <= last; a++) {
             byte[] row = TABLE.layout().encode(new Object[] {a, a, 0L});
             writeSet = writeSet.put(TABLE.id(), TABLE.keyCodec().encode(a), row);
@@ -94,7 +94,7 @@ class StepCommitTest {
     }
 
     private static Tree<byte[]> load(BuildState state, KeyRange range) {
-        try (IndexLoad load = IndexLoad.read(
+        try (IndexLoader load = IndexLoader.read(
                 state.entries(),
                 state.rows().cursor(range),
                 state.rows().count(range),
@@ -102,7 +102,7 @@ class StepCommitTest {
                 1 << 20,
                 RowGate.reporting(read -> {}),
                 () -> {})) {
-            return load.all();
+            return load.build();
         }
     }
 
@@ -170,9 +170,9 @@ class StepCommitTest {
         write(5, 204);
         assertInstanceOf(StepCommit.Cause.TooFarBehind.class, assertAbandoned(step));
         assertInstanceOf(StepCommit.Cause.TooFarBehind.class, assertAbandoned(step));
-        Delta deletions = Delta.EMPTY;
+        WriteSet deletions = WriteSet.EMPTY;
         for (long a = 5; a <= 204 - StepCommit.MIN_LATCHED_CHANGES; a++) {
-            deletions = deletions.put(TABLE.id(), TABLE.keyCodec().encode(a), Delta.DELETED);
+            deletions = deletions.put(TABLE.id(), TABLE.keyCodec().encode(a), WriteSet.DELETED);
         }
         pipeline.prepare(Changes.ofRows(deletions), CommitMode.DEFAULT, null);
         pipeline.prepare(step, null); // The remaining changes are exempt from the time budget.
@@ -199,7 +199,7 @@ class StepCommitTest {
             entries.add(entry, state.entries().value(row.value()));
         }
         StepTree tree = new StepTree(state.entries(), BuildState.upTo(BuildCursor.END), state.rows(), entries.build());
-        Delta writeSet = Delta.EMPTY.put(
+        WriteSet writeSet = WriteSet.EMPTY.put(
                 TABLE.id(), TABLE.keyCodec().encode(2L), TABLE.layout().encode(new Object[] {2L, 2L, 7L}));
         pipeline.prepare(Changes.ofRows(writeSet), CommitMode.DEFAULT, null);
         pipeline.prepare(
@@ -218,7 +218,7 @@ class StepCommitTest {
     @Test
     void reportsDuplicateFoundUnderLatch() {
         StepCommit step = step(100);
-        Delta writeSet = Delta.EMPTY.put(
+        WriteSet writeSet = WriteSet.EMPTY.put(
                 TABLE.id(), TABLE.keyCodec().encode(9L), TABLE.layout().encode(new Object[] {9L, 1L, 0L}));
         pipeline.prepare(Changes.ofRows(writeSet), CommitMode.DEFAULT, null);
         assertInstanceOf(StepCommit.Cause.Conflicting.class, assertAbandoned(step));

@@ -27,7 +27,6 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
-import org.tarndb.txn.IsolationLevel;
 import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.IndexSpec;
@@ -83,7 +82,7 @@ class ReadSetTest {
         ReadSet reads = new ReadSet(database.confirmedVersion());
         TableReads tableReads = reads.table(table().id());
         assertNotNull(tableReads);
-        tableReads.row(key(a));
+        tableReads.addRow(key(a));
         return reads;
     }
 
@@ -97,9 +96,9 @@ class ReadSetTest {
     void detectsConflictAfterEarlierValidation() {
         ReadSet reads = readOf(50);
         reads.validate(insert(10, 20));
-        assertTrue(reads.validateQuickly(database.confirmedVersion()));
+        assertTrue(reads.tryValidate(database.confirmedVersion()));
         DatabaseVersion tip = insert(50, 51);
-        assertFails(() -> reads.validateQuickly(tip));
+        assertFails(() -> reads.tryValidate(tip));
         assertFails(() -> reads.validate(tip));
     }
 
@@ -107,9 +106,9 @@ class ReadSetTest {
     void boundedValidationGivesUpOnManyChanges() {
         ReadSet reads = readOf(5000);
         DatabaseVersion tip = insert(10, 1000);
-        assertFalse(reads.validateQuickly(tip));
+        assertFalse(reads.tryValidate(tip));
         reads.validate(tip);
-        assertTrue(reads.validateQuickly(tip), "already validated");
+        assertTrue(reads.tryValidate(tip), "already validated");
     }
 
     @Test
@@ -142,7 +141,7 @@ class ReadSetTest {
         byte[] high = entries.key(table().layout().encode(new Object[] {to}));
         assertTrue(low != null && high != null);
         ScanReads scan = tableReads.scan(index.id(), new KeyRange(low, true, high, false), false);
-        scan.exhausted();
+        scan.markExhausted();
         return reads;
     }
 
@@ -185,9 +184,9 @@ class ReadSetTest {
         assertNotNull(tableReads);
         ScanReads scan = tableReads.scan(KeyRange.all(), false);
         reads.close();
-        tableReads.allRows();
-        scan.reached(key(1));
-        scan.exhausted();
+        tableReads.addAllRows();
+        scan.advanceTo(key(1));
+        scan.markExhausted();
         reads.validate(insert(2, 100));
     }
 }

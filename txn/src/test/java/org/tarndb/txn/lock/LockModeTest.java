@@ -36,7 +36,7 @@ class LockModeTest {
         "EXCLUSIVE, EXCLUSIVE, EXCLUSIVE",
     })
     void combinesModes(LockMode first, LockMode second, LockMode combined) {
-        assertEquals(combined, first.and(second));
+        assertEquals(combined, first.combine(second));
         assertEquals(combined == first, first.covers(second));
     }
 }

@@ -17,26 +17,26 @@ final class LockModel {
         DEADLOCK
     }
 
-    private static final class Line {
+    private static final class Entry {
         final LockOwner owner;
         LockMode mode;
 
-        Line(LockOwner owner, LockMode mode) {
+        Entry(LockOwner owner, LockMode mode) {
             this.owner = owner;
             this.mode = mode;
         }
     }
 
-    private final Map<LockKey, List<Line>> holders = new HashMap<>();
-    private final Map<LockKey, List<Line>> queues = new HashMap<>();
+    private final Map<LockKey, List<Entry>> holders = new HashMap<>();
+    private final Map<LockKey, List<Entry>> queues = new HashMap<>();
 
     Outcome acquire(LockOwner owner, LockKey key, LockMode mode) {
-        Line held = find(holders(key), owner);
-        Line request = new Line(owner, held == null ? mode : combine(held.mode, mode));
+        Entry held = find(holders(key), owner);
+        Entry request = new Entry(owner, held == null ? mode : combine(held.mode, mode));
         if (held != null && held.mode == request.mode) {
             return Outcome.GRANTED;
         }
-        List<Line> queue = queue(key);
+        List<Entry> queue = queue(key);
         int position = queue.size();
         if (held != null) {
             position = 0;
@@ -53,7 +53,7 @@ final class LockModel {
             return Outcome.GRANTED;
         }
         if (reaches(owner, owner, new HashSet<>())) {
-            giveUp(owner);
+            abandonWait(owner);
             return Outcome.DEADLOCK;
         }
         return Outcome.BLOCKED;
@@ -62,12 +62,12 @@ final class LockModel {
     boolean tryAcquire(LockOwner owner, LockKey key, LockMode mode) {
         Outcome outcome = acquire(owner, key, mode);
         if (outcome == Outcome.BLOCKED) {
-            giveUp(owner);
+            abandonWait(owner);
         }
         return outcome == Outcome.GRANTED;
     }
 
-    void giveUp(LockOwner owner) {
+    void abandonWait(LockOwner owner) {
         for (LockKey key : List.copyOf(queues.keySet())) {
             queue(key).removeIf(entry -> entry.owner == owner);
             grant(key);
@@ -99,13 +99,13 @@ final class LockModel {
     }
 
     private void grant(LockKey key) {
-        List<Line> queue = queue(key);
+        List<Entry> queue = queue(key);
         for (int i = 0; i < queue.size(); i++) {
-            Line request = queue.get(i);
+            Entry request = queue.get(i);
             if (blockersAmongHolders(key, request).isEmpty()
                     && blockersAhead(key, request).isEmpty()) {
                 queue.remove(i);
-                Line held = find(holders(key), request.owner);
+                Entry held = find(holders(key), request.owner);
                 if (held == null) {
                     holders(key).add(request);
                 } else {
@@ -118,7 +118,7 @@ final class LockModel {
 
     private boolean reaches(LockOwner from, LockOwner goal, Set<LockOwner> seen) {
         for (LockKey key : queues.keySet()) {
-            Line request = find(queue(key), from);
+            Entry request = find(queue(key), from);
             if (request != null) {
                 List<LockOwner> next = blockersAmongHolders(key, request);
                 next.addAll(blockersAhead(key, request));
@@ -132,17 +132,17 @@ final class LockModel {
         return false;
     }
 
-    private List<LockOwner> blockersAmongHolders(LockKey key, Line request) {
+    private List<LockOwner> blockersAmongHolders(LockKey key, Entry request) {
         return blockers(holders(key), holders(key).size(), request);
     }
 
-    private List<LockOwner> blockersAhead(LockKey key, Line request) {
+    private List<LockOwner> blockersAhead(LockKey key, Entry request) {
         return blockers(queue(key), queue(key).indexOf(request), request);
     }
 
-    private static List<LockOwner> blockers(List<Line> lines, int end, Line request) {
+    private static List<LockOwner> blockers(List<Entry> lines, int end, Entry request) {
         List<LockOwner> blockers = new ArrayList<>();
-        for (Line entry : lines.subList(0, end)) {
+        for (Entry entry : lines.subList(0, end)) {
             if (entry.owner != request.owner && !compatible(entry.mode, request.mode)) {
                 blockers.add(entry.owner);
             }
@@ -158,15 +158,15 @@ final class LockModel {
         return a == b ? a : LockMode.EXCLUSIVE;
     }
 
-    private static @Nullable Line find(List<Line> lines, LockOwner owner) {
+    private static @Nullable Entry find(List<Entry> lines, LockOwner owner) {
         return lines.stream().filter(entry -> entry.owner == owner).findFirst().orElse(null);
     }
 
-    private List<Line> holders(LockKey key) {
+    private List<Entry> holders(LockKey key) {
         return holders.computeIfAbsent(key, any -> new ArrayList<>());
     }
 
-    private List<Line> queue(LockKey key) {
+    private List<Entry> queue(LockKey key) {
         return queues.computeIfAbsent(key, any -> new ArrayList<>());
     }
 }

@@ -28,9 +28,9 @@ class LockTableInterleavingTest {
     private static final LockKey B = LockKey.row(1, new byte[] {2});
 
     /** The state shared by the threads of one interleaving. */
-    private static final class Scene {
+    private static final class Fixture {
         final LockTable locks = new LockTable(Clock.system(), Waits.parking(Clock.system()), LockKey::toString);
-        final AtomicInteger inside = new AtomicInteger();
+        final AtomicInteger writers = new AtomicInteger();
         final AtomicInteger readers = new AtomicInteger();
         final AtomicInteger victims = new AtomicInteger();
 
@@ -39,13 +39,13 @@ class LockTableInterleavingTest {
         }
 
         /** Locks the last key in mode {@code lastMode} and the others exclusively. Counts a deadlock instead of failing. */
-        void work(long id, LockMode lastMode, LockKey... keys) {
+        void runTransaction(long id, LockMode lastMode, LockKey... keys) {
             TestOwner owner = new TestOwner(id);
             try {
                 for (int i = 0; i < keys.length; i++) {
                     acquire(owner, keys[i], i < keys.length - 1 ? LockMode.EXCLUSIVE : lastMode);
                 }
-                touch(lastMode);
+                assertExclusion(lastMode);
             } catch (TarnException e) {
                 assertEquals(ErrorCode.DEADLOCK_DETECTED, e.code());
                 victims.incrementAndGet();
@@ -54,14 +54,14 @@ class LockTableInterleavingTest {
             }
         }
 
-        void touch(LockMode mode) {
+        void assertExclusion(LockMode mode) {
             if (mode == LockMode.EXCLUSIVE) {
-                assertEquals(1, inside.incrementAndGet(), "conflicting holders: two writers");
+                assertEquals(1, writers.incrementAndGet(), "conflicting holders: two writers");
                 assertEquals(0, readers.get(), "conflicting holders: a writer and a reader");
-                inside.decrementAndGet();
+                writers.decrementAndGet();
             } else {
                 readers.incrementAndGet();
-                assertEquals(0, inside.get(), "conflicting holders: a reader and a writer");
+                assertEquals(0, writers.get(), "conflicting holders: a reader and a writer");
                 readers.decrementAndGet();
             }
         }
@@ -76,12 +76,12 @@ class LockTableInterleavingTest {
     @Test
     void excludesWritersFromReaders() {
         explore(() -> {
-            Scene fixture = new Scene();
+            Fixture fixture = new Fixture();
             inParallel(
-                    () -> fixture.work(1, LockMode.EXCLUSIVE, A),
-                    () -> fixture.work(2, LockMode.SHARED, A),
-                    () -> fixture.work(3, LockMode.EXCLUSIVE, A),
-                    () -> fixture.work(4, LockMode.SHARED, A));
+                    () -> fixture.runTransaction(1, LockMode.EXCLUSIVE, A),
+                    () -> fixture.runTransaction(2, LockMode.SHARED, A),
+                    () -> fixture.runTransaction(3, LockMode.EXCLUSIVE, A),
+                    () -> fixture.runTransaction(4, LockMode.SHARED, A));
             assertEquals(0, fixture.victims.get(), "unexpected deadlock");
             fixture.assertEmpty();
         });
@@ -90,9 +90,10 @@ class LockTableInterleavingTest {
     @Test
     void resolvesTwoWayDeadlock() {
         explore(() -> {
-            Scene fixture = new Scene();
+            Fixture fixture = new Fixture();
             inParallel(
-                    () -> fixture.work(1, LockMode.EXCLUSIVE, A, B), () -> fixture.work(2, LockMode.EXCLUSIVE, B, A));
+                    () -> fixture.runTransaction(1, LockMode.EXCLUSIVE, A, B),
+                    () -> fixture.runTransaction(2, LockMode.EXCLUSIVE, B, A));
             assertTrue(fixture.victims.get() <= 1, "more than one deadlock victim");
             fixture.assertEmpty();
         });
@@ -101,12 +102,12 @@ class LockTableInterleavingTest {
     @Test
     void resolvesThreeWayDeadlock() {
         explore(() -> {
-            Scene fixture = new Scene();
+            Fixture fixture = new Fixture();
             LockKey c = LockKey.table(1);
             inParallel(
-                    () -> fixture.work(1, LockMode.EXCLUSIVE, A, B),
-                    () -> fixture.work(2, LockMode.EXCLUSIVE, B, c),
-                    () -> fixture.work(3, LockMode.EXCLUSIVE, c, A));
+                    () -> fixture.runTransaction(1, LockMode.EXCLUSIVE, A, B),
+                    () -> fixture.runTransaction(2, LockMode.EXCLUSIVE, B, c),
+                    () -> fixture.runTransaction(3, LockMode.EXCLUSIVE, c, A));
             assertTrue(fixture.victims.get() <= 1, "more than one deadlock victim");
             fixture.assertEmpty();
         });
@@ -116,13 +117,13 @@ class LockTableInterleavingTest {
     @Test
     void resolvesUpgradeDeadlock() {
         explore(() -> {
-            Scene fixture = new Scene();
+            Fixture fixture = new Fixture();
             Interleavings.Action upgrade = () -> {
                 TestOwner owner = new TestOwner(Thread.currentThread().getId());
                 fixture.acquire(owner, A, LockMode.SHARED);
                 try {
                     fixture.acquire(owner, A, LockMode.EXCLUSIVE);
-                    fixture.touch(LockMode.EXCLUSIVE);
+                    fixture.assertExclusion(LockMode.EXCLUSIVE);
                 } catch (TarnException e) {
                     assertEquals(ErrorCode.DEADLOCK_DETECTED, e.code());
                     fixture.victims.incrementAndGet();
@@ -130,7 +131,7 @@ class LockTableInterleavingTest {
                     fixture.locks.releaseAll(owner);
                 }
             };
-            inParallel(upgrade, upgrade, () -> fixture.work(0, LockMode.EXCLUSIVE, A));
+            inParallel(upgrade, upgrade, () -> fixture.runTransaction(0, LockMode.EXCLUSIVE, A));
             assertTrue(fixture.victims.get() <= 1, "more than one deadlock victim");
             fixture.assertEmpty();
         });
@@ -140,12 +141,12 @@ class LockTableInterleavingTest {
     @Test
     void handlesCancellationRacingWithRelease() {
         explore(() -> {
-            Scene fixture = new Scene();
+            Fixture fixture = new Fixture();
             Cancellation cancellation = new Cancellation();
             inParallel(
-                    () -> fixture.work(1, LockMode.EXCLUSIVE, A),
+                    () -> fixture.runTransaction(1, LockMode.EXCLUSIVE, A),
                     () -> acquireOrFail(fixture, Waits.NO_DEADLINE, cancellation, ErrorCode.QUERY_CANCELED),
-                    () -> fixture.work(3, LockMode.SHARED, A),
+                    () -> fixture.runTransaction(3, LockMode.SHARED, A),
                     () -> cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "stop")));
             fixture.assertEmpty();
         });
@@ -155,7 +156,7 @@ class LockTableInterleavingTest {
     @Test
     void cancelingWriterUnblocksQueuedReader() {
         explore(() -> {
-            Scene fixture = new Scene();
+            Fixture fixture = new Fixture();
             TestOwner holder = new TestOwner(1);
             fixture.acquire(holder, A, LockMode.SHARED);
             Cancellation cancellation = new Cancellation();
@@ -164,7 +165,7 @@ class LockTableInterleavingTest {
                     () -> acquireOrFail(fixture, Waits.NO_DEADLINE, cancellation, ErrorCode.QUERY_CANCELED),
                     () -> cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "stop")),
                     () -> {
-                        fixture.work(3, LockMode.SHARED, A);
+                        fixture.runTransaction(3, LockMode.SHARED, A);
                         read.set();
                     },
                     () -> {
@@ -178,21 +179,21 @@ class LockTableInterleavingTest {
     @Test
     void handlesTimeoutRacingWithRelease() {
         explore(() -> {
-            Scene fixture = new Scene();
+            Fixture fixture = new Fixture();
             inParallel(
-                    () -> fixture.work(1, LockMode.EXCLUSIVE, A),
+                    () -> fixture.runTransaction(1, LockMode.EXCLUSIVE, A),
                     () -> acquireOrFail(fixture, 300_000, Cancellation.never(), ErrorCode.LOCK_TIMEOUT),
-                    () -> fixture.work(3, LockMode.EXCLUSIVE, A));
+                    () -> fixture.runTransaction(3, LockMode.EXCLUSIVE, A));
             fixture.assertEmpty();
         });
     }
 
     private static void acquireOrFail(
-            Scene fixture, long timeoutNanos, Cancellation cancellation, ErrorCode expectedError) {
+            Fixture fixture, long timeoutNanos, Cancellation cancellation, ErrorCode expectedError) {
         TestOwner owner = new TestOwner(2);
         try {
             fixture.locks.acquire(owner, A, LockMode.EXCLUSIVE, timeoutNanos, cancellation);
-            fixture.touch(LockMode.EXCLUSIVE);
+            fixture.assertExclusion(LockMode.EXCLUSIVE);
         } catch (TarnException e) {
             assertEquals(expectedError, e.code());
         } finally {

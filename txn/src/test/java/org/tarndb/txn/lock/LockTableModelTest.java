@@ -143,7 +143,7 @@ class LockTableModelTest {
             } else {
                 session.cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "stop"));
             }
-            model.giveUp(session.owner);
+            model.abandonWait(session.owner);
             scheduler.runUntilIdle();
             assertFailed(session, interrupt ? ErrorCode.INTERRUPTED : ErrorCode.QUERY_CANCELED);
             session.actor.call(Thread::interrupted).result();
@@ -164,7 +164,7 @@ class LockTableModelTest {
         private void timeOut(Session session) {
             scheduler.advance(session.deadline - scheduler.nanoTime());
             scheduler.runUntilIdle();
-            model.giveUp(session.owner);
+            model.abandonWait(session.owner);
             assertFailed(session, ErrorCode.LOCK_TIMEOUT);
         }
 

@@ -27,13 +27,13 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.DatabaseOptions;
-import org.tarndb.txn.IsolationLevel;
 import org.tarndb.txn.TestDatabase;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.IndexBuild;
 import org.tarndb.txn.indexbuild.ManualBuild;
+import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
  * Runs two concurrent builds on one table with random writers, for every pair of index definitions. After each event,

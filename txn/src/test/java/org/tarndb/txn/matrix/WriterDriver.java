@@ -13,13 +13,13 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
-import org.tarndb.txn.IsolationLevel;
 import org.tarndb.txn.Savepoint;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.TestDatabase;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.TransactionInfo;
 import org.tarndb.txn.commit.CommitMode;
+import org.tarndb.txn.isolation.IsolationLevel;
 
 /** A driver that runs one transaction in both the database and the model. */
 final class WriterDriver {

@@ -84,16 +84,16 @@ class LastPublishedTest {
         account.setCache(last);
         last.published("at", 77, 1, version);
         assertEquals(version.table(1), last.held("at", 77));
-        new TransactionMemory(account).hold(1000);
+        new TransactionMemory(account).ensureReserved(1000);
         assertNotNull(last.held("at", 77), "there was enough");
-        new TransactionMemory(account).hold((1 << 20) - 200_000);
+        new TransactionMemory(account).ensureReserved((1 << 20) - 200_000);
         assertNotNull(last.held("at", 77));
         account.setHistoryBytes(200_000);
         account.setHistory(bytes -> {
             account.setHistoryBytes(0);
             return true;
         });
-        new TransactionMemory(account).hold(60_000);
+        new TransactionMemory(account).ensureReserved(60_000);
         assertNull(last.held("at", 77));
         assertTrue(last.isUnchanged("at", 77, 1, version), "that takes no rows");
     }

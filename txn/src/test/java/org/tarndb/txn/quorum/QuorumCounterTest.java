@@ -31,7 +31,7 @@ class QuorumCounterTest {
                         expected = candidate;
                     }
                 }
-                assertEquals(expected, counter.reached(), "seed " + seed);
+                assertEquals(expected, counter.acknowledgedCsn(), "seed " + seed);
             }
         }
     }

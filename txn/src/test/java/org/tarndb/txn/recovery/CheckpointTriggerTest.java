@@ -25,11 +25,11 @@ class CheckpointTriggerTest {
     @Test
     void postponesAfterFailureAndResetsAfterSuccess() {
         CheckpointTrigger trigger = new CheckpointTrigger(64 * MIB, 20 * MIB);
-        trigger.failed(11 * MIB);
+        trigger.onFailure(11 * MIB);
         assertDueAt(21 * MIB, trigger);
-        trigger.failed(22 * MIB);
+        trigger.onFailure(22 * MIB);
         assertDueAt(32 * MIB, trigger);
-        trigger.succeeded(30 * MIB);
+        trigger.onSuccess(30 * MIB);
         assertDueAt(15 * MIB, trigger);
     }
 }

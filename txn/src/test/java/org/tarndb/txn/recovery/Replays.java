@@ -4,8 +4,8 @@ import java.util.Map;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitRecord;
-import org.tarndb.txn.commit.Origin;
-import org.tarndb.txn.commit.SortSpace;
+import org.tarndb.txn.commit.ConfirmedState;
+import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.status.TransactionOutcomes;
 
 /** Journal replay for tests that have no files. */
@@ -13,7 +13,7 @@ public final class Replays {
     private Replays() {}
 
     /** Returns the state recovered from records, which must be ordered by CSN. */
-    public static Origin replay(Map<Long, JournalRecord> records) {
+    public static ConfirmedState replay(Map<Long, JournalRecord> records) {
         TransactionOutcomes outcomes = new TransactionOutcomes();
         Replay replay = new Replay(DatabaseVersion.empty(), outcomes, SortSpace.HEAP);
         long[] last = {0};
@@ -21,6 +21,6 @@ public final class Replays {
             replay.add(csn, CommitRecord.decode(record, "the test's record " + csn));
             last[0] = csn;
         });
-        return new Origin(replay.version(), last[0], outcomes);
+        return new ConfirmedState(replay.version(), last[0], outcomes);
     }
 }

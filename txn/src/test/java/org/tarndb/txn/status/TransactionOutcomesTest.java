@@ -18,7 +18,7 @@ import org.tarndb.storage.error.TarnException;
 
 /** Tests the bounded outcome store, using unbounded sets as the reference model. */
 class TransactionOutcomesTest {
-    private static final int WINDOW = OpenOutcomes.WINDOW;
+    private static final int WINDOW = EpochOutcomes.WINDOW;
 
     private static TransactionOutcomes roundTrip(TransactionOutcomes outcomes) {
         ByteWriter writer = new ByteWriter(64);
@@ -44,7 +44,7 @@ class TransactionOutcomesTest {
                 if (random.nextInt(100) == 0) {
                     number += random.nextInt(2 * WINDOW);
                 }
-                outcomes.committed(new TransactionId(epoch, number));
+                outcomes.markCommitted(new TransactionId(epoch, number));
                 committed
                         .computeIfAbsent(epoch, checkedEpoch -> new HashSet<>())
                         .add(number);
@@ -69,7 +69,7 @@ class TransactionOutcomesTest {
                                             : TransactionStatus.ROLLED_BACK;
                     assertEquals(
                             expected,
-                            outcomes.of(new TransactionId(checkedEpoch, number), current, top + 10),
+                            outcomes.statusOf(new TransactionId(checkedEpoch, number), current, top + 10),
                             "seed " + seed + ", " + checkedEpoch + "-" + number + ", highest " + top);
                 }
             }
@@ -79,19 +79,19 @@ class TransactionOutcomesTest {
     @Test
     void evictsOldestEpochsFirst() {
         TransactionOutcomes outcomes = new TransactionOutcomes();
-        for (long epoch = 1; epoch <= TransactionOutcomes.OPENS + 3; epoch++) {
+        for (long epoch = 1; epoch <= TransactionOutcomes.MAX_EPOCHS + 3; epoch++) {
             if (epoch != 10) { // Epoch 10 has no commits.
-                outcomes.committed(new TransactionId(epoch, 1));
+                outcomes.markCommitted(new TransactionId(epoch, 1));
             }
         }
-        long current = TransactionOutcomes.OPENS + 4;
+        long current = TransactionOutcomes.MAX_EPOCHS + 4;
         for (TransactionOutcomes store : new TransactionOutcomes[] {outcomes, roundTrip(outcomes)}) {
-            assertEquals(TransactionStatus.UNKNOWN, store.of(new TransactionId(2, 1), current, 0));
-            assertEquals(TransactionStatus.COMMITTED, store.of(new TransactionId(3, 1), current, 0));
-            assertEquals(TransactionStatus.ROLLED_BACK, store.of(new TransactionId(3, 2), current, 0));
-            assertEquals(TransactionStatus.ROLLED_BACK, store.of(new TransactionId(10, 1), current, 0));
-            assertEquals(TransactionStatus.UNKNOWN, store.of(new TransactionId(current, 1), current, 0));
-            assertEquals(TransactionStatus.UNKNOWN, store.of(new TransactionId(current + 1, 1), current, 0));
+            assertEquals(TransactionStatus.UNKNOWN, store.statusOf(new TransactionId(2, 1), current, 0));
+            assertEquals(TransactionStatus.COMMITTED, store.statusOf(new TransactionId(3, 1), current, 0));
+            assertEquals(TransactionStatus.ROLLED_BACK, store.statusOf(new TransactionId(3, 2), current, 0));
+            assertEquals(TransactionStatus.ROLLED_BACK, store.statusOf(new TransactionId(10, 1), current, 0));
+            assertEquals(TransactionStatus.UNKNOWN, store.statusOf(new TransactionId(current, 1), current, 0));
+            assertEquals(TransactionStatus.UNKNOWN, store.statusOf(new TransactionId(current + 1, 1), current, 0));
         }
     }
 
@@ -101,7 +101,7 @@ class TransactionOutcomesTest {
             Random random = new Random(seed);
             TransactionOutcomes outcomes = new TransactionOutcomes();
             for (int i = 1; i < 30; i++) {
-                outcomes.committed(new TransactionId(1 + i / 10, 1 + random.nextInt(40)));
+                outcomes.markCommitted(new TransactionId(1 + i / 10, 1 + random.nextInt(40)));
             }
             ByteWriter writer = new ByteWriter(64);
             outcomes.write(writer);

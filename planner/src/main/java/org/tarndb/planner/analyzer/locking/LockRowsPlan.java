@@ -9,8 +9,8 @@ import org.tarndb.planner.exec.modify.LockRows;
 import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.txn.LockWait;
 import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.lock.LockWait;
 
 /**
  * The plan for a query with FOR UPDATE or FOR SHARE.

@@ -23,6 +23,6 @@ public record LockedTable(NamedTable reference, TableDef table, LockMode mode, R
     /** Merges a second locking clause for the same table, keeping the stronger mode and the stricter wait policy. */
     LockedTable and(LockMode otherMode, RowWait otherWait) {
         return new LockedTable(
-                reference, table, mode.and(otherMode), waiting.isShorterThan(otherWait) ? waiting : otherWait);
+                reference, table, mode.combine(otherMode), waiting.isShorterThan(otherWait) ? waiting : otherWait);
     }
 }

@@ -14,7 +14,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.txn.LockWait;
+import org.tarndb.txn.lock.LockWait;
 
 /**
  * The policy of a locking clause for rows that another transaction has locked.

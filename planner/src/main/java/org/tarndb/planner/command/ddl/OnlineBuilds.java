@@ -157,7 +157,7 @@ final class OnlineBuilds {
                     "build of " + build.describe() + " completed before it could be canceled");
         }
         if (!removed) {
-            TarnException cause = session.database().refusal();
+            TarnException cause = session.database().writeError();
             throw new TarnException(
                             cause == null ? ErrorCode.DATABASE_CLOSED : cause.code(),
                             "could not cancel build of " + build.describe() + ": "

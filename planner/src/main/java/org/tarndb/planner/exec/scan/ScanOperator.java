@@ -50,7 +50,7 @@ final class ScanOperator implements Operator {
         this.cursors = cursors;
         this.decoder = decoder;
         this.filter = filter;
-        boolean avoidReadAhead = context.view().notesReads() && context.rowGoal() < FIRST_BLOCK;
+        boolean avoidReadAhead = context.view().tracksReads() && context.rowGoal() < FIRST_BLOCK;
         int firstBlock = avoidReadAhead ? Math.max(1, (int) context.rowGoal()) : FIRST_BLOCK;
         this.growth = avoidReadAhead ? 2 : GROWTH;
         this.needsKeys = decoder.needsKeys();

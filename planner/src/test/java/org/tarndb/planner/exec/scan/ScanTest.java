@@ -43,11 +43,11 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.Values;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
-import org.tarndb.txn.IsolationLevel;
 import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableSpec;
+import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.view.ReadView;
 
 /** Compares key lookups and index scans with filtered full table scans. */

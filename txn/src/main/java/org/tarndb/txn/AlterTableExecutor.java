@@ -1,0 +1,224 @@
+package org.tarndb.txn;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.TableAlterations;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.tree.Tree;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.ddl.CatalogLocks;
+import org.tarndb.txn.ddl.TableAlteration;
+import org.tarndb.txn.ddl.TableChange;
+import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.lock.LockMode;
+
+/**
+ * The implementation of ALTER TABLE.
+ *
+ * <p>The definition lock serializes alterations, which keeps column ordinals stable. An intention lock prevents DROP
+ * TABLE and blocking index builds but admits writers, whose rows remain valid under their older row schema. Actions
+ * that scan or rewrite rows lock the table exclusively and wait for prepared commits.
+ */
+final class AlterTableExecutor {
+    private final Transaction transaction;
+    private final DatabaseVersion viewed;
+    private final StatementWaits waits;
+    private final SchemaWriter schema;
+    private final ConstraintWriter constraints;
+
+    AlterTableExecutor(
+            Transaction transaction,
+            DatabaseVersion viewed,
+            StatementWaits waits,
+            SchemaWriter schema,
+            ConstraintWriter constraints) {
+        this.constraints = constraints;
+        this.transaction = transaction;
+        this.viewed = viewed;
+        this.waits = waits;
+        this.schema = schema;
+    }
+
+    TableDef alter(TableDef planned, TableAlteration alteration) {
+        waits.lock(CatalogLocks.ofDefinition(planned.id()), LockMode.EXCLUSIVE);
+        waits.lockForWriting(planned.id());
+        transaction.buildOn(waits.tip());
+        TableDef table = schema.sameTable(planned);
+        if (alteration instanceof TableAlteration.AddColumn add) {
+            addColumn(table, add);
+        } else if (alteration instanceof TableAlteration.DropColumn drop) {
+            dropColumn(table, drop);
+        } else if (alteration instanceof TableAlteration.ChangeColumn changed) {
+            changeColumn(table, changed);
+        } else if (alteration instanceof TableAlteration.ChangeType changed) {
+            changeType(table, changed);
+        } else if (alteration instanceof TableAlteration.Rename rename) {
+            rename(table, rename);
+        } else if (alteration instanceof TableAlteration.ChangePrimaryKey changed) {
+            changePrimaryKey(table, changed);
+        }
+        return schema.currentTable(planned);
+    }
+
+    private void change(TableDef table, TableChange change) {
+        schema.change(new CatalogChange.AlterTable(table.id(), change));
+    }
+
+    private void addColumn(TableDef table, TableAlteration.AddColumn add) {
+        ColumnDef column = add.column();
+        if (!column.nullable() && add.missingValue() == null) {
+            lockRows(table).requireEmpty(column);
+        }
+        change(table, new TableChange.AddColumn(table.layout().schemaId(), column, add.missingValue()));
+    }
+
+    private void dropColumn(TableDef table, TableAlteration.DropColumn drop) {
+        int ordinal = drop.ordinal();
+        if (table.columns().size() == 1) {
+            throw new TarnException(
+                            ErrorCode.INVALID_DEFINITION,
+                            "cannot drop column \"" + table.columns().get(0).name()
+                                    + "\" because it is the only column of table \"" + table.name() + "\"")
+                    .withHint("Drop the table instead.");
+        }
+        ColumnDependents dependents = new ColumnDependents(waits, schema, constraints, table, ordinal);
+        if (drop.cascade()) {
+            dependents.drop();
+        } else {
+            dependents.requireNone("Use DROP ... CASCADE to drop the dependent objects too.");
+        }
+        drop.checks().forEach(check -> schema.change(new CatalogChange.DropCheck(table.id(), check)));
+        if (table.primaryKey().contains(ordinal)) {
+            TableDef keyed = schema.currentTable(table);
+            lockRows(keyed).rewrite(keyed.columns(), List.of(), table.primaryKeyName(), (values, key) -> values);
+        }
+        TableDef current = schema.currentTable(table);
+        change(current, new TableChange.DropColumn(current.layout().schemaId(), ordinal));
+    }
+
+    private void changeColumn(TableDef table, TableAlteration.ChangeColumn changed) {
+        int ordinal = changed.ordinal();
+        ColumnDef column = changed.column();
+        ColumnDef before = table.columns().get(ordinal);
+        if (before.equals(column)) {
+            return;
+        }
+        if (column.nullable() && table.primaryKey().contains(ordinal)) {
+            throw new TarnException(
+                    ErrorCode.INVALID_DEFINITION,
+                    "column \"" + column.name() + "\" is in the primary key of table \"" + table.name() + "\"");
+        }
+        if (before.nullable() && !column.nullable()) {
+            lockRows(table).requireNotNull(ordinal);
+        }
+        if (!before.name().equals(column.name())) {
+            requireNoNewIndex(table, ordinal, changed.shapes());
+        }
+        change(table, new TableChange.ChangeColumn(table.layout().schemaId(), ordinal, column, changed.shapes()));
+        schema.currentTable(table).entries().forEach(IndexEntries::compile);
+        rewriteChecks(table, changed.checks());
+    }
+
+    /** Detects an index created since planning, whose expressions still use the old column name. */
+    private void requireNoNewIndex(TableDef table, int ordinal, Map<Long, IndexShape> shapes) {
+        for (IndexEntries index : table.entries()) {
+            if (index.computesFrom(ordinal) && !shapes.containsKey(index.index().id())) {
+                throw schema.altered(table);
+            }
+        }
+    }
+
+    private void changeType(TableDef table, TableAlteration.ChangeType changed) {
+        int ordinal = changed.ordinal();
+        ColumnDef before = table.columns().get(ordinal);
+        ColumnDef column = before.withType(changed.type());
+        if (before.equals(column)) {
+            return;
+        }
+        if (TableAlterations.isReadableAs(table, ordinal, column.type())) {
+            change(
+                    table,
+                    new TableChange.ChangeColumn(
+                            table.layout().schemaId(), ordinal, column, Collections.emptySortedMap()));
+            return;
+        }
+        new ColumnDependents(waits, schema, constraints, table, ordinal).requireNoForeignKey();
+        List<ColumnDef> columns = new ArrayList<>(table.columns());
+        columns.set(ordinal, column);
+        TableRewriter rows = lockRows(table);
+        rows.rewrite(
+                columns,
+                table.primaryKey(),
+                table.primaryKeyName(),
+                rows.conversion(ordinal, before.type(), column, changed.zone()));
+    }
+
+    private void rename(TableDef table, TableAlteration.Rename rename) {
+        TableName name = rename.name();
+        waits.lock(CatalogLocks.ofTable(table.name()), LockMode.EXCLUSIVE);
+        schema.requireFreeTableName(name);
+        change(table, new TableChange.Rename(name));
+        rewriteChecks(table, rename.checks());
+    }
+
+    /** Replaces the text of CHECK constraints. Their meaning is unchanged, so rows are not validated again. */
+    private void rewriteChecks(TableDef table, List<CheckDef> checks) {
+        for (CheckDef check : checks) {
+            schema.change(new CatalogChange.DropCheck(table.id(), check.name()));
+            schema.change(new CatalogChange.AddCheck(table.id(), check));
+        }
+    }
+
+    private void changePrimaryKey(TableDef table, TableAlteration.ChangePrimaryKey changed) {
+        if (table.hasPrimaryKey() && !changed.columns().isEmpty()) {
+            throw new TarnException(
+                            ErrorCode.INVALID_DEFINITION,
+                            "multiple primary keys for table \"" + table.name() + "\" are not allowed")
+                    .withDetail("The existing primary key is \"" + table.primaryKeyName() + "\".");
+        }
+        if (changed.columns().isEmpty()) {
+            ColumnDependents.requireUnreferenced(schema.catalog(), table);
+        } else {
+            constraints.requireFreeName(table.name().schema(), changed.name());
+        }
+        TableRewriter rows = lockRows(table);
+        List<ColumnDef> columns = new ArrayList<>(table.columns());
+        for (int ordinal : changed.columns()) {
+            rows.requireNotNull(ordinal);
+            columns.set(ordinal, columns.get(ordinal).withNullable(false));
+        }
+        rows.rewrite(columns, changed.columns(), changed.name(), (values, key) -> values);
+    }
+
+    /** Locks the table exclusively, waits for prepared commits, and returns access to all rows. */
+    private TableRewriter lockRows(TableDef table) {
+        waits.lock(LockKey.table(table.id()), LockMode.EXCLUSIVE);
+        waits.awaitDecided(waits.tip());
+        DatabaseVersion tip = waits.tip();
+        if (transaction.isolation() != IsolationLevel.READ_COMMITTED && rowsOf(viewed, table) != rowsOf(tip, table)) {
+            throw new TarnException(
+                            ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
+                    .withDetail("Rows of table \"" + table.name() + "\" were changed by another transaction.")
+                    .withHint("Retry the transaction.");
+        }
+        transaction.buildOn(tip);
+        return new TableRewriter(transaction, waits, tip, table);
+    }
+
+    private static Tree<byte[]> rowsOf(DatabaseVersion version, TableDef table) {
+        TableVersion found = version.table(table.id());
+        return found == null ? Tree.empty() : found.rows();
+    }
+}

@@ -1,0 +1,90 @@
+package org.tarndb.txn;
+
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Tree;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.commit.ChangeApplier;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.commit.KeyGuard;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.index.IndexLoader;
+
+/** A blocking index build within a transaction. The table must be locked exclusively and have no pending commits. */
+final class BlockingIndexBuild {
+    /** A factory for the error that reports two rows with the same key. */
+    @FunctionalInterface
+    interface DuplicateError {
+        TarnException of(TableDef table, IndexEntries index, byte[] entry, byte[] other);
+    }
+
+    private final Transaction transaction;
+    private final StatementWaits waits;
+    private final DatabaseVersion tip;
+    private final TableDef table;
+    private final long sortBytes;
+
+    /**
+     * @param table the table definition including the transaction's changes
+     * @param sortBytes the memory budget of the sort
+     */
+    BlockingIndexBuild(
+            Transaction transaction, StatementWaits waits, DatabaseVersion tip, TableDef table, long sortBytes) {
+        this.sortBytes = sortBytes;
+        this.transaction = transaction;
+        this.waits = waits;
+        this.tip = tip;
+        this.table = table;
+    }
+
+    /**
+     * Builds the entries and returns the transaction's changes with {@code change} appended.
+     *
+     * @throws TarnException OUT_OF_MEMORY, the duplicate error, or SQLSTATE class 22 if an index expression fails
+     */
+    Changes build(CatalogChange change, IndexEntries index, DuplicateError duplicate) {
+        IndexDef def = index.index();
+        TableVersion version = tip.table(table.id());
+        Tree<byte[]> rows =
+                version == null || transaction.changes().isRewritten(table.id()) ? Tree.empty() : version.rows();
+        transaction.holdMemory(rows.size() * Changes.INDEX_ENTRY_BYTES);
+        Tree<byte[]> own = transaction.changes().writeSet().changesOf(table.id());
+        Tree<byte[]> loaded =
+                IndexLoader.entries(index, rows, own, transaction.context().sorts, sortBytes, waits::throwIfCancelled);
+        Changes changed = transaction.changes().withEntries(change, def.id(), loaded);
+        if (def.unique() || def.shape().isComputed()) {
+            Tree<byte[]> entries = withOwnRows(changed, def, loaded);
+            if (def.unique()) {
+                requireUnique(index, entries, duplicate);
+            }
+        }
+        return changed;
+    }
+
+    /** Returns the entries with the write set applied, which can both introduce and resolve violations. */
+    private Tree<byte[]> withOwnRows(Changes changed, IndexDef index, Tree<byte[]> loaded) {
+        if (changed.writeSet().changesOf(index.tableId()).isEmpty()) {
+            return loaded;
+        }
+        TableVersion after = ChangeApplier.apply(tip, changed, KeyGuard.NONE).table(index.tableId());
+        IndexVersion version = after == null ? null : after.index(index.id());
+        return version == null ? loaded : version.entries();
+    }
+
+    private void requireUnique(IndexEntries index, Tree<byte[]> entries, DuplicateError duplicate) {
+        Cursor<byte[]> cursor = entries.cursor(KeyRange.all());
+        byte[] last = null;
+        while (cursor.next()) {
+            if (last != null && IndexLoader.haveSameKey(index, last, cursor.key())) {
+                throw duplicate.of(table, index, last, cursor.key());
+            }
+            last = cursor.key();
+        }
+    }
+}

@@ -1,0 +1,205 @@
+package org.tarndb.txn;
+
+import java.time.ZoneId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.Values;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.commit.ChangeApplier;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.commit.KeyGuard;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.ddl.TableChange;
+import org.tarndb.txn.index.DuplicateKeys;
+import org.tarndb.txn.view.RowCursor;
+import org.tarndb.txn.view.WriteSet;
+
+/** Full-table validation and rewriting for ALTER TABLE. The table must be locked exclusively. */
+final class TableRewriter {
+    private static final int ROWS_PER_CHECK = 1024;
+
+    /** A function from a row's old values to its new values. May modify its argument. */
+    @FunctionalInterface
+    interface Conversion {
+        @Nullable
+        Object[] convert(@Nullable Object[] values, byte[] key);
+    }
+
+    private final Transaction transaction;
+    private final StatementWaits waits;
+    private final DatabaseVersion version;
+    private final TableDef table;
+
+    /** @param version the tip, with no pending commits on the table */
+    TableRewriter(Transaction transaction, StatementWaits waits, DatabaseVersion version, TableDef table) {
+        this.transaction = transaction;
+        this.waits = waits;
+        this.version = version;
+        this.table = table;
+    }
+
+    private RowCursor cursor() {
+        return transaction.view(version).table(table).scan(KeyRange.all(), false);
+    }
+
+    /** Throws NOT_NULL_VIOLATION if the table has rows, which would have no value for the new column. */
+    void requireEmpty(ColumnDef column) {
+        if (cursor().next()) {
+            throw new TarnException(
+                            ErrorCode.NOT_NULL_VIOLATION,
+                            "column \"" + column.name() + "\" of table \"" + table.name() + "\" contains null values")
+                    .withHint("A NOT NULL column added to a table with rows needs a DEFAULT.");
+        }
+    }
+
+    /** Throws NOT_NULL_VIOLATION if any row has NULL in the column. */
+    void requireNotNull(int ordinal) {
+        RowCursor rows = cursor();
+        for (int i = 1; rows.next(); i++) {
+            if (table.layout().isNull(rows.row(), ordinal)) {
+                throw new TarnException(
+                                ErrorCode.NOT_NULL_VIOLATION,
+                                "column \"" + table.columns().get(ordinal).name() + "\" of table \"" + table.name()
+                                        + "\" contains null values")
+                        .withDetail("The value is NULL in row " + table.describeKey(rows.key()) + ".");
+            }
+            pollCancellation(i);
+        }
+    }
+
+    private String label(ColumnDef column) {
+        return table.name() + "." + column.name();
+    }
+
+    /** Returns a conversion that applies an assignment cast to one column. */
+    Conversion conversion(int ordinal, SqlType from, ColumnDef to, ZoneId zone) {
+        return (values, key) -> {
+            Object value = values[ordinal];
+            try {
+                values[ordinal] = Casts.assign(value, from, to.type(), label(to), zone);
+            } catch (TarnException e) {
+                throw e.wrap(
+                        e.code(),
+                        "cannot convert " + Values.literal(from, value) + " in row " + table.describeKey(key) + " to "
+                                + to.type() + ": " + e.primaryMessage());
+            }
+            return values;
+        };
+    }
+
+    /**
+     * Rewrites all rows into the write set, under new keys if the primary key changes.
+     *
+     * @throws TarnException UNIQUE_VIOLATION, SQLSTATE class 22 if a conversion or index expression fails, or
+     *     OBJECT_IN_USE during an online build
+     */
+    void rewrite(List<ColumnDef> columns, List<Integer> primaryKey, String primaryKeyName, Conversion conversion) {
+        requireNoBuild();
+        CatalogChange change = new CatalogChange.AlterTable(
+                table.id(), new TableChange.Rewrite(table.layout().schemaId(), columns, primaryKey, primaryKeyName));
+        RowCursor rows = cursor();
+        deleteAll();
+        transaction.setChanges(transaction.changes().with(change));
+        TableDef after = transaction.changes().applyTo(version.catalog()).table(table.id());
+        if (after == null) {
+            throw TarnException.internal("locked table is missing from the catalog");
+        }
+        RowKeys keys = new RowKeys(after);
+        for (int i = 1; rows.next(); i++) {
+            byte[] row = after.layout().encode(conversion.convert(table.layout().decode(rows.row()), rows.key()));
+            put(after, keys.keyOf(row, rows.key()), row);
+            pollCancellation(i);
+        }
+        keys.finish();
+        checkIndexKeys(after);
+    }
+
+    private void requireNoBuild() {
+        for (IndexDef index : table.indexes()) {
+            if (!index.isPublic()) {
+                throw buildInProgress("index \"" + index.name() + "\"");
+            }
+        }
+        for (ForeignKeyDef key : table.foreignKeys()) {
+            if (!key.isPublic()) {
+                throw buildInProgress("foreign key \"" + key.name() + "\"");
+            }
+        }
+    }
+
+    private TarnException buildInProgress(String object) {
+        return new TarnException(
+                        ErrorCode.OBJECT_IN_USE,
+                        "cannot rewrite table \"" + table.name() + "\" while " + object + " is being built")
+                .withHint("Wait for the build to finish, or cancel it.");
+    }
+
+    /** Marks all rows as deleted, because the rewritten rows may have different keys. */
+    private void deleteAll() {
+        RowCursor rows = cursor();
+        for (int i = 1; rows.next(); i++) {
+            Changes changes = transaction.changes();
+            transaction.setChanges(
+                    changes.withWriteSet(changes.writeSet().put(table.id(), rows.key(), WriteSet.DELETED)));
+            pollCancellation(i);
+        }
+    }
+
+    private void put(TableDef after, byte[] key, byte[] row) {
+        Changes changes = transaction.changes();
+        byte[] other = changes.writeSet().changesOf(table.id()).get(key);
+        if (other != null && other != WriteSet.DELETED) {
+            throw DuplicateKeys.primaryKeyViolation(after, key);
+        }
+        transaction.setChanges(changes.withWriteSet(changes.writeSet().put(table.id(), key, row)));
+    }
+
+    /** Applies the changes on a trial basis, because converted values may collide or make an index expression fail. */
+    private void checkIndexKeys(TableDef after) {
+        if (after.indexes().stream()
+                .anyMatch(index -> index.unique() || index.shape().isComputed())) {
+            ChangeApplier.apply(version, transaction.changes(), KeyGuard.NONE);
+        }
+    }
+
+    private void pollCancellation(int rows) {
+        if (rows % ROWS_PER_CHECK == 0) {
+            waits.throwIfCancelled();
+        }
+    }
+
+    /** The source of keys for rewritten rows: the new primary key, the existing row ID, or a new row ID. */
+    private final class RowKeys {
+        private final TableDef after;
+        private final boolean newIds;
+        private long lastId;
+
+        RowKeys(TableDef after) {
+            this.after = after;
+            this.newIds = !after.hasPrimaryKey() && table.hasPrimaryKey();
+        }
+
+        byte[] keyOf(byte[] row, byte[] oldKey) {
+            if (after.hasPrimaryKey()) {
+                return after.keyCodec().keyOf(after.layout(), row);
+            }
+            return newIds ? KeyCodec.ROW_ID.encode(++lastId) : oldKey;
+        }
+
+        void finish() {
+            if (newIds) {
+                transaction.context().setLastRowId(table.id(), lastId);
+            }
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package org.tarndb.txn.commit;
+
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.status.TransactionId;
+
+/**
+ * A transaction in progress, as the pipeline tracks it. It is aborted if a prepared version that it read rolls back.
+ */
+public class ActiveTransaction {
+    private final TransactionId id;
+    private final Cancellation abortSignal = new Cancellation();
+    /** Written only by the transaction's thread. */
+    private volatile long newestCsn = -1;
+
+    public ActiveTransaction(TransactionId id) {
+        this.id = id;
+    }
+
+    public final TransactionId id() {
+        return id;
+    }
+
+    /** Returns the signal that is canceled when the transaction can no longer commit. */
+    public final Cancellation abortSignal() {
+        return abortSignal;
+    }
+
+    /** Returns the CSN of the newest tip that the transaction read, or -1. */
+    public final long newestCsn() {
+        return newestCsn;
+    }
+
+    /** Records a read of a prepared version; see {@link CommitPipeline#tipFor}. */
+    void dependOn(long csn) {
+        if (csn > newestCsn) {
+            newestCsn = csn;
+        }
+    }
+
+    void abortIfDependsOn(long fromCsn, TarnException cause) {
+        if (newestCsn >= fromCsn) {
+            abortSignal.cancel(dependencyError(cause));
+        }
+    }
+
+    static TarnException dependencyError(TarnException cause) {
+        return cause.wrap(
+                        ErrorCode.DEPENDENCY_ROLLED_BACK,
+                        "transaction read changes that were rolled back: " + cause.primaryMessage())
+                .withHint("Retry the transaction.");
+    }
+}

@@ -1,0 +1,311 @@
+package org.tarndb.txn.constraint;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.Reference;
+import org.tarndb.storage.catalog.ReferentialAction;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Tree;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.constraint.ReferentialActions.KeyRemoval;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.ConstraintModes;
+import org.tarndb.txn.view.WriteSet;
+
+/**
+ * Foreign key enforcement for one statement. The row writer reports each change before applying it. At the end of the
+ * statement it runs the referential actions and then the immediate checks. Not thread-safe.
+ */
+public final class ForeignKeyEnforcer {
+    /** A referenced key value to check, once per foreign key regardless of the number of rows. */
+    private record Key(long foreignKeyId, LockKey lock) {}
+
+    private final StatementAccess access;
+    private final ReferenceChecks checks;
+    private final OriginalRows origins;
+    private final ReferentialActions actions;
+    private final Map<Long, ForeignKeyMapping> mappings = new HashMap<>(4);
+    private final Map<Key, ForeignKeyMapping> addedReferences = new LinkedHashMap<>(4);
+    private final Map<Key, ForeignKeyMapping> removedKeys = new LinkedHashMap<>(4);
+
+    public ForeignKeyEnforcer(StatementAccess access) {
+        this.access = access;
+        this.checks = new ReferenceChecks(access);
+        this.origins = new OriginalRows(access);
+        this.actions = new ReferentialActions(access, origins);
+    }
+
+    /** Returns whether the table has a foreign key or is referenced by one. */
+    public static boolean appliesTo(Catalog catalog, TableDef table) {
+        return !table.foreignKeys().isEmpty()
+                || !catalog.referencesTo(table.id()).isEmpty();
+    }
+
+    /** Returns whether any written table is involved in a deferred foreign key. */
+    public static boolean hasDeferredChecks(Catalog catalog, WriteSet delta, ConstraintModes modes) {
+        for (int i = 0; i < delta.tableCount(); i++) {
+            TableDef table = catalog.table(delta.tableId(i));
+            if (table != null
+                    && (table.foreignKeys().stream().anyMatch(modes::isDeferred)
+                            || catalog.referencesTo(table.id()).stream()
+                                    .anyMatch(reference -> modes.isDeferred(reference.key())))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public void beforeInsert(TableDef table, byte[] row) {
+        trackReferences(table, null, row);
+    }
+
+    /** Records an update. Throws FOREIGN_KEY_VIOLATION if a RESTRICT rule forbids it. */
+    public void beforeUpdate(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
+        trackKeyRemoval(table, key, oldRow, newRow, true);
+        trackReferences(table, oldRow, newRow);
+    }
+
+    /**
+     * Records a deletion. Throws FOREIGN_KEY_VIOLATION if a RESTRICT rule forbids it.
+     *
+     * @param withActions false for TRUNCATE, which is checked but runs no referential actions
+     */
+    public void beforeDelete(TableDef table, byte[] key, byte[] oldRow, boolean withActions) {
+        trackKeyRemoval(table, key, oldRow, null, withActions);
+    }
+
+    /** Returns the key that a row had when the statement began. Call before changing its primary key. */
+    public byte[] originalKey(TableDef table, byte[] key) {
+        return origins.originalKey(table, key);
+    }
+
+    /** Records that a row has been reinserted under a new primary key. */
+    public void recordMove(TableDef table, byte[] key, byte[] originalKey) {
+        origins.recordMove(table, key, originalKey);
+    }
+
+    private void trackReferences(TableDef table, byte @Nullable [] oldRow, byte[] newRow) {
+        for (ForeignKeyDef foreignKey : table.foreignKeys()) {
+            if (!foreignKey.isEnforced()) {
+                continue;
+            }
+            ForeignKeyMapping mapping = mapping(new Reference(table, foreignKey));
+            byte[] key = mapping.referencedBy(newRow);
+            if (key != null && (oldRow == null || !Arrays.equals(key, mapping.referencedBy(oldRow)))) {
+                addedReferences.put(new Key(foreignKey.id(), mapping.lockKey(key)), mapping);
+            }
+        }
+    }
+
+    private void trackKeyRemoval(
+            TableDef table, byte[] rowKey, byte[] oldRow, byte @Nullable [] newRow, boolean withActions) {
+        for (Reference reference : access.catalog().referencesTo(table.id())) {
+            if (!reference.key().isEnforced()) {
+                continue;
+            }
+            ForeignKeyMapping mapping = mapping(reference);
+            byte[] key = mapping.keyOf(oldRow);
+            if (key == null || (newRow != null && Arrays.equals(key, mapping.keyOf(newRow)))) {
+                continue;
+            }
+            LockKey lock = mapping.lockKey(key);
+            access.lock(lock, LockMode.EXCLUSIVE);
+            removedKeys.put(new Key(reference.key().id(), lock), mapping);
+            if (withActions) {
+                byte[] before = origins.atStart(table, rowKey, oldRow);
+                byte[] originalKey = before == null ? null : mapping.keyOf(before);
+                applyRule(new KeyRemoval(mapping, key, originalKey, newRow), rowKey);
+            }
+        }
+    }
+
+    private void applyRule(KeyRemoval removal, byte[] rowKey) {
+        if (removal.action() == ReferentialAction.RESTRICT) {
+            checks.enforceRestrict(removal.mapping(), removal.key(), rowKey);
+        } else if (removal.action() != ReferentialAction.NO_ACTION) {
+            actions.add(removal);
+        }
+    }
+
+    private ForeignKeyMapping mapping(Reference reference) {
+        return mappings.computeIfAbsent(reference.key().id(), id -> ForeignKeyMapping.of(access.catalog(), reference));
+    }
+
+    /** Runs the pending actions of one foreign key, which may queue more. Returns false if none were pending. */
+    public boolean runActions() {
+        return actions.runRound();
+    }
+
+    /**
+     * Checks the immediate foreign keys at the end of the statement.
+     *
+     * @throws TarnException FOREIGN_KEY_VIOLATION
+     */
+    public void check(ConstraintModes modes) {
+        addedReferences.values().removeIf(mapping -> modes.isDeferred(mapping.key()));
+        removedKeys.values().removeIf(mapping -> modes.isDeferred(mapping.key()));
+        checkCollected();
+    }
+
+    private void checkCollected() {
+        addedReferences.forEach(
+                (key, mapping) -> checks.requireKeyExists(mapping, key.lock().key()));
+        removedKeys.forEach(
+                (key, mapping) -> checks.requireUnreferenced(mapping, key.lock().key()));
+    }
+
+    /**
+     * Checks the whole write set against the selected foreign keys. Used for deferred constraints.
+     *
+     * @throws TarnException FOREIGN_KEY_VIOLATION
+     */
+    public void checkAll(Predicate<ForeignKeyDef> filter) {
+        collectAll(filter);
+        checkCollected();
+    }
+
+    /**
+     * Checks the write set at commit against foreign keys that were added online after the rows were written. The
+     * statements took no locks and ran no actions for these keys.
+     *
+     * @throws TarnException FOREIGN_KEY_VIOLATION, or SERIALIZATION_FAILURE if a referential action was missed
+     */
+    public void checkLate(Predicate<ForeignKeyDef> filter) {
+        collectAll(filter);
+        removedKeys.keySet().forEach(key -> access.lock(key.lock(), LockMode.EXCLUSIVE));
+        addedReferences.forEach(
+                (key, mapping) -> checks.requireKeyExists(mapping, key.lock().key()));
+        removedKeys.forEach((key, mapping) -> {
+            try {
+                checks.requireUnreferenced(mapping, key.lock().key());
+            } catch (TarnException e) {
+                throw e.code() == ErrorCode.FOREIGN_KEY_VIOLATION && hasAction(mapping.key())
+                        ? Violations.addedMeanwhile(mapping, e)
+                        : e;
+            }
+        });
+    }
+
+    private static boolean hasAction(ForeignKeyDef key) {
+        return isAction(key.onDelete()) || isAction(key.onUpdate());
+    }
+
+    private static boolean isAction(ReferentialAction action) {
+        return action != ReferentialAction.NO_ACTION && action != ReferentialAction.RESTRICT;
+    }
+
+    private void collectAll(Predicate<ForeignKeyDef> filter) {
+        Catalog catalog = access.catalog();
+        WriteSet delta = access.changes().writeSet();
+        for (int i = 0; i < delta.tableCount(); i++) {
+            TableDef table = catalog.table(delta.tableId(i));
+            if (table != null) {
+                collect(catalog, table, delta, key -> key.isEnforced() && filter.test(key));
+            }
+        }
+    }
+
+    /**
+     * Validates a new foreign key against all rows. Both tables must be locked exclusively.
+     *
+     * @throws TarnException FOREIGN_KEY_VIOLATION
+     */
+    public void checkTable(Reference reference) {
+        checks.requireAllKeysExist(mapping(reference));
+    }
+
+    private void collect(Catalog catalog, TableDef table, WriteSet delta, Predicate<ForeignKeyDef> filter) {
+        for (ForeignKeyDef foreignKey : table.foreignKeys()) {
+            if (filter.test(foreignKey)) {
+                collectAddedReferences(mapping(new Reference(table, foreignKey)), delta);
+            }
+        }
+        for (Reference reference : catalog.referencesTo(table.id())) {
+            if (filter.test(reference.key())) {
+                collectRemovedKeys(mapping(reference), delta);
+            }
+        }
+    }
+
+    /**
+     * Collects the keys that the written rows reference. While a foreign key is still being validated, keys that these
+     * rows already referenced are skipped: existing orphans are the online build's concern.
+     */
+    private void collectAddedReferences(ForeignKeyMapping mapping, WriteSet delta) {
+        Tree<byte[]> changed = delta.changesOf(mapping.referencing().id());
+        Set<LockKey> before = mapping.key().isPublic() ? Set.of() : keysBefore(mapping, changed);
+        Cursor<byte[]> rows = changed.cursor(KeyRange.all());
+        while (rows.next()) {
+            byte[] key = rows.value() == WriteSet.DELETED ? null : mapping.referencedBy(rows.value());
+            LockKey lock = key == null ? null : mapping.lockKey(key);
+            if (lock != null && !before.contains(lock)) {
+                addedReferences.put(new Key(mapping.key().id(), lock), mapping);
+            }
+        }
+    }
+
+    /** Returns the keys that the changed rows referenced before this transaction. */
+    private Set<LockKey> keysBefore(ForeignKeyMapping mapping, Tree<byte[]> changed) {
+        Set<LockKey> keys = new HashSet<>();
+        TableVersion before = access.tip().table(mapping.referencing().id());
+        Cursor<byte[]> rows = changed.cursor(KeyRange.all());
+        while (before != null && rows.next()) {
+            byte[] oldRow = before.rows().get(rows.key());
+            byte[] key = oldRow == null ? null : mapping.referencedBy(oldRow);
+            if (key != null) {
+                keys.add(mapping.lockKey(key));
+            }
+        }
+        return keys;
+    }
+
+    /**
+     * Collects the referenced keys that the transaction removed. The changed rows are locked, so the tip has their old
+     * values. These are decoded with the tip's table definition, because the transaction may have altered the table.
+     */
+    private void collectRemovedKeys(ForeignKeyMapping mapping, WriteSet delta) {
+        long tableId = mapping.referenced().id();
+        DatabaseVersion tip = access.tip();
+        TableVersion before = tip.table(tableId);
+        if (before == null) {
+            return;
+        }
+        ForeignKeyMapping mappingBefore = mappingIn(tip.catalog(), mapping.key().id(), tableId);
+        if (mappingBefore == null) {
+            checks.requireAllKeysExist(mapping); // This transaction added the key and holds both table locks.
+            return;
+        }
+        Cursor<byte[]> rows = delta.changesOf(tableId).cursor(KeyRange.all());
+        while (rows.next()) {
+            byte[] oldRow = before.rows().get(rows.key());
+            byte[] oldKey = oldRow == null ? null : mappingBefore.keyOf(oldRow);
+            byte[] newKey = rows.value() == WriteSet.DELETED ? null : mapping.keyOf(rows.value());
+            if (oldKey != null && !Arrays.equals(oldKey, newKey)) {
+                removedKeys.put(new Key(mapping.key().id(), mapping.lockKey(oldKey)), mapping);
+            }
+        }
+    }
+
+    private static @Nullable ForeignKeyMapping mappingIn(Catalog catalog, long foreignKeyId, long referencedId) {
+        for (Reference reference : catalog.referencesTo(referencedId)) {
+            if (reference.key().id() == foreignKeyId) {
+                return ForeignKeyMapping.of(catalog, reference);
+            }
+        }
+        return null;
+    }
+}

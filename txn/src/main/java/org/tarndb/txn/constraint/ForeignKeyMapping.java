@@ -1,0 +1,158 @@
+package org.tarndb.txn.constraint;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.Reference;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.codec.KeyPart;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.lock.LockKey;
+
+/**
+ * A foreign key resolved against its two tables. Translates between referencing rows and referenced keys, and creates
+ * violation errors. Immutable.
+ */
+final class ForeignKeyMapping {
+    private final TableDef referencing;
+    private final ForeignKeyDef key;
+    private final TableDef referenced;
+    private final @Nullable IndexEntries referencedIndex;
+    private final KeyCodec referencedCodec;
+    /** Encodes the referencing columns in the format of the referenced key. */
+    private final KeyCodec referencingCodec;
+
+    private final @Nullable IndexEntries supportingIndex;
+    private final KeyCodec supportingCodec;
+
+    private ForeignKeyMapping(TableDef referencing, ForeignKeyDef key, TableDef referenced) {
+        this.referencing = referencing;
+        this.key = key;
+        this.referenced = referenced;
+        this.referencedIndex = index(referenced, key.referencedIndexId());
+        this.referencedCodec = referencedIndex == null ? referenced.keyCodec() : referencedIndex.codec();
+        List<KeyPart> parts = new ArrayList<>();
+        for (int i = 0; i < referencedCodec.parts(); i++) {
+            parts.add(referencedCodec.part(i));
+        }
+        this.referencingCodec = KeyCodec.of(parts, key.columns());
+        this.supportingIndex = index(referencing, key.supportingIndexId());
+        this.supportingCodec = supportingIndex == null ? referencing.keyCodec() : supportingIndex.codec();
+    }
+
+    static ForeignKeyMapping of(Catalog catalog, Reference reference) {
+        TableDef referenced = catalog.table(reference.key().referencedTableId());
+        if (referenced == null) {
+            throw TarnException.internal("foreign key " + reference.key().name() + " references a missing table");
+        }
+        return new ForeignKeyMapping(reference.table(), reference.key(), referenced);
+    }
+
+    private static @Nullable IndexEntries index(TableDef table, long indexId) {
+        if (indexId == ForeignKeyDef.PRIMARY_KEY) {
+            return null;
+        }
+        IndexDef index = table.index(indexId);
+        if (index == null) {
+            throw TarnException.internal("table " + table.name() + " lacks the index " + indexId + " of a foreign key");
+        }
+        return table.entries(index);
+    }
+
+    TableDef referencing() {
+        return referencing;
+    }
+
+    ForeignKeyDef key() {
+        return key;
+    }
+
+    TableDef referenced() {
+        return referenced;
+    }
+
+    /** Returns the key that a row references, or null if any of the columns is NULL (MATCH SIMPLE). */
+    byte @Nullable [] referencedBy(byte[] referencingRow) {
+        return referencingCodec.hasNull(referencing.layout(), referencingRow)
+                ? null
+                : referencingCodec.keyOf(referencing.layout(), referencingRow);
+    }
+
+    /** Returns the key of a referenced row, or null if any key column is NULL. */
+    byte @Nullable [] keyOf(byte[] referencedRow) {
+        return referencedCodec.hasNull(referenced.layout(), referencedRow)
+                ? null
+                : referencedCodec.keyOf(referenced.layout(), referencedRow);
+    }
+
+    LockKey lockKey(byte[] referencedKey) {
+        return referencedIndex == null
+                ? LockKey.primaryKey(referenced.id(), referencedKey)
+                : LockKey.uniqueKey(referencedIndex.index().id(), referencedKey);
+    }
+
+    /** Returns a lookup for the referenced row with the key. */
+    RowLookup rowsWith(byte[] referencedKey) {
+        return new RowLookup(referenced, referencedIndex, referencedKey);
+    }
+
+    /** Returns a lookup for the rows that reference the key, or null if their column types cannot hold it. */
+    @Nullable
+    RowLookup rowsReferringTo(byte[] referencedKey) {
+        @Nullable Object[] values = referencedCodec.decode(referencedKey);
+        @Nullable Object[] prefix = new @Nullable Object[key.columns().size()];
+        for (int i = 0; i < prefix.length; i++) {
+            int column = supportingCodec.column(i);
+            Object value = values[key.columns().indexOf(column)];
+            if (value == null || !fits(value, referencing.layout().type(column))) {
+                return null;
+            }
+            prefix[i] = value;
+        }
+        return new RowLookup(referencing, supportingIndex, supportingCodec.encodePrefix(prefix, prefix.length));
+    }
+
+    private static boolean fits(Object value, SqlType type) {
+        if (!type.kind().isInteger() || !(value instanceof Long number)) {
+            return true;
+        }
+        return switch (type.kind()) {
+            case TINYINT -> number == number.byteValue();
+            case SMALLINT -> number == number.shortValue();
+            case INTEGER -> number == number.intValue();
+            default -> true;
+        };
+    }
+
+    /** Returns the key column values of a referenced row, in key order. */
+    @Nullable
+    Object[] keyValues(byte[] referencedRow) {
+        @Nullable Object[] values = new @Nullable Object[referencedCodec.parts()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = referenced.layout().get(referencedRow, referencedCodec.column(i));
+        }
+        return values;
+    }
+
+    SqlType referencedType(int part) {
+        return referencedCodec.part(part).type();
+    }
+
+    /** Formats a key with the referenced column names, such as {@code (id) = (7)}. */
+    String describe(byte[] referencedKey) {
+        return referencedIndex == null
+                ? referenced.describeKey(referencedKey)
+                : referencedIndex.describe(referencedKey);
+    }
+
+    /** Formats a key with the referencing column names, such as {@code (customer_id) = (7)}. */
+    String describeReferencing(byte[] referencedKey) {
+        return IndexEntries.describe(referencing, referencingCodec, referencedKey);
+    }
+}

@@ -1,0 +1,153 @@
+package org.tarndb.txn.constraint;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Tree;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.view.WriteSet;
+import org.tarndb.txn.view.WriteSetIndexes;
+
+/**
+ * A lookup of rows by a prefix of their primary key or of an index key.
+ *
+ * @param index the index to search, or null for the primary key
+ */
+record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
+    /** Returns the first match in the write set, or null. */
+    @Nullable
+    FoundRow firstInWriteSet(StatementAccess access) {
+        List<FoundRow> found = new ArrayList<>(1);
+        forEachOwn(access, row -> !found.add(row));
+        return found.isEmpty() ? null : found.get(0);
+    }
+
+    /** Returns the first match in the version that the transaction has not changed, or null. */
+    @Nullable
+    FoundRow firstUnchanged(StatementAccess access, DatabaseVersion version) {
+        List<FoundRow> found = new ArrayList<>(1);
+        forEachExcept(access, version, access.changes().writeSet(), row -> !found.add(row));
+        return found.isEmpty() ? null : found.get(0);
+    }
+
+    /** Returns the first match in the version, or null. An incomplete index may miss rows. */
+    @Nullable
+    FoundRow firstIn(DatabaseVersion version) {
+        TableVersion found = version.table(table.id());
+        IndexVersion entries = found == null || index == null
+                ? null
+                : found.index(index.index().id());
+        if (found == null || (index != null && entries == null)) {
+            return null;
+        }
+        Cursor<byte[]> cursor = (entries == null ? found.rows() : entries.entries()).cursor(KeyRange.prefix(prefix));
+        if (!cursor.next()) {
+            return null;
+        }
+        byte[] key = index == null ? cursor.key() : index.rowKey(cursor.key());
+        return new FoundRow(key, require(found.rows().get(key)));
+    }
+
+    /** Returns whether the index exists and is fully built in the version. */
+    boolean isCompleteIn(DatabaseVersion version) {
+        TableVersion found = version.table(table.id());
+        IndexVersion entries = found == null || index == null
+                ? null
+                : found.index(index.index().id());
+        return index == null || (entries != null && entries.isComplete());
+    }
+
+    /** Returns all matches in the version merged with the write set. */
+    List<FoundRow> all(StatementAccess access, DatabaseVersion version) {
+        List<FoundRow> found = new ArrayList<>();
+        forEachOwn(access, found::add);
+        forEachExcept(access, version, access.changes().writeSet(), found::add);
+        return found;
+    }
+
+    /**
+     * Returns the first match, ignoring the current statement's changes, or null.
+     *
+     * @param entriesAtStart the index entries of the write set at the start of the statement
+     * @param except the key of a row to skip, or null
+     */
+    @Nullable
+    FoundRow firstAtStart(
+            StatementAccess access, DatabaseVersion tip, WriteSetIndexes entriesAtStart, byte @Nullable [] except) {
+        List<FoundRow> found = new ArrayList<>(1);
+        Predicate<FoundRow> visitor = row -> Arrays.equals(row.key(), except) || !found.add(row);
+        forEachOf(access.atStart(), entriesAtStart, visitor);
+        if (found.isEmpty()) {
+            forEachExcept(access, tip, access.atStart(), visitor);
+        }
+        return found.isEmpty() ? null : found.get(0);
+    }
+
+    private void forEachOwn(StatementAccess access, Predicate<FoundRow> visitor) {
+        forEachOf(access.changes().writeSet(), access.ownEntries(), visitor);
+    }
+
+    /** Visits the matches in a write set until the visitor returns false. */
+    private void forEachOf(WriteSet delta, WriteSetIndexes entries, Predicate<FoundRow> visitor) {
+        Tree<byte[]> changed = delta.changesOf(table.id());
+        if (changed.isEmpty()) {
+            return;
+        }
+        Tree<byte[]> keys = index == null ? changed : entries.entries(index, changed);
+        Cursor<byte[]> cursor = keys.cursor(KeyRange.prefix(prefix));
+        while (cursor.next()) {
+            byte[] key = index == null ? cursor.key() : index.rowKey(cursor);
+            byte[] row = require(changed.get(key));
+            if (row != WriteSet.DELETED && !visitor.test(new FoundRow(key, row))) {
+                return;
+            }
+        }
+    }
+
+    private void forEachExcept(
+            StatementAccess access, DatabaseVersion version, WriteSet except, Predicate<FoundRow> visitor) {
+        TableVersion found = version.table(table.id());
+        if (found == null || access.changes().isRewritten(table.id())) {
+            return; // All rows are in the write set.
+        }
+        Tree<byte[]> changed = except.changesOf(table.id());
+        Tree<byte[]> keys = index == null ? found.rows() : entries(access, found, index);
+        Cursor<byte[]> cursor = keys.cursor(KeyRange.prefix(prefix));
+        while (cursor.next()) {
+            byte[] key = index == null ? cursor.key() : index.rowKey(cursor);
+            if (changed.isEmpty() || changed.get(key) == null) {
+                byte[] row =
+                        index == null ? cursor.value() : require(found.rows().get(key));
+                if (!visitor.test(new FoundRow(key, row))) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /** Returns the index entries, preferring those that this transaction built. */
+    private static Tree<byte[]> entries(StatementAccess access, TableVersion table, IndexEntries index) {
+        Tree<byte[]> built = access.changes().builtIndexes().get(index.index().id());
+        if (built != null) {
+            return built;
+        }
+        IndexVersion version = table.index(index.index().id());
+        return version == null ? Tree.empty() : version.entries();
+    }
+
+    private static byte[] require(byte @Nullable [] row) {
+        if (row == null) {
+            throw TarnException.internal("index entry points to a missing row");
+        }
+        return row;
+    }
+}

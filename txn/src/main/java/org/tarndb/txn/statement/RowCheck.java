@@ -1,0 +1,14 @@
+package org.tarndb.txn.statement;
+
+/** The compiled CHECK constraints of one table. Not thread-safe. */
+@FunctionalInterface
+public interface RowCheck {
+    RowCheck NONE = (key, row) -> {};
+
+    /**
+     * Checks an inserted or updated row.
+     *
+     * @throws org.tarndb.storage.error.TarnException CHECK_VIOLATION or an evaluation error
+     */
+    void check(byte[] key, byte[] row);
+}

@@ -1,0 +1,37 @@
+package org.tarndb.txn.statement;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.TarnException;
+
+/** A session's evaluator for CHECK constraints and column defaults, supplied by the SQL layer. Not thread-safe. */
+public interface RowEvaluator {
+    /** An evaluator for use without the SQL layer. Fails if it is called. */
+    RowEvaluator NONE = new RowEvaluator() {
+        @Override
+        public RowCheck checkOf(TableDef table) {
+            throw noEvaluator(table);
+        }
+
+        @Override
+        public @Nullable Object[] defaults(TableDef table, List<Integer> ordinals) {
+            throw noEvaluator(table);
+        }
+
+        private TarnException noEvaluator(TableDef table) {
+            return TarnException.internal("no expression evaluator for table " + table.name());
+        }
+    };
+
+    /** Returns the compiled constraints of a table that has CHECK constraints. */
+    RowCheck checkOf(TableDef table);
+
+    /**
+     * Evaluates column defaults in internal form. A column without a default yields null.
+     *
+     * @throws TarnException if evaluation or assignment fails
+     */
+    @Nullable
+    Object[] defaults(TableDef table, List<Integer> ordinals);
+}

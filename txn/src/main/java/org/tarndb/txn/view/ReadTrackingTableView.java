@@ -1,0 +1,73 @@
+package org.tarndb.txn.view;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.txn.isolation.TableReads;
+
+/**
+ * A table view that records reads for serializable validation. Estimates are not recorded, because they affect only
+ * plans. Not thread-safe.
+ */
+final class ReadTrackingTableView implements TableView {
+    private final VersionTableView table;
+    private final TableReads reads;
+
+    ReadTrackingTableView(VersionTableView table, TableReads reads) {
+        this.table = table;
+        this.reads = reads;
+    }
+
+    @Override
+    public TableDef table() {
+        return table.table();
+    }
+
+    @Override
+    public byte @Nullable [] get(byte[] key) {
+        if (!table.isChanged(key)) {
+            reads.addRow(key);
+        }
+        return table.get(key);
+    }
+
+    @Override
+    public RowCursor scan(KeyRange range, boolean descending) {
+        RowCursor cursor = table.scan(range, descending);
+        return new TrackingCursor(cursor, cursor::key, reads.scan(range, descending));
+    }
+
+    @Override
+    public RowCursor scan(IndexDef index, KeyRange range, boolean descending) {
+        IndexRowCursor cursor = table.scan(index, range, descending);
+        return new TrackingCursor(cursor, cursor::entry, reads.scan(index.id(), range, descending));
+    }
+
+    @Override
+    public RowCursor scanEntries(IndexDef index, KeyRange range, boolean descending) {
+        RowCursor cursor = table.scanEntries(index, range, descending);
+        return new TrackingCursor(cursor, cursor::key, reads.scan(index.id(), range, descending));
+    }
+
+    @Override
+    public long count() {
+        reads.addAllRows();
+        return table.count();
+    }
+
+    @Override
+    public long estimate() {
+        return table.count();
+    }
+
+    @Override
+    public long estimate(KeyRange range) {
+        return table.estimate(range);
+    }
+
+    @Override
+    public long estimate(IndexDef index, KeyRange range) {
+        return table.estimate(index, range);
+    }
+}

@@ -1,9 +1,0 @@
-package org.tarndb.txn.history;
-
-/** A transaction's outcome as reported to its client. */
-public enum Outcome {
-    COMMITTED,
-    ROLLED_BACK,
-    /** The checker infers the outcome from the final lists. */
-    UNKNOWN
-}
