@@ -84,9 +84,9 @@ class BuildStatementOutcomesTest {
                 } finally {
                     canceler.join();
                 }
-                assertEquals(succeeded, indexExists("X"), "round " + round);
+                assertEquals(succeeded, indexExists("x"), "round " + round);
             }
-            if (indexExists("X")) {
+            if (indexExists("x")) {
                 sql.execute(create.startsWith("CREATE") ? "DROP INDEX x" : "ALTER TABLE t DROP CONSTRAINT x");
             } else {
                 sql.execute("CREATE TABLE x_is_free (a INT PRIMARY KEY)");
@@ -131,11 +131,11 @@ class BuildStatementOutcomesTest {
             other.setAutoCommit(false);
             first.execute(drop); // The DROP is the first statement of its transaction.
             other.rollback();
-            assertFalse(phase("X").equals("CANCELED"), "the drop was rolled back");
+            assertFalse(phase("x").equals("CANCELED"), "the drop was rolled back");
             first.execute(drop);
             other.commit();
         }
-        assertFalse(indexExists("X"));
+        assertFalse(indexExists("x"));
     }
 
     @Test
@@ -158,6 +158,6 @@ class BuildStatementOutcomesTest {
                         text);
             }
         }
-        assertFalse(indexExists("X"));
+        assertFalse(indexExists("x"));
     }
 }

@@ -217,9 +217,7 @@ class ConcurrentUseTest {
     void onlineBuildSurvivesConnectionClose() throws Exception {
         Statement statement = waiter.createStatement();
         Future<Integer> work = executor.submit(() -> statement.executeUpdate("CREATE INDEX i ON t (v) ONLINE"));
-        while (!work.isDone() && column(holder, BUILDS).isEmpty()) {
-            Thread.onSpinWait();
-        }
+        Sql.await(() -> work.isDone() || !column(holder, BUILDS).isEmpty());
         waiter.close();
         try {
             work.get();

@@ -131,9 +131,7 @@ class ConditionalSchemaChangeTest {
     }
 
     private void awaitWaiter() throws SQLException {
-        while (column(observer, "SELECT 1 FROM information_schema.tarn_locks WHERE waits_for IS NOT NULL")
-                .isEmpty()) {
-            Thread.onSpinWait();
-        }
+        Sql.await(() -> !column(observer, "SELECT 1 FROM information_schema.tarn_locks WHERE waits_for IS NOT NULL")
+                .isEmpty());
     }
 }

@@ -137,12 +137,12 @@ class ConnectionTest {
 
     @Test
     void setsSchemaAndCatalog() throws Exception {
-        assertEquals("PUBLIC", connection.getSchema());
+        assertEquals("public", connection.getSchema());
         run(connection, "CREATE SCHEMA sales");
-        connection.setSchema("SALES");
-        assertEquals("SALES", connection.getSchema());
+        connection.setSchema("sales");
+        assertEquals("sales", connection.getSchema());
         assertState("42P01", () -> column(connection, "SELECT id FROM t"));
-        assertState("3F000", () -> connection.setSchema("NOWHERE"));
+        assertState("3F000", () -> connection.setSchema("nowhere"));
         connection.setCatalog(connection.getCatalog());
         assertState("42704", () -> connection.setCatalog("elsewhere"));
     }

@@ -8,6 +8,7 @@ import static org.tarndb.jdbc.Sql.column;
 import static org.tarndb.jdbc.Sql.run;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
@@ -40,9 +41,9 @@ class DatabaseMetaDataTest {
 
     @Test
     void listsTablesAndColumns() throws Exception {
-        assertEquals(List.of("PARTS"), column(metadata.getTables(null, "S", "P%", new String[] {"TABLE"}), 3));
-        assertEquals(List.of("A", "B", "C"), column(metadata.getColumns(null, "S", "PARTS", "%"), 4));
-        try (ResultSet rows = metadata.getColumns(null, "S", "PARTS", "B")) {
+        assertEquals(List.of("parts"), column(metadata.getTables(null, "s", "p%", new String[] {"TABLE"}), 3));
+        assertEquals(List.of("a", "b", "c"), column(metadata.getColumns(null, "s", "parts", "%"), 4));
+        try (ResultSet rows = metadata.getColumns(null, "s", "parts", "b")) {
             assertTrue(rows.next());
             assertEquals(Types.VARCHAR, rows.getInt("DATA_TYPE"));
             assertEquals(10, rows.getInt("COLUMN_SIZE"));
@@ -53,26 +54,26 @@ class DatabaseMetaDataTest {
 
     @Test
     void listsKeysAndIndexes() throws Exception {
-        try (ResultSet rows = metadata.getPrimaryKeys(null, "S", "PARTS")) {
+        try (ResultSet rows = metadata.getPrimaryKeys(null, "s", "parts")) {
             assertTrue(rows.next());
-            assertEquals("A", rows.getString("COLUMN_NAME"));
+            assertEquals("a", rows.getString("COLUMN_NAME"));
             assertEquals(2, rows.getShort("KEY_SEQ"));
             assertTrue(rows.next());
-            assertEquals("B", rows.getString("COLUMN_NAME"));
+            assertEquals("b", rows.getString("COLUMN_NAME"));
             assertEquals(1, rows.getShort("KEY_SEQ"));
         }
-        List<@Nullable Object> unique = column(metadata.getIndexInfo(null, "S", "PARTS", true, true), 9);
+        List<@Nullable Object> unique = column(metadata.getIndexInfo(null, "s", "parts", true, true), 9);
         assertEquals(3, unique.size());
-        try (ResultSet rows = metadata.getIndexInfo(null, "S", "PARTS", false, true)) {
+        try (ResultSet rows = metadata.getIndexInfo(null, "s", "parts", false, true)) {
             List<String> byC = new ArrayList<>();
             while (rows.next()) {
                 assertEquals(2, rows.getLong("CARDINALITY"));
-                if ("BY_C".equals(rows.getString("INDEX_NAME"))) {
+                if ("by_c".equals(rows.getString("INDEX_NAME"))) {
                     assertTrue(rows.getBoolean("NON_UNIQUE"));
                     byC.add(rows.getString("COLUMN_NAME") + rows.getString("ASC_OR_DESC"));
                 }
             }
-            assertEquals(List.of("CD", "AA"), byC);
+            assertEquals(List.of("cD", "aA"), byC);
         }
     }
 
@@ -80,15 +81,15 @@ class DatabaseMetaDataTest {
     @Test
     void describesPartialExpressionIndex() throws Exception {
         run(connection, "CREATE INDEX s.by_b ON s.parts (LOWER(b) DESC, c) INCLUDE (a) WHERE c IS NOT NULL");
-        try (ResultSet rows = metadata.getIndexInfo(null, "S", "PARTS", false, true)) {
+        try (ResultSet rows = metadata.getIndexInfo(null, "s", "parts", false, true)) {
             List<String> parts = new ArrayList<>();
             while (rows.next()) {
-                if ("BY_B".equals(rows.getString("INDEX_NAME"))) {
-                    assertEquals("C IS NOT NULL", rows.getString("FILTER_CONDITION"));
+                if ("by_b".equals(rows.getString("INDEX_NAME"))) {
+                    assertEquals("c IS NOT NULL", rows.getString("FILTER_CONDITION"));
                     parts.add(rows.getString("COLUMN_NAME") + " " + rows.getString("ASC_OR_DESC"));
                 }
             }
-            assertEquals(List.of("LOWER(B) D", "C A"), parts);
+            assertEquals(List.of("LOWER(b) D", "c A"), parts);
         }
     }
 
@@ -96,14 +97,14 @@ class DatabaseMetaDataTest {
     void includesUncommittedTables() throws Exception {
         connection.setAutoCommit(false);
         run(connection, "CREATE TABLE s.mine (id INT PRIMARY KEY)");
-        assertEquals(List.of("MINE", "PARTS"), column(metadata.getTables(null, "S", null, null), 3));
+        assertEquals(List.of("mine", "parts"), column(metadata.getTables(null, "s", null, null), 3));
         connection.rollback();
-        assertEquals(List.of("PARTS"), column(metadata.getTables(null, "S", null, null), 3));
+        assertEquals(List.of("parts"), column(metadata.getTables(null, "s", null, null), 3));
     }
 
     @Test
     void listsSchemasAndCatalogs() throws Exception {
-        assertEquals(List.of("INFORMATION_SCHEMA", "PUBLIC", "S"), column(metadata.getSchemas(), 1));
+        assertEquals(List.of("information_schema", "public", "s"), column(metadata.getSchemas(), 1));
         assertEquals(List.of(connection.getCatalog()), column(metadata.getCatalogs(), 1));
         assertEquals(List.of("TABLE", "VIEW"), column(metadata.getTableTypes(), 1));
     }
@@ -111,13 +112,13 @@ class DatabaseMetaDataTest {
     @Test
     void listsSystemViews() throws Exception {
         List<@Nullable Object> views =
-                column(metadata.getTables(null, "INFORMATION_SCHEMA", null, new String[] {"VIEW"}), 3);
-        assertTrue(views.containsAll(List.of("COLUMNS", "TABLES", "TARN_INDEX_BUILDS")), views.toString());
-        assertTrue(column(metadata.getTables(null, null, null, null), 3).containsAll(List.of("PARTS", "TABLES")));
+                column(metadata.getTables(null, "information_schema", null, new String[] {"VIEW"}), 3);
+        assertTrue(views.containsAll(List.of("columns", "tables", "tarn_index_builds")), views.toString());
+        assertTrue(column(metadata.getTables(null, null, null, null), 3).containsAll(List.of("parts", "tables")));
         assertEquals(
-                List.of("CATALOG_NAME", "SCHEMA_NAME"),
-                column(metadata.getColumns(null, "INFORMATION\\_SCHEMA", "SCHEMATA", null), 4));
-        assertEquals(List.of("PARTS"), column(metadata.getTables(null, null, null, new String[] {"TABLE"}), 3));
+                List.of("catalog_name", "schema_name"),
+                column(metadata.getColumns(null, "information\\_schema", "schemata", null), 4));
+        assertEquals(List.of("parts"), column(metadata.getTables(null, null, null, new String[] {"TABLE"}), 3));
     }
 
     @Test
@@ -131,8 +132,7 @@ class DatabaseMetaDataTest {
     @Test
     void implementsEveryMethod() throws Exception {
         for (Method method : DatabaseMetaData.class.getMethods()) {
-            if (method.getDeclaringClass() != DatabaseMetaData.class
-                    || java.lang.reflect.Modifier.isStatic(method.getModifiers())) {
+            if (method.getDeclaringClass() != DatabaseMetaData.class || Modifier.isStatic(method.getModifiers())) {
                 continue;
             }
             @Nullable Object[] arguments = new @Nullable Object[method.getParameterCount()];
@@ -163,7 +163,7 @@ class DatabaseMetaDataTest {
         assertTrue(metadata.supportsAlterTableWithAddColumn());
         assertTrue(metadata.supportsAlterTableWithDropColumn());
         assertTrue(metadata.supportsIntegrityEnhancementFacility());
-        assertTrue(metadata.storesUpperCaseIdentifiers());
+        assertTrue(metadata.storesLowerCaseIdentifiers());
         assertEquals("\"", metadata.getIdentifierQuoteString());
     }
 }

@@ -74,9 +74,9 @@ class ForeignKeyTest {
                 "CREATE TABLE person (id INT PRIMARY KEY, city INT CONSTRAINT lives_in REFERENCES city)",
                 "INSERT INTO city VALUES (1, 10), (2, NULL)",
                 "INSERT INTO person VALUES (7, 1), (8, NULL)");
-        assertMessage("23503", "INSERT INTO person VALUES (9, 5)", "LIVES_IN", "PERSON", "CITY", "(ID) = (9)", "= (5)");
-        assertMessage("23503", "DELETE FROM city WHERE id = 1", "LIVES_IN", "PERSON", "CITY", "(ID) = (7)", "= (1)");
-        assertMessage("23514", "UPDATE city SET size = -3 WHERE id = 2", "POSITIVE", "CITY", "(ID) = (2)", "-3");
+        assertMessage("23503", "INSERT INTO person VALUES (9, 5)", "lives_in", "person", "city", "(id) = (9)", "= (5)");
+        assertMessage("23503", "DELETE FROM city WHERE id = 1", "lives_in", "person", "city", "(id) = (7)", "= (1)");
+        assertMessage("23514", "UPDATE city SET size = -3 WHERE id = 2", "positive", "city", "(id) = (2)", "-3");
         assertEquals(List.of("1 10", "2 null"), rows(connection, "SELECT * FROM city ORDER BY id"));
     }
 
@@ -156,12 +156,12 @@ class ForeignKeyTest {
                 "CREATE INDEX by_p ON c (p, id)",
                 "ALTER TABLE c ADD CONSTRAINT c_p FOREIGN KEY (p) REFERENCES p ON DELETE CASCADE",
                 "ALTER TABLE c ADD CONSTRAINT c_u FOREIGN KEY (u) REFERENCES p (u)");
-        assertMessage("55000", "DROP INDEX by_p", "BY_P", "C_P");
-        assertMessage("55000", "DROP INDEX c_u", "C_U");
-        assertMessage("2BP01", "ALTER TABLE p DROP CONSTRAINT p_u", "P_U", "C_U");
-        assertMessage("2BP01", "DROP TABLE p", "C_P");
-        assertMessage("2BP01", "TRUNCATE TABLE p", "C_P");
-        assertMessage("42710", "ALTER TABLE p ADD CONSTRAINT c_p CHECK (id > 0)", "C_P");
+        assertMessage("55000", "DROP INDEX by_p", "by_p", "c_p");
+        assertMessage("55000", "DROP INDEX c_u", "c_u");
+        assertMessage("2BP01", "ALTER TABLE p DROP CONSTRAINT p_u", "p_u", "c_u");
+        assertMessage("2BP01", "DROP TABLE p", "c_p");
+        assertMessage("2BP01", "TRUNCATE TABLE p", "c_p");
+        assertMessage("42710", "ALTER TABLE p ADD CONSTRAINT c_p CHECK (id > 0)", "c_p");
         execute("INSERT INTO p VALUES (1, 1)", "INSERT INTO c VALUES (1, 1, 1)", "TRUNCATE TABLE p, c");
         execute("ALTER TABLE c DROP CONSTRAINT c_u", "ALTER TABLE p DROP CONSTRAINT p_u", "DROP TABLE p CASCADE");
         execute("INSERT INTO c VALUES (2, 77, 77)", "DROP INDEX by_p");
@@ -185,7 +185,7 @@ class ForeignKeyTest {
         connection.rollback();
         connection.setAutoCommit(true);
         execute("INSERT INTO c VALUES (2, 6)");
-        assertEquals(List.of("OK C 2 rows"), rows(connection, "CHECK TABLE c"));
+        assertEquals(List.of("OK c 2 rows"), rows(connection, "CHECK TABLE c"));
     }
 
     @Test
@@ -196,40 +196,40 @@ class ForeignKeyTest {
                 "CREATE TABLE c (id INT PRIMARY KEY, y INT, x INT, CONSTRAINT fk FOREIGN KEY (y, x)"
                         + " REFERENCES s.p (b, a) ON DELETE SET NULL ON UPDATE CASCADE DEFERRABLE INITIALLY DEFERRED,"
                         + " CONSTRAINT ck CHECK (x > y))");
-        List<String> expected = List.of(row("A", "X", 1), row("B", "Y", 2));
+        List<String> expected = List.of(row("a", "x", 1), row("b", "y", 2));
         DatabaseMetaData metadata = connection.getMetaData();
-        try (ResultSet imported = metadata.getImportedKeys(null, "PUBLIC", "C");
-                ResultSet exported = metadata.getExportedKeys(null, "S", "P");
-                ResultSet between = metadata.getCrossReference(null, "S", "P", null, "PUBLIC", "C");
-                ResultSet none = metadata.getCrossReference(null, "PUBLIC", "C", null, "S", "P")) {
+        try (ResultSet imported = metadata.getImportedKeys(null, "public", "c");
+                ResultSet exported = metadata.getExportedKeys(null, "s", "p");
+                ResultSet between = metadata.getCrossReference(null, "s", "p", null, "public", "c");
+                ResultSet none = metadata.getCrossReference(null, "public", "c", null, "s", "p")) {
             assertEquals(expected, rows(imported));
             assertEquals(expected, rows(exported));
             assertEquals(expected, rows(between));
             assertEquals(List.of(), rows(none));
         }
         assertEquals(
-                List.of("TARN PUBLIC FK TARN S PK NONE CASCADE SET NULL"),
+                List.of("tarn public fk tarn s pk NONE CASCADE SET NULL"),
                 rows(connection, "SELECT * FROM information_schema.referential_constraints"));
         assertEquals(
-                List.of("TARN PUBLIC CK X > Y"),
+                List.of("tarn public ck x > y"),
                 rows(connection, "SELECT * FROM information_schema.check_constraints"));
         assertEquals(
-                List.of("CK CHECK NO", "C_PKEY PRIMARY KEY NO", "FK FOREIGN KEY YES"),
+                List.of("ck CHECK NO", "c_pkey PRIMARY KEY NO", "fk FOREIGN KEY YES"),
                 rows(
                         connection,
                         "SELECT constraint_name, constraint_type, initially_deferred"
-                                + " FROM information_schema.table_constraints WHERE table_name = 'C' ORDER BY 1"));
+                                + " FROM information_schema.table_constraints WHERE table_name = 'c' ORDER BY 1"));
         assertEquals(
-                List.of("X 1 1", "Y 2 2"),
+                List.of("x 1 1", "y 2 2"),
                 rows(
                         connection,
                         "SELECT column_name, ordinal_position, position_in_unique_constraint"
-                                + " FROM information_schema.key_column_usage WHERE constraint_name = 'FK' ORDER BY 2"));
+                                + " FROM information_schema.key_column_usage WHERE constraint_name = 'fk' ORDER BY 2"));
     }
 
     private static String row(String referenced, String referencing, int keySequence) {
-        return "TARN S P " + referenced + " TARN PUBLIC C " + referencing + " " + keySequence + " "
-                + DatabaseMetaData.importedKeyCascade + " " + DatabaseMetaData.importedKeySetNull + " FK PK "
+        return "tarn s p " + referenced + " tarn public c " + referencing + " " + keySequence + " "
+                + DatabaseMetaData.importedKeyCascade + " " + DatabaseMetaData.importedKeySetNull + " fk pk "
                 + DatabaseMetaData.importedKeyInitiallyDeferred;
     }
 

@@ -40,7 +40,7 @@ class IndexBuildTest {
     private static final int ROWS = 3000;
     private static final String CREATE = "CREATE INDEX i ON t (v) ONLINE";
     private static final String CREATE_SLOWLY = CREATE + " WITH (max_rows_per_second = 1)";
-    private static final String PHASE = "SELECT phase FROM information_schema.tarn_index_builds WHERE index_name = 'I'";
+    private static final String PHASE = "SELECT phase FROM information_schema.tarn_index_builds WHERE index_name = 'i'";
 
     @TempDir
     Path directory;
@@ -75,16 +75,14 @@ class IndexBuildTest {
     }
 
     private void awaitPhase(String phase) throws SQLException {
-        while (!column(connection, PHASE).contains(phase)) {
-            Thread.onSpinWait();
-        }
+        Sql.await(() -> column(connection, PHASE).contains(phase));
     }
 
     private void assertConsistent() throws SQLException {
         assertTrue(column(connection, "CHECK TABLE t").stream().allMatch("OK"::equals));
         assertEquals(
                 List.of("PUBLIC"),
-                column(connection, "SELECT state FROM information_schema.indexes WHERE index_name = 'I'"));
+                column(connection, "SELECT state FROM information_schema.indexes WHERE index_name = 'i'"));
     }
 
     private static SQLException failure(Future<?> work) {
@@ -114,7 +112,7 @@ class IndexBuildTest {
                 assertEquals(ROWS, last.rowsDone());
                 assertEquals(ROWS, last.rowsTotal());
                 assertEquals(100, last.percent());
-                assertEquals("PUBLIC.T.I", last.schema() + "." + last.table() + "." + last.index());
+                assertEquals("public.t.i", last.schema() + "." + last.table() + "." + last.index());
                 List<String> warnings = new ArrayList<>();
                 for (SQLWarning warning = statement.getWarnings();
                         warning != null;
@@ -123,7 +121,7 @@ class IndexBuildTest {
                     warnings.add(warning.getMessage());
                 }
                 assertTrue(
-                        warnings.get(warnings.size() - 1).contains("PUBLIC.I: DONE, 3000 of 3000 rows (100 %)"),
+                        warnings.get(warnings.size() - 1).contains("\"public.i\": DONE, 3000 of 3000 rows (100%)"),
                         warnings::toString);
                 statement.execute("SELECT 1");
                 assertNull(statement.getWarnings(), "each execution must clear the warnings");
@@ -142,12 +140,10 @@ class IndexBuildTest {
         try (Connection other = DriverManager.getConnection(url);
                 Statement statement = other.createStatement()) {
             Future<Boolean> create = executor.submit(() -> statement.execute(CREATE_SLOWLY));
-            while (statement.getWarnings() == null) {
-                Thread.onSpinWait();
-            }
+            Sql.await(() -> statement.getWarnings() != null);
             SQLWarning first = statement.getWarnings();
             assertNotNull(first);
-            assertTrue(String.valueOf(first.getMessage()).contains("index PUBLIC.I: "), first::toString);
+            assertTrue(String.valueOf(first.getMessage()).contains("index \"public.i\": "), first::toString);
             statement.cancel();
             assertEquals("57014", failure(create).getSQLState());
             awaitPhase("CANCELED");
@@ -196,9 +192,7 @@ class IndexBuildTest {
                 runner[0] = Thread.currentThread();
                 return statement.execute(CREATE_SLOWLY);
             });
-            while (statement.getWarnings() == null) {
-                Thread.onSpinWait();
-            }
+            Sql.await(() -> statement.getWarnings() != null);
             runner[0].interrupt();
             assertEquals("57014", failure(create).getSQLState());
             awaitPhase("SCANNING");
@@ -217,10 +211,9 @@ class IndexBuildTest {
             if (end.startsWith("DROP TABLE")) {
                 fill(connection);
             }
-            while (!column(connection, "SELECT index_name FROM information_schema.indexes WHERE index_name = 'I'")
-                    .isEmpty()) {
-                Thread.onSpinWait();
-            }
+            Sql.await(
+                    () -> column(connection, "SELECT index_name FROM information_schema.indexes WHERE index_name = 'i'")
+                            .isEmpty());
         }
     }
 

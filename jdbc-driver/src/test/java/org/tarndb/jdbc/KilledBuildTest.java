@@ -32,17 +32,13 @@ class KilledBuildTest {
         String url = "jdbc:tarn:" + directory.resolve("db");
         startAndKill(url, paused);
         try (Connection connection = DriverManager.getConnection(url)) {
-            while (!column(connection, PHASE).contains(paused ? "PAUSED" : "SCANNING")) {
-                Thread.onSpinWait();
-            }
+            Sql.await(() -> column(connection, PHASE).contains(paused ? "PAUSED" : "SCANNING"));
             assertEquals(List.of(ROWS), column(connection, "SELECT CAST(COUNT(*) AS INT) FROM t"));
             run(connection, "ALTER INDEX i SET (max_rows_per_second = DEFAULT)");
             if (paused) {
                 run(connection, "ALTER INDEX i RESUME BUILD");
             }
-            while (!column(connection, PHASE).contains("DONE")) {
-                Thread.onSpinWait();
-            }
+            Sql.await(() -> column(connection, PHASE).contains("DONE"));
             assertTrue(column(connection, "CHECK TABLE t").stream().allMatch("OK"::equals));
             assertEquals(List.of(7), column(connection, "SELECT id FROM t WHERE v = 14"));
             run(connection, "SHUTDOWN");

@@ -15,10 +15,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,8 +119,7 @@ class LockingTest {
     }
 
     /** Runs a statement and ends the transaction, unblocking the other connection. Returns the error, or null. */
-    private static @org.jspecify.annotations.Nullable SQLException runAndCommit(Connection connection, String sql)
-            throws SQLException {
+    private static @Nullable SQLException runAndCommit(Connection connection, String sql) throws SQLException {
         try {
             run(connection, sql);
             connection.commit();
@@ -146,7 +147,7 @@ class LockingTest {
             threads.shutdown();
         }
         assertEquals(40, done.size(), "each job once: " + done);
-        assertEquals(40, List.copyOf(new java.util.HashSet<>(done)).size());
+        assertEquals(40, List.copyOf(new HashSet<>(done)).size());
         assertEquals(List.of(0L), column(a, "SELECT COUNT(*) FROM job WHERE state = 'new'"));
     }
 

@@ -44,7 +44,7 @@ import org.tarndb.planner.api.IndexBuildProgress;
 @Timeout(60)
 class OnlineConstraintsTest {
     private static final String THROTTLED = " WITH (max_rows_per_second = 1)";
-    private static final String PHASE = "SELECT phase FROM information_schema.tarn_index_builds WHERE index_name = 'C'";
+    private static final String PHASE = "SELECT phase FROM information_schema.tarn_index_builds WHERE index_name = 'c'";
 
     @TempDir
     Path directory;
@@ -55,14 +55,14 @@ class OnlineConstraintsTest {
 
     /** The kinds of build. Each creates or rebuilds an object named {@code c}. */
     enum BuildCase {
-        UNIQUE("ALTER TABLE t ADD CONSTRAINT c UNIQUE (v) ONLINE", "UNIQUE CONSTRAINT", "[C 1 V]", "[]"),
+        UNIQUE("ALTER TABLE t ADD CONSTRAINT c UNIQUE (v) ONLINE", "UNIQUE CONSTRAINT", "[c 1 v]", "[]"),
         FOREIGN_KEY(
                 "ALTER TABLE t ADD CONSTRAINT c FOREIGN KEY (v) REFERENCES p ON DELETE CASCADE ONLINE",
                 "FOREIGN KEY",
-                "[C 1 V]",
-                "[P.ID T.V C P_PKEY " + DatabaseMetaData.importedKeyNoAction + " " + DatabaseMetaData.importedKeyCascade
+                "[c 1 v]",
+                "[p.id t.v c p_pkey " + DatabaseMetaData.importedKeyNoAction + " " + DatabaseMetaData.importedKeyCascade
                         + "]"),
-        INDEX("REINDEX INDEX c ONLINE", "REINDEX", "[C 1 V]", "[]");
+        INDEX("REINDEX INDEX c ONLINE", "REINDEX", "[c 1 v]", "[]");
 
         private final String sql;
         private final String kind;
@@ -108,17 +108,15 @@ class OnlineConstraintsTest {
     }
 
     private void awaitPhase(String phase) throws SQLException {
-        while (!column(connection, PHASE).contains(phase)) {
-            Thread.onSpinWait();
-        }
+        Sql.await(() -> column(connection, PHASE).contains(phase));
     }
 
     /** Returns the name, key position and column of each secondary index on {@code t}. */
     private String indexes() throws SQLException {
         List<String> found = new ArrayList<>();
-        try (ResultSet rows = connection.getMetaData().getIndexInfo(null, "PUBLIC", "T", false, false)) {
+        try (ResultSet rows = connection.getMetaData().getIndexInfo(null, "public", "t", false, false)) {
             while (rows.next()) {
-                if (!"T_PKEY".equals(rows.getString("INDEX_NAME"))) {
+                if (!"t_pkey".equals(rows.getString("INDEX_NAME"))) {
                     found.add(rows.getString("INDEX_NAME") + " " + rows.getInt("ORDINAL_POSITION") + " "
                             + rows.getString("COLUMN_NAME"));
                 }
@@ -129,9 +127,9 @@ class OnlineConstraintsTest {
 
     private String keys() throws SQLException {
         DatabaseMetaData metadata = connection.getMetaData();
-        String imported = keys(metadata.getImportedKeys(null, "PUBLIC", "T"));
-        assertEquals(imported, keys(metadata.getExportedKeys(null, "PUBLIC", "P")));
-        assertEquals(imported, keys(metadata.getCrossReference(null, null, "P", null, null, "T")));
+        String imported = keys(metadata.getImportedKeys(null, "public", "t"));
+        assertEquals(imported, keys(metadata.getExportedKeys(null, "public", "p")));
+        assertEquals(imported, keys(metadata.getCrossReference(null, null, "p", null, null, "t")));
         return imported;
     }
 
@@ -150,11 +148,9 @@ class OnlineConstraintsTest {
 
     /** Asserts that the schema is unchanged and that the build succeeds when it is retried. */
     private void assertUndoneAndRetryable(BuildCase build) throws SQLException {
-        while (!column(connection, "SELECT id FROM information_schema.tarn_index_builds WHERE ended IS NULL")
-                .isEmpty()) {
-            Thread.onSpinWait();
-        }
-        assertEquals(build == BuildCase.INDEX ? "[C 1 V]" : "[]", indexes());
+        Sql.await(() -> column(connection, "SELECT id FROM information_schema.tarn_index_builds WHERE ended IS NULL")
+                .isEmpty());
+        assertEquals(build == BuildCase.INDEX ? "[c 1 v]" : "[]", indexes());
         assertEquals("[]", keys());
         run(connection, "INSERT INTO t VALUES (100, 1), (101, 1), (102, 1000)");
         run(connection, "DELETE FROM t WHERE id >= 100");
@@ -186,7 +182,7 @@ class OnlineConstraintsTest {
                 column(
                         connection,
                         "SELECT kind FROM information_schema.tarn_index_builds"
-                                + " WHERE ended IS NULL AND table_name = 'T' AND index_name = 'C'"));
+                                + " WHERE ended IS NULL AND table_name = 't' AND index_name = 'c'"));
         assertEquals(before, indexes());
         assertEquals("[]", keys());
         run(connection, "ALTER INDEX c SET (max_rows_per_second = DEFAULT)");
@@ -204,7 +200,7 @@ class OnlineConstraintsTest {
             assertEquals(0, statement.executeUpdate(build.sql));
             IndexBuildProgress last = reports.get(reports.size() - 1);
             assertEquals(
-                    "PUBLIC.T.C DONE 9 9",
+                    "public.t.c DONE 9 9",
                     last.schema() + "." + last.table() + "." + last.index() + " " + last.phase() + " " + last.rowsDone()
                             + " " + last.rowsTotal());
             SQLWarning warning = statement.getWarnings();
@@ -233,7 +229,7 @@ class OnlineConstraintsTest {
     void timeoutLeavesSchemaUnchanged(BuildCase build) throws SQLException {
         prepare(build);
         try (Connection timed = DriverManager.getConnection(url)) {
-            run(timed, "SET STATEMENT_TIMEOUT = 1");
+            run(timed, "SET statement_timeout = 1");
             SQLException e = assertState("57014", () -> run(timed, build.sql + THROTTLED));
             assertInstanceOf(SQLTimeoutException.class, e);
         }
@@ -285,7 +281,7 @@ class OnlineConstraintsTest {
                 run(connection, end);
                 SQLException e = failure(work);
                 assertEquals("57014", e.getSQLState());
-                assertTrue(String.valueOf(e.getMessage()).contains("C was canceled"), e::getMessage);
+                assertTrue(String.valueOf(e.getMessage()).contains("c was canceled"), e::getMessage);
                 assertUndoneAndRetryable(build);
                 run(connection, "ALTER TABLE t DROP CONSTRAINT c");
             }
@@ -296,8 +292,8 @@ class OnlineConstraintsTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "UNIQUE; INSERT INTO t VALUES (50, 3); 23505; C of table T, (ID) = (50), (ID) = (13), (V) = (3)",
-                "FOREIGN_KEY; INSERT INTO t VALUES (50, 77); 23503; foreign key C, table T, (ID) = (50), (V) = (77), table P",
+                "UNIQUE; INSERT INTO t VALUES (50, 3); 23505; c of table t, (id) = (50), (id) = (13), (v) = (3)",
+                "FOREIGN_KEY; INSERT INTO t VALUES (50, 77); 23503; foreign key c, table t, (id) = (50), (v) = (77), table p",
             })
     void reportsViolatingRowInErrorAndView(BuildCase build, String violation, String state, String parts)
             throws SQLException {

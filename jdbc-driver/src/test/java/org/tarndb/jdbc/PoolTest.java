@@ -75,7 +75,7 @@ class PoolTest {
     void resetsConnectionStateOnReturn() throws Exception {
         HikariConfig config = config("jdbc:tarn:mem:reset;keep_open=true", 1);
         config.setTransactionIsolation("TRANSACTION_REPEATABLE_READ");
-        config.setSchema("PUBLIC");
+        config.setSchema("public");
         try (HikariDataSource pool = new HikariDataSource(config)) {
             Connection driverConnection;
             try (Connection connection = pool.getConnection()) {
@@ -84,14 +84,14 @@ class PoolTest {
                 run(connection, "CREATE TABLE t (id INT PRIMARY KEY)");
                 run(connection, "CREATE SCHEMA other");
                 connection.setAutoCommit(false);
-                connection.setSchema("OTHER");
+                connection.setSchema("other");
                 run(connection, "INSERT INTO public.t VALUES (1)");
             }
             try (Connection connection = pool.getConnection()) {
                 assertSame(driverConnection, connection.unwrap(TarnConnection.class));
                 assertTrue(connection.getAutoCommit());
                 assertFalse(connection.isReadOnly());
-                assertEquals("PUBLIC", connection.getSchema());
+                assertEquals("public", connection.getSchema());
                 assertEquals(List.of(), column(connection, "SELECT id FROM t"));
                 connection.setReadOnly(true);
                 connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);

@@ -12,6 +12,7 @@ import static org.tarndb.jdbc.Sql.run;
 
 import com.google.common.testing.GcFinalization;
 import java.lang.ref.WeakReference;
+import java.math.BigDecimal;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -141,7 +142,7 @@ class PreparedStatementTest {
         try (PreparedStatement select = prepare("SELECT id FROM t WHERE id < ? ORDER BY id")) {
             select.setLong(1, 3_000_000_000L);
             assertEquals(List.of(1, 2, 3), column(select.executeQuery(), 1));
-            select.setBigDecimal(1, new java.math.BigDecimal("2.5"));
+            select.setBigDecimal(1, new BigDecimal("2.5"));
             assertEquals(List.of(1, 2), column(select.executeQuery(), 1));
         }
         try (PreparedStatement select = prepare("SELECT id FROM t WHERE id = ?")) {
@@ -224,8 +225,8 @@ class PreparedStatementTest {
     void providesMetadataBeforeExecution() throws Exception {
         try (PreparedStatement select = prepare("SELECT id, v FROM t WHERE v = ? AND id > ?")) {
             assertEquals(2, select.getMetaData().getColumnCount());
-            assertEquals("ID", select.getMetaData().getColumnName(1));
-            assertEquals("T", select.getMetaData().getTableName(1));
+            assertEquals("id", select.getMetaData().getColumnName(1));
+            assertEquals("t", select.getMetaData().getTableName(1));
             assertEquals(Types.INTEGER, select.getMetaData().getColumnType(1));
             assertEquals(Types.VARCHAR, select.getMetaData().getColumnType(2));
             assertEquals(5, select.getMetaData().getPrecision(2));

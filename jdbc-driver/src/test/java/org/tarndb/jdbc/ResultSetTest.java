@@ -58,7 +58,7 @@ class ResultSetTest {
         assertState("55000", () -> rows.getInt(1));
         assertState("55000", rows::next);
         assertState("55000", rows::wasNull);
-        assertState("55000", () -> rows.findColumn("ID"));
+        assertState("55000", () -> rows.findColumn("id"));
     }
 
     /** Applications use isBeforeFirst() to test for an empty result, so it must not consume the first row. */
@@ -109,7 +109,7 @@ class ResultSetTest {
         assertEquals(1, rows.findColumn("id"));
         assertEquals(1, rows.findColumn("ID"));
         assertEquals(2, rows.findColumn("Text"));
-        assertEquals(3, rows.findColumn("TEXT"));
+        assertEquals(3, rows.findColumn("text"));
         assertEquals(2, rows.findColumn("tExT"));
         assertEquals("one", rows.getString("Text"));
         assertEquals(1, rows.getInt("Id"));
@@ -148,10 +148,10 @@ class ResultSetTest {
         ResultSetMetaData columns =
                 statement.executeQuery("SELECT id AS k, v, n FROM t").getMetaData();
         assertEquals(3, columns.getColumnCount());
-        assertEquals("K", columns.getColumnLabel(1));
-        assertEquals("ID", columns.getColumnName(1));
-        assertEquals("T", columns.getTableName(1));
-        assertEquals("PUBLIC", columns.getSchemaName(1));
+        assertEquals("k", columns.getColumnLabel(1));
+        assertEquals("id", columns.getColumnName(1));
+        assertEquals("t", columns.getTableName(1));
+        assertEquals("public", columns.getSchemaName(1));
         assertEquals(ResultSetMetaData.columnNoNulls, columns.isNullable(1));
         assertEquals(ResultSetMetaData.columnNullable, columns.isNullable(2));
         assertEquals(Types.VARCHAR, columns.getColumnType(2));

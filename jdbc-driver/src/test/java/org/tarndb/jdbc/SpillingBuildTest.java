@@ -105,7 +105,7 @@ class SpillingBuildTest {
         assertEquals(List.of((long) rows), column(connection, "SELECT count(*) FROM t WHERE v >= ''"));
         assertEquals(
                 List.of("PUBLIC"),
-                column(connection, "SELECT state FROM information_schema.indexes WHERE index_name = 'I'"));
+                column(connection, "SELECT state FROM information_schema.indexes WHERE index_name = 'i'"));
     }
 
     private static List<Path> list(Path path) throws IOException {
@@ -173,7 +173,7 @@ class SpillingBuildTest {
         assertEquals(online ? List.of("FAILED 53100") : List.of(), view("phase || ' ' || sql_state"));
         assertEquals(
                 List.of(),
-                column(connection, "SELECT index_name FROM information_schema.indexes WHERE index_name = 'I'"));
+                column(connection, "SELECT index_name FROM information_schema.indexes WHERE index_name = 'i'"));
         assertNoTemporaryFiles();
         run(connection, "INSERT INTO t VALUES (" + rows + ", 'y')");
         files.heal();
@@ -242,9 +242,7 @@ class SpillingBuildTest {
     }
 
     private void awaitState(String phaseAndWait) throws SQLException {
-        while (!view("phase || ' ' || coalesce(wait_reason, '')").equals(List.of(phaseAndWait))) {
-            Thread.onSpinWait();
-        }
+        Sql.await(() -> view("phase || ' ' || coalesce(wait_reason, '')").equals(List.of(phaseAndWait)));
     }
 
     /** A pause during the sort keeps the scanned rows, whereas a cancel discards them. */
@@ -281,7 +279,7 @@ class SpillingBuildTest {
             awaitState("CANCELED ");
             assertEquals(
                     List.of(),
-                    column(connection, "SELECT index_name FROM information_schema.indexes WHERE index_name = 'I'"));
+                    column(connection, "SELECT index_name FROM information_schema.indexes WHERE index_name = 'i'"));
         }
         assertNoTemporaryFiles();
     }

@@ -220,7 +220,7 @@ class StatementTest {
         assertTrue(syntax.contains("line 2"), syntax);
         String duplicate = String.valueOf(assertState("23505", () -> statement.execute("INSERT INTO t VALUES (2, 'x')"))
                 .getMessage());
-        assertTrue(duplicate.contains("2") && duplicate.contains("T"), duplicate);
+        assertTrue(duplicate.contains("2") && duplicate.contains("\"t_pkey\""), duplicate);
     }
 
     @Test

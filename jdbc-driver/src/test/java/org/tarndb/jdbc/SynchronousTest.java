@@ -322,12 +322,10 @@ class SynchronousTest {
             });
             String waits = "SELECT object, kind, mode, owner_id, owner, waits_for FROM information_schema.tarn_locks"
                     + " WHERE is_granted = 'NO'";
-            while (rows(observer, waits).isEmpty()) {
-                Thread.onSpinWait();
-            }
+            Sql.await(() -> !rows(observer, waits).isEmpty());
             assertEquals(
                     List.of(List.of(
-                            "row (ID) = (7) of table T",
+                            "row (id) = (7) of table t",
                             "ROW",
                             "EXCLUSIVE",
                             waiterId,

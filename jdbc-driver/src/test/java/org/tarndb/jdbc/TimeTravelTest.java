@@ -14,6 +14,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
+import java.sql.Types;
 import java.time.OffsetDateTime;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -152,7 +153,7 @@ class TimeTravelTest {
                     assertEquals(List.of(a - b), column(rows, 1));
                 }
             }
-            query.setNull(1, java.sql.Types.BIGINT);
+            query.setNull(1, Types.BIGINT);
             assertState("22023", query::executeQuery);
         }
     }
@@ -180,7 +181,7 @@ class TimeTravelTest {
         assertEquals(
                 1L,
                 queryValue("SELECT count(*) FROM information_schema.indexes AS OF CSN " + before
-                        + " WHERE index_name = 'BY_V'"));
+                        + " WHERE index_name = 'by_v'"));
         assertState("42P01", () -> column(connection, "SELECT * FROM nowhere AS OF CSN " + before));
         assertState("42703", () -> column(connection, "SELECT name FROM t AS OF CSN " + before));
     }
@@ -283,6 +284,6 @@ class TimeTravelTest {
         long before = csn();
         List<?> plan = column(connection, "EXPLAIN SELECT * FROM t AS OF CSN " + before + " WHERE id = 1");
         assertTrue(plan.toString().contains("AS OF CSN " + before), plan.toString());
-        assertTrue(plan.toString().contains("KeyLookup T"), plan.toString());
+        assertTrue(plan.toString().contains("KeyLookup t"), plan.toString());
     }
 }

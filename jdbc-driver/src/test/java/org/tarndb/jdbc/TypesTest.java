@@ -12,6 +12,7 @@ import java.io.ByteArrayInputStream;
 import java.io.StringReader;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.JDBCType;
@@ -290,7 +291,7 @@ class TypesTest {
         try (ResultSet rows = store("vc", s -> s.setClob(1, clob))) {
             assertEquals("clob", rows.getNString(1));
         }
-        java.net.URL url = new java.net.URL("http://localhost/x");
+        URL url = new URL("http://localhost/x");
         try (ResultSet rows = store("vc", s -> s.setURL(1, url))) {
             assertEquals("/x", rows.getURL(1).getPath());
         }

@@ -9,12 +9,14 @@ import java.math.BigDecimal;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.Period;
 import java.time.ZoneId;
+import java.util.HexFormat;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -99,7 +101,7 @@ class ColumnReaderTest {
                 Arguments.of(SqlType.VARCHAR, "2024-02-29 12:30:15.123456", LocalTime.class, noon.toLocalTime()),
                 Arguments.of(SqlType.VARCHAR, "12:30", LocalTime.class, LocalTime.of(12, 30)),
                 Arguments.of(SqlType.VARCHAR, "2024-02-29 23:30:00+02:00", OffsetDateTime.class, offset),
-                Arguments.of(SqlType.VARCHAR, "2024-02-29T21:30:00Z", java.time.Instant.class, offset.toInstant()),
+                Arguments.of(SqlType.VARCHAR, "2024-02-29T21:30:00Z", Instant.class, offset.toInstant()),
                 Arguments.of(SqlType.VARCHAR, SOME_UUID.toString(), UUID.class, SOME_UUID),
                 Arguments.of(SqlType.DATE, 19782L, LocalDate.class, LocalDate.of(2024, 2, 29)),
                 Arguments.of(SqlType.DATE, 19782L, String.class, "2024-02-29"),
@@ -119,7 +121,7 @@ class ColumnReaderTest {
                 Arguments.of(
                         SqlType.TIMESTAMP,
                         noonMicros,
-                        java.time.Instant.class,
+                        Instant.class,
                         noon.atZone(ZoneId.systemDefault()).toInstant()),
                 Arguments.of(
                         SqlType.TIMESTAMP,
@@ -129,7 +131,7 @@ class ColumnReaderTest {
                 Arguments.of(SqlType.TIMESTAMP_TZ, offset, OffsetDateTime.class, offset),
                 Arguments.of(SqlType.TIMESTAMP_TZ, offset, Object.class, offset),
                 Arguments.of(SqlType.TIMESTAMP_TZ, offset, LocalDateTime.class, LocalDateTime.of(2024, 2, 29, 23, 30)),
-                Arguments.of(SqlType.TIMESTAMP_TZ, offset, java.time.Instant.class, offset.toInstant()),
+                Arguments.of(SqlType.TIMESTAMP_TZ, offset, Instant.class, offset.toInstant()),
                 Arguments.of(
                         SqlType.TIMESTAMP_TZ,
                         offset,
@@ -228,8 +230,7 @@ class ColumnReaderTest {
     @Test
     void convertsUuidToBigEndianBytes() throws SQLException {
         byte[] bytes = read(SqlType.UUID, SOME_UUID, byte[].class);
-        assertEquals(
-                "00112233445566778899aabbccddeeff", java.util.HexFormat.of().formatHex(bytes));
+        assertEquals("00112233445566778899aabbccddeeff", HexFormat.of().formatHex(bytes));
         assertEquals(SOME_UUID, read(SqlType.VARBINARY, bytes, UUID.class));
     }
 }

@@ -9,6 +9,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 class LobTest {
     private final BinaryLob blob = new BinaryLob(new byte[] {1, 2, 3, 4, 5});
@@ -83,7 +84,7 @@ class LobTest {
         assertState("55000", clob::length);
     }
 
-    private static void assertState(String state, org.junit.jupiter.api.function.Executable call) {
+    private static void assertState(String state, Executable call) {
         assertEquals(state, assertThrows(SQLException.class, call).getSQLState());
     }
 }

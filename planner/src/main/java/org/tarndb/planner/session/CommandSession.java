@@ -49,16 +49,16 @@ final class CommandSession implements SessionControl {
 
     private void reportProgress(BuildStatus status) {
 
-        BuildStatus.Metrics pace = status.metrics();
+        BuildStatus.Metrics metrics = status.metrics();
         IndexBuildProgress report = new IndexBuildProgress(
                 status.table().schema(),
                 status.table().name(),
                 status.indexName(),
                 status.phase().name().replace('_', ' '),
-                pace.rowsDone(),
-                pace.rowsTotal(),
-                pace.rowsPerSecond(),
-                pace.estimatedEnd(),
+                metrics.rowsDone(),
+                metrics.rowsTotal(),
+                metrics.rowsPerSecond(),
+                metrics.estimatedEnd(),
                 status.waitReason() == null ? null : status.waitReason().name().replace('_', ' '),
                 status.blockers());
         try {

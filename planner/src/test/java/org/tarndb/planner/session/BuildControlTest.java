@@ -59,13 +59,13 @@ class BuildControlTest {
     void changesRateLimitDuringBuild() {
         start(" WITH (max_rows_per_second = 1, memory = '2MB')");
         assertEquals(
-                "[[PUBLIC, T, I, INDEX, NO, SCANNING, 1, 4, 1, 2097152, RATE LIMIT, null]]",
+                "[[public, t, i, INDEX, NO, SCANNING, 1, 4, 1, 2097152, RATE LIMIT, null]]",
                 view("table_schema, table_name, index_name, kind, is_unique, phase, rows_done, rows_total,"
                         + " max_rows_per_second, memory_bytes, wait_reason, waits_for"));
         client.run("ALTER INDEX i SET (MAX_ROWS_PER_SECOND = 2)");
         advance(SECOND / 2);
         assertEquals("[[2, 2]]", view("rows_done, max_rows_per_second"));
-        client.run("ALTER INDEX public.\"I\" SET (max_rows_per_second = DEFAULT)");
+        client.run("ALTER INDEX public.\"i\" SET (max_rows_per_second = DEFAULT)");
         advance(SECOND);
         assertEquals("[[DONE, 4, null, null]]", view("phase, rows_done, wait_reason, estimated_end"));
         assertEquals(
@@ -83,7 +83,7 @@ class BuildControlTest {
         client.run("ALTER INDEX i SET (max_rows_per_second = 1000000)");
         advance(SECOND);
         assertEquals("[[PAUSED, 1, RESUME]]", view("phase, rows_done, wait_reason"));
-        client.run("ALTER INDEX PUBLIC.i RESUME BUILD");
+        client.run("ALTER INDEX public.i RESUME BUILD");
         advance(SECOND);
         assertEquals("[[DONE]]", view("phase"));
         client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "ALTER INDEX i RESUME BUILD");
@@ -102,7 +102,7 @@ class BuildControlTest {
         client.run("ALTER INDEX i CANCEL BUILD");
         scheduler.runUntilIdle();
         assertEquals("[[CANCELED, 1315, 57014]]", view("phase, error_code, sql_state"));
-        assertNull(db.database().confirmed().catalog().index(new TableName("PUBLIC", "I")));
+        assertNull(db.database().confirmed().catalog().index(new TableName("public", "i")));
     }
 
     @Test
@@ -112,7 +112,7 @@ class BuildControlTest {
         scheduler.runUntilIdle();
         assertEquals(
                 "[[FAILED, YES, 23505, true]]",
-                view("phase, is_unique, sql_state, error LIKE '%(V) = (40)%' AND ended IS NOT NULL"));
+                view("phase, is_unique, sql_state, error LIKE '%(v) = (40)%' AND ended IS NOT NULL"));
     }
 
     @Test
@@ -162,7 +162,7 @@ class BuildControlTest {
     void acceptsMemoryOptionForOfflineAndOnlineBuilds() {
         client.run("CREATE INDEX i ON t (v) WITH (memory = '64 MB')");
         client.run("CREATE INDEX j ON t (v) WITH (memory = DEFAULT) ONLINE");
-        assertEquals("[[J, null]]", view("index_name, memory_bytes"));
+        assertEquals("[[j, null]]", view("index_name, memory_bytes"));
     }
 
     @Test

@@ -102,7 +102,7 @@ class BuildStatementEventsTest {
     @MethodSource("cases")
     void handlesEventInEveryStage(Stage stage, Event event, boolean confirmed) {
         if (event == Event.TIMEOUT) {
-            creator.run("SET STATEMENT_TIMEOUT = 10000");
+            creator.run("SET statement_timeout = 10000");
         }
         Call<?> create = advanceTo(stage);
         assertTrue(create.isBlocked(), () -> client.text("SELECT phase FROM information_schema.tarn_index_builds"));
@@ -142,7 +142,7 @@ class BuildStatementEventsTest {
                     altered.failure(TarnException.class).code());
         }
         boolean fails = stage == Stage.WAITING_FOR_DUPLICATE && confirmed;
-        IndexDef index = db.database().confirmed().catalog().index(new TableName("PUBLIC", "I"));
+        IndexDef index = db.database().confirmed().catalog().index(new TableName("public", "i"));
         assertEquals(buildContinues && !fails, index != null && index.isPublic());
         assertEquals(buildContinues && !fails, index != null, "no incomplete index may remain");
         assertEquals(
@@ -251,7 +251,7 @@ class BuildStatementEventsTest {
                 List.of(), db.database().builds().statuses(), "the build must not start before the ALTER is decided");
         decide(confirmed);
         create.result();
-        IndexDef index = db.database().confirmed().catalog().index(new TableName("PUBLIC", "I"));
+        IndexDef index = db.database().confirmed().catalog().index(new TableName("public", "i"));
         assertNotNull(index);
         assertTrue(index.isPublic());
         assertEquals("[[2]]", client.text("SELECT id FROM t WHERE v = 20"));

@@ -18,7 +18,7 @@ import org.tarndb.txn.DatabaseOptions;
 /** Tests that ALTER INDEX ... CANCEL BUILD is durable on return, so that the build never resumes after a restart. */
 class CanceledBuildTest {
     private static final String BUILDS = "SELECT index_name, phase FROM information_schema.tarn_index_builds";
-    private static final String INDEXES = "SELECT index_name FROM information_schema.indexes WHERE index_name = 'I'";
+    private static final String INDEXES = "SELECT index_name FROM information_schema.indexes WHERE index_name = 'i'";
 
     private SimulatedFileSystem files = new SimulatedFileSystem();
 
@@ -52,7 +52,7 @@ class CanceledBuildTest {
         withDatabase(client -> {
             startSlowBuild(client, build);
             client.run("ALTER INDEX i CANCEL BUILD");
-            assertEquals("[[I, CANCELED]]", client.text(BUILDS));
+            assertEquals("[[i, CANCELED]]", client.text(BUILDS));
             for (int seed = 0; seed < crashed.length; seed++) {
                 crashed[seed] = files.crash(seed);
             }
@@ -76,10 +76,10 @@ class CanceledBuildTest {
     private void assertGone(String build) {
         withDatabase(client -> {
             assertEquals("[]", client.text(BUILDS));
-            assertEquals(build.startsWith("REINDEX") ? "[[I]]" : "[]", client.text(INDEXES));
+            assertEquals(build.startsWith("REINDEX") ? "[[i]]" : "[]", client.text(INDEXES));
             assertEquals(
                     "[]",
-                    client.text("SELECT * FROM information_schema.table_constraints" + " WHERE constraint_name = 'I'"));
+                    client.text("SELECT * FROM information_schema.table_constraints" + " WHERE constraint_name = 'i'"));
         });
     }
 

@@ -34,7 +34,7 @@ class ComputedIndexUseTest {
     @Test
     void updatesIndexedExpressionOncePerRow() {
         client.run("CREATE INDEX i ON t (a * 2)");
-        assertTrue(uses("I", "UPDATE t SET a = a + 5 WHERE a * 2 > 70"));
+        assertTrue(uses("i", "UPDATE t SET a = a + 5 WHERE a * 2 > 70"));
         assertEquals(4, client.run("UPDATE t SET a = a + 5 WHERE a * 2 > 70"));
         assertEquals("[[41], [42], [43], [44]]", client.text("SELECT a FROM t WHERE a * 2 > 70 ORDER BY a * 2"));
     }
@@ -42,26 +42,26 @@ class ComputedIndexUseTest {
     @Test
     void updateMovesRowsOutOfPartialIndex() {
         client.run("CREATE INDEX i ON t (a) WHERE s = 'Open'");
-        assertTrue(uses("I", "UPDATE t SET s = 'done' WHERE s = 'Open' AND a < 10"));
+        assertTrue(uses("i", "UPDATE t SET s = 'done' WHERE s = 'Open' AND a < 10"));
         assertEquals(5, client.run("UPDATE t SET s = 'done' WHERE s = 'Open' AND a < 10"));
         assertEquals(0, client.run("UPDATE t SET s = 'done' WHERE s = 'Open' AND a < 10"));
         assertEquals(15L, client.value("SELECT count(*) FROM t WHERE s = 'Open'"));
-        assertFalse(uses("I", "SELECT a FROM t WHERE s = ? AND a < 10"));
+        assertFalse(uses("i", "SELECT a FROM t WHERE s = ? AND a < 10"));
     }
 
     @Test
     void usesIndexAfterColumnRename() {
         client.run("CREATE INDEX i ON t (lower(s)) WHERE a > 30");
         String sql = "SELECT count(*) FROM t WHERE lower(s) = 'open' AND a > 30";
-        assertTrue(uses("I", sql));
+        assertTrue(uses("i", sql));
         assertEquals(4L, client.value(sql));
         client.run("ALTER TABLE t RENAME COLUMN s TO state");
         client.run("ALTER TABLE t RENAME COLUMN a TO s");
         String renamed = "SELECT count(*) FROM t WHERE lower(state) = 'open' AND s > 30";
-        assertTrue(uses("I", renamed));
+        assertTrue(uses("i", renamed));
         assertEquals(4L, client.value(renamed));
         client.run("DROP INDEX i");
-        assertFalse(uses("I", renamed));
+        assertFalse(uses("i", renamed));
         assertEquals(4L, client.value(renamed));
     }
 
@@ -75,7 +75,7 @@ class ComputedIndexUseTest {
         }
         client.run("CREATE INDEX i ON big (lower(s))");
         String join = "SELECT b.id FROM names n JOIN big b ON lower(b.s) = 'x' || n.name ORDER BY b.id";
-        assertTrue(uses("I", join), () -> client.text("EXPLAIN " + join));
+        assertTrue(uses("i", join), () -> client.text("EXPLAIN " + join));
         assertEquals("[[2], [7]]", client.text(join));
         assertEquals("[[x499]]", client.text("SELECT max(lower(s)) FROM big WHERE lower(s) LIKE 'x49%'"));
     }
@@ -85,7 +85,7 @@ class ComputedIndexUseTest {
         client.run("CREATE TABLE u (id INT PRIMARY KEY, k INT)");
         client.run("CREATE UNIQUE INDEX i ON u (k) NULLS NOT DISTINCT");
         client.run("INSERT INTO u VALUES (1, NULL), (2, 5)");
-        assertTrue(uses("I", "SELECT id FROM u WHERE k IS NULL"));
+        assertTrue(uses("i", "SELECT id FROM u WHERE k IS NULL"));
         assertEquals("[[1]]", client.text("SELECT id FROM u WHERE k IS NULL"));
         assertEquals(1, client.run("DELETE FROM u WHERE k IS NULL"));
     }

@@ -137,7 +137,7 @@ class ConcurrencyTest {
 
     @Test
     void appliesSessionTimeoutByDefault() {
-        b.run("SET STATEMENT_TIMEOUT = 500");
+        b.run("SET statement_timeout = 500");
         a.run("BEGIN");
         a.run("UPDATE t SET v = 11 WHERE id = 1");
         Call<Long> update = second.call(() -> b.run("UPDATE t SET v = 12 WHERE id = 1"));

@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 
 class DdlTest {
     private final InMemoryDatabase db = new InMemoryDatabase();
@@ -33,7 +36,7 @@ class DdlTest {
         client.run("DROP INDEX IF EXISTS i");
         client.run("DROP TABLE IF EXISTS t, u");
         client.run("DROP SCHEMA IF EXISTS s");
-        assertNull(client.session().catalog().table(new TableName("PUBLIC", "T")));
+        assertNull(client.session().catalog().table(new TableName("public", "t")));
     }
 
     @Test
@@ -100,14 +103,12 @@ class DdlTest {
         client.session().execute(insert, Client.parameters("x", 1), 0);
         assertEquals(
                 "[[x, 1]]",
-                Client.readAll(java.util.Objects.requireNonNull(client.session()
+                Client.readAll(Objects.requireNonNull(client.session()
                                 .execute(query, Client.parameters(), 0)
                                 .rows()))
                         .toString());
         client.run("DROP TABLE t");
-        org.junit.jupiter.api.Assertions.assertThrows(
-                org.tarndb.storage.error.TarnException.class,
-                () -> client.session().execute(query, Client.parameters(), 0));
+        Assertions.assertThrows(TarnException.class, () -> client.session().execute(query, Client.parameters(), 0));
     }
 
     @Test
@@ -145,10 +146,10 @@ class DdlTest {
     @Test
     void explainShowsThePlan() {
         client.run("CREATE TABLE t (a INT PRIMARY KEY, b INT)");
-        assertTrue(client.text("EXPLAIN SELECT * FROM t WHERE a = 1").contains("KeyLookup T"));
+        assertTrue(client.text("EXPLAIN SELECT * FROM t WHERE a = 1").contains("KeyLookup t"));
         client.run("CREATE UNIQUE INDEX i ON t (b)");
-        assertTrue(client.text("EXPLAIN SELECT * FROM t WHERE b = 1").contains("IndexScan T by I"));
-        assertTrue(client.text("EXPLAIN UPDATE t SET b = 2 WHERE a = 1").contains("Update T"));
+        assertTrue(client.text("EXPLAIN SELECT * FROM t WHERE b = 1").contains("IndexScan t by i"));
+        assertTrue(client.text("EXPLAIN UPDATE t SET b = 2 WHERE a = 1").contains("Update t"));
     }
 
     @Test
@@ -162,20 +163,20 @@ class DdlTest {
     @Test
     void showsAndSetsVariables() {
         assertEquals("ON", client.value("SHOW AUTOCOMMIT"));
-        client.run("SET STATEMENT_TIMEOUT = 1500");
-        assertEquals("1500", client.value("SHOW STATEMENT_TIMEOUT"));
-        client.run("SET STATEMENT_TIMEOUT = DEFAULT");
-        assertEquals("0", client.value("SHOW STATEMENT_TIMEOUT"));
+        client.run("SET statement_timeout = 1500");
+        assertEquals("1500", client.value("SHOW statement_timeout"));
+        client.run("SET statement_timeout = DEFAULT");
+        assertEquals("0", client.value("SHOW statement_timeout"));
         client.run("SET TIME ZONE 'Europe/Paris'");
         assertEquals("Europe/Paris", client.value("SHOW TIME_ZONE"));
-        assertEquals("PUBLIC", client.value("SHOW SCHEMA"));
+        assertEquals("public", client.value("SHOW SCHEMA"));
     }
 
     @Test
     void showAllListsEveryVariable() {
-        client.run("SET STATEMENT_TIMEOUT = 1500");
+        client.run("SET statement_timeout = 1500");
         List<List<@Nullable Object>> all = client.rows("SHOW ALL");
-        assertTrue(all.contains(List.of("STATEMENT_TIMEOUT", "1500")), all::toString);
+        assertTrue(all.contains(List.of("statement_timeout", "1500")), all::toString);
         for (List<@Nullable Object> variable : all) {
             assertEquals(variable.get(1), client.value("SHOW " + variable.get(0)));
         }

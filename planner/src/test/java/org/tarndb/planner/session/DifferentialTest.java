@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -47,7 +48,7 @@ class DifferentialTest {
     private void compare(String sql, @Nullable Object... parameters) {
         String expected = outcome(optimizerClient, sql, parameters);
         String actual = outcome(simpleClient, sql, parameters);
-        assertEquals(expected, actual, () -> sql + " with " + java.util.Arrays.toString(parameters));
+        assertEquals(expected, actual, () -> sql + " with " + Arrays.toString(parameters));
     }
 
     private static String outcome(Client client, String sql, @Nullable Object... parameters) {

@@ -99,7 +99,7 @@ class DropFailedBuildTest {
             journal.setStalled(false);
             scheduler.runUntilIdle();
             drop.result();
-            assertNull(database.confirmed().catalog().index(new TableName("PUBLIC", "I")));
+            assertNull(database.confirmed().catalog().index(new TableName("public", "i")));
             assertEquals(BuildPhase.FAILED, database.builds().statuses().get(0).phase());
             client.fails(ErrorCode.UNDEFINED_OBJECT, "DROP INDEX i");
             scheduler.holdStarted(name -> false);

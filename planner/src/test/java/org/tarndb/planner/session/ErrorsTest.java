@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,7 +88,7 @@ class ErrorsTest {
                 "SET SCHEMA nowhere; 3F000",
                 "SET nothing = 1; 42704",
                 "SHOW nothing; 42704",
-                "SET STATEMENT_TIMEOUT = 'soon'; 22023",
+                "SET statement_timeout = 'soon'; 22023",
                 "SET TIME ZONE 'Atlantis'; 22023",
                 "ALTER INDEX nowhere PAUSE BUILD; 42704",
                 "ALTER INDEX t_u_key PAUSE BUILD; 55000",
@@ -98,8 +99,7 @@ class ErrorsTest {
             })
     void reportsSqlState(String sql, String sqlState) {
         String before = client.text("SELECT * FROM t");
-        TarnException e =
-                org.junit.jupiter.api.Assertions.assertThrows(TarnException.class, () -> client.run(sql), sql);
+        TarnException e = Assertions.assertThrows(TarnException.class, () -> client.run(sql), sql);
         assertEquals(sqlState, e.code().sqlState(), () -> sql + ": " + e.getMessage());
         assertEquals(before, client.text("SELECT * FROM t"));
     }
@@ -124,10 +124,10 @@ class ErrorsTest {
 
     @Test
     void messagesNameTheObject() {
-        assertMessage("T.N", ErrorCode.NOT_NULL_VIOLATION, "INSERT INTO t (id, n) VALUES (3, NULL)");
-        assertMessage("T.NAME", ErrorCode.STRING_TOO_LONG, "INSERT INTO t (id, n, name) VALUES (3, 1, 'toolong')");
-        assertMessage("T.SMALL", ErrorCode.NUMERIC_OUT_OF_RANGE, "UPDATE t SET small = 200 WHERE id = 1");
-        assertMessage("T_U_KEY", ErrorCode.UNIQUE_VIOLATION, "UPDATE t SET u = 200 WHERE id = 1");
+        assertMessage("t.n", ErrorCode.NOT_NULL_VIOLATION, "INSERT INTO t (id, n) VALUES (3, NULL)");
+        assertMessage("t.name", ErrorCode.STRING_TOO_LONG, "INSERT INTO t (id, n, name) VALUES (3, 1, 'toolong')");
+        assertMessage("t.small", ErrorCode.NUMERIC_OUT_OF_RANGE, "UPDATE t SET small = 200 WHERE id = 1");
+        assertMessage("t_u_key", ErrorCode.UNIQUE_VIOLATION, "UPDATE t SET u = 200 WHERE id = 1");
         assertMessage("200", ErrorCode.UNIQUE_VIOLATION, "UPDATE t SET u = 200 WHERE id = 1");
     }
 

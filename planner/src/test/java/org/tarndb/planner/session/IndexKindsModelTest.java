@@ -36,24 +36,24 @@ class IndexKindsModelTest {
 
     private static final List<Kind> KINDS = List.of(
             new Kind(
-                    "I1",
+                    "i1",
                     "CREATE UNIQUE INDEX i1 ON a (LOWER(name), n) WHERE status = 'open'",
                     "WHERE status = 'open' AND name IS NOT NULL AND n IS NOT NULL GROUP BY LOWER(name), n",
                     null),
             new Kind(
-                    "I2",
+                    "i2",
                     "CREATE UNIQUE INDEX i2 ON a (n, status) NULLS NOT DISTINCT WHERE id < 12",
                     "WHERE id < 12 GROUP BY n, status",
                     null),
-            new Kind("I3", "CREATE INDEX i3 ON a ((12 / (n + 3)) DESC) INCLUDE (name, n)", null, "n = -3"),
+            new Kind("i3", "CREATE INDEX i3 ON a ((12 / (n + 3)) DESC) INCLUDE (name, n)", null, "n = -3"),
             new Kind(
-                    "I4",
+                    "i4",
                     "CREATE INDEX i4 ON a (name DESC NULLS LAST, CHAR_LENGTH(name)) INCLUDE (status, id)",
                     null,
                     null),
-            new Kind("I5", "CREATE INDEX i5 ON a (id) WHERE 6 / (n + 2) > 1 OR status = 'done'", null, "n = -2"),
+            new Kind("i5", "CREATE INDEX i5 ON a (id) WHERE 6 / (n + 2) > 1 OR status = 'done'", null, "n = -2"),
             new Kind(
-                    "I6",
+                    "i6",
                     "CREATE UNIQUE INDEX i6 ON a (id + 0, COALESCE(name, '')) INCLUDE (n)",
                     "GROUP BY id + 0, COALESCE(name, '')",
                     null));
@@ -127,7 +127,7 @@ class IndexKindsModelTest {
         }
 
         private @Nullable IndexDef index(Kind kind) {
-            return db.database().confirmed().catalog().index(new TableName("PUBLIC", kind.name));
+            return db.database().confirmed().catalog().index(new TableName("public", kind.name));
         }
 
         private boolean hasViolation(Predicate<IndexDef> indexFilter, @Nullable String query, Kind kind) {

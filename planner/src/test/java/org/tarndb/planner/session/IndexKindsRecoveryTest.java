@@ -67,7 +67,7 @@ class IndexKindsRecoveryTest {
 
     private static void verify(Client client, long rows) {
         assertEquals(
-                List.of("T=" + rows, "T_N_NAME_KEY=" + rows, "I=2", "J=" + rows, "K=" + (rows - 1)), counts(client));
+                List.of("t=" + rows, "t_n_name_key=" + rows, "i=2", "j=" + rows, "k=" + (rows - 1)), counts(client));
         client.fails(ErrorCode.UNIQUE_VIOLATION, "INSERT INTO t VALUES (99, NULL, 'x', NULL)");
         client.fails(ErrorCode.DIVISION_BY_ZERO, "INSERT INTO t VALUES (99, NULL, 'x', 0)");
     }

@@ -37,7 +37,7 @@ class IndexKindsTest {
     }
 
     private IndexShape shape(String index) {
-        IndexDef def = db.database().confirmed().catalog().index(new TableName("PUBLIC", index));
+        IndexDef def = db.database().confirmed().catalog().index(new TableName("public", index));
         assertNotNull(def, index);
         return def.shape();
     }
@@ -60,15 +60,15 @@ class IndexKindsTest {
     @ValueSource(strings = {"", " ONLINE"})
     void maintainsExpressionIndex(String mode) {
         client.run("CREATE UNIQUE INDEX i ON t (LOWER(name), (n + 1) DESC)" + mode);
-        assertEquals("LOWER(NAME)", shape("I").columns().get(0).expression());
-        assertEquals("N + 1", shape("I").columns().get(1).expression());
-        assertTrue(shape("I").columns().get(1).nullsFirst());
-        assertEquals(4, entries("I"));
+        assertEquals("LOWER(name)", shape("i").columns().get(0).expression());
+        assertEquals("n + 1", shape("i").columns().get(1).expression());
+        assertTrue(shape("i").columns().get(1).nullsFirst());
+        assertEquals(4, entries("i"));
         TarnException e = client.fails(ErrorCode.UNIQUE_VIOLATION, "INSERT INTO t VALUES (5, 'ANN', NULL, 10)");
-        assertTrue(String.valueOf(e.getMessage()).contains("(LOWER(NAME), N + 1) = ('ann', 11)"), e::getMessage);
+        assertTrue(String.valueOf(e.getMessage()).contains("(LOWER(name), n + 1) = ('ann', 11)"), e::getMessage);
         client.run("INSERT INTO t VALUES (5, 'ANN', NULL, 11), (6, NULL, NULL, NULL)");
         client.run("UPDATE t SET name = 'ann', n = n + 1 WHERE id IN (1, 5)");
-        assertEquals(6, entries("I"));
+        assertEquals(6, entries("i"));
     }
 
     @ParameterizedTest
@@ -99,9 +99,9 @@ class IndexKindsTest {
                 "REINDEX INDEX information_schema.i ONLINE; has none",
                 "DROP INDEX information_schema.i; has none",
                 "ALTER INDEX information_schema.i RENAME TO j; has none",
-                "REINDEX INDEX t_pkey; is the primary key of table T",
-                "REINDEX INDEX t_pkey ONLINE; is the primary key of table T",
-                "DROP INDEX t_pkey; is the primary key of table T"
+                "REINDEX INDEX t_pkey; is the primary key of table t",
+                "REINDEX INDEX t_pkey ONLINE; is the primary key of table t",
+                "DROP INDEX t_pkey; is the primary key of table t"
             })
     void rejectsIndexDdlOnSystemViewsAndPrimaryKeys(String sql, String message) {
         TarnException e = client.fails(ErrorCode.WRONG_OBJECT_TYPE, sql);
@@ -112,27 +112,27 @@ class IndexKindsTest {
     @ValueSource(strings = {"", " ONLINE"})
     void enforcesPartialUniqueIndex(String mode) {
         client.run("CREATE UNIQUE INDEX i ON t (name) WHERE status = 'open'" + mode);
-        assertEquals("STATUS = 'open'", shape("I").predicate());
-        assertEquals(2, entries("I"));
+        assertEquals("status = 'open'", shape("i").predicate());
+        assertEquals(2, entries("i"));
         client.run("INSERT INTO t VALUES (5, 'Ann', 'done', 1), (6, 'Ann', NULL, 1)");
         client.fails(ErrorCode.UNIQUE_VIOLATION, "INSERT INTO t VALUES (7, 'Ann', 'open', 1)");
         client.fails(ErrorCode.UNIQUE_VIOLATION, "UPDATE t SET status = 'open' WHERE id = 5");
         client.run("UPDATE t SET status = CASE id WHEN 1 THEN 'done' ELSE 'open' END WHERE id IN (1, 5)");
-        assertEquals(2, entries("I"));
+        assertEquals(2, entries("i"));
         client.run("DELETE FROM t WHERE id = 5");
         client.run("UPDATE t SET status = 'open' WHERE id IN (1, 4)");
-        assertEquals(3, entries("I"));
+        assertEquals(3, entries("i"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ONLINE"})
     void maintainsIncludedColumns(String mode) {
         client.run("CREATE INDEX i ON t (name) INCLUDE (n, name)" + mode);
-        assertEquals(List.of(3, 1), shape("I").included());
+        assertEquals(List.of(3, 1), shape("i").included());
         client.run("UPDATE t SET n = 77 WHERE id = 1");
         client.run("UPDATE t SET n = n + 1");
         client.run("UPDATE t SET status = 'x'");
-        assertEquals(4, entries("I"));
+        assertEquals(4, entries("i"));
     }
 
     @ParameterizedTest
@@ -144,7 +144,7 @@ class IndexKindsTest {
         client.fails(ErrorCode.UNIQUE_VIOLATION, "UPDATE t SET status = NULL WHERE id = 3");
         client.fails(ErrorCode.UNIQUE_VIOLATION, "UPDATE t SET name = NULL WHERE id = 4");
         client.run("UPDATE t SET status = CASE WHEN status IS NULL THEN 'open' END WHERE id IN (3, 5)");
-        assertEquals(5, entries("I"));
+        assertEquals(5, entries("i"));
         client.fails(ErrorCode.UNIQUE_VIOLATION, "CREATE UNIQUE INDEX j ON t (status) NULLS NOT DISTINCT" + mode);
         client.run("CREATE UNIQUE INDEX k ON t (status) NULLS NOT DISTINCT WHERE id = 2" + mode);
     }
@@ -198,7 +198,7 @@ class IndexKindsTest {
         for (String mode : List.of("", " ONLINE")) {
             TarnException e = client.fails(code, sql + mode);
             assertNotNull(e.getMessage());
-            assertNull(db.database().confirmed().catalog().index(new TableName("PUBLIC", "I")));
+            assertNull(db.database().confirmed().catalog().index(new TableName("public", "i")));
         }
     }
 
@@ -207,7 +207,7 @@ class IndexKindsTest {
         client.run("CREATE SCHEMA s");
         client.run("CREATE TABLE s.u (a INT)");
         client.run("CREATE INDEX s.i ON s.u (a)");
-        client.run("CREATE INDEX \"PUBLIC\".\"ix\" ON t (n)");
+        client.run("CREATE INDEX \"public\".\"ix\" ON t (n)");
         client.run("CREATE INDEX IF NOT EXISTS s.i ON s.u (a)");
         client.fails(ErrorCode.DUPLICATE_OBJECT, "CREATE INDEX i ON s.u (a)");
         client.run("DROP INDEX s.i");
@@ -217,14 +217,14 @@ class IndexKindsTest {
     /** Stored expressions have no table qualifiers and quote identifiers only where necessary. */
     @Test
     void normalizesExpressionText() {
-        client.run("CREATE TABLE q (\"a b\" INT, \"C\" INT, \"select\" INT, \"d\" INT)");
-        client.run("CREATE INDEX i ON q ((q.\"C\" + \"d\" * public.q.\"a b\"), (\"select\" % 2))"
-                + " WHERE q.\"C\" > 1 AND \"select\" IS NOT NULL");
-        assertEquals("C + \"d\" * \"a b\"", shape("I").columns().get(0).expression());
-        assertEquals("\"select\" % 2", shape("I").columns().get(1).expression());
-        assertEquals("C > 1 AND \"select\" IS NOT NULL", shape("I").predicate());
+        client.run("CREATE TABLE q (\"a b\" INT, \"c\" INT, \"select\" INT, \"D\" INT)");
+        client.run("CREATE INDEX i ON q ((q.\"c\" + \"D\" * public.q.\"a b\"), (\"select\" % 2))"
+                + " WHERE q.\"c\" > 1 AND \"select\" IS NOT NULL");
+        assertEquals("c + \"D\" * \"a b\"", shape("i").columns().get(0).expression());
+        assertEquals("\"select\" % 2", shape("i").columns().get(1).expression());
+        assertEquals("c > 1 AND \"select\" IS NOT NULL", shape("i").predicate());
         client.run("INSERT INTO q VALUES (1, 2, 3, 4), (1, 1, 1, 1)");
-        assertTrue(client.text("CHECK TABLE q").contains("[OK, I, 1,"), () -> client.text("CHECK TABLE q"));
+        assertTrue(client.text("CHECK TABLE q").contains("[OK, i, 1,"), () -> client.text("CHECK TABLE q"));
     }
 
     @Test
@@ -236,10 +236,10 @@ class IndexKindsTest {
         client.run("INSERT INTO t VALUES (7, 'x', NULL, 7)");
         TarnException e = client.fails(ErrorCode.DIVISION_BY_ZERO, "INSERT INTO t VALUES (8, 'x', NULL, 0)");
         String message = String.valueOf(e.getMessage());
-        assertTrue(message.contains("index I") && message.contains("(ID) = (8)"), message);
+        assertTrue(message.contains("index i") && message.contains("(id) = (8)"), message);
         client.run("COMMIT");
         client.fails(ErrorCode.DIVISION_BY_ZERO, "UPDATE t SET n = n - 7");
-        assertEquals(5, entries("I"));
+        assertEquals(5, entries("i"));
     }
 
     @Test
@@ -247,14 +247,14 @@ class IndexKindsTest {
         client.run("CREATE UNIQUE INDEX i ON t (LOWER(name)) INCLUDE (name) WHERE t.name <> 'x' AND status = 'open'");
         client.run("CREATE INDEX j ON t (n) WHERE status = 'open'");
         client.run("ALTER TABLE t RENAME COLUMN name TO \"Full name\"");
-        assertEquals("LOWER(\"Full name\")", shape("I").columns().get(0).expression());
-        assertEquals("\"Full name\" <> 'x' AND STATUS = 'open'", shape("I").predicate());
-        assertEquals("STATUS = 'open'", shape("J").predicate());
+        assertEquals("LOWER(\"Full name\")", shape("i").columns().get(0).expression());
+        assertEquals("\"Full name\" <> 'x' AND status = 'open'", shape("i").predicate());
+        assertEquals("status = 'open'", shape("j").predicate());
         client.run("ALTER TABLE t RENAME TO v");
         client.run("ALTER TABLE v RENAME TO t");
         client.fails(ErrorCode.UNIQUE_VIOLATION, "INSERT INTO t VALUES (9, 'ANN', 'open', 1)");
         client.run("INSERT INTO t VALUES (9, 'Eve', 'open', 1)");
-        assertEquals(2, entries("I"));
+        assertEquals(2, entries("i"));
     }
 
     @Test
@@ -268,10 +268,10 @@ class IndexKindsTest {
             assertTrue(String.valueOf(e.getMessage()).contains("index "), e::getMessage);
         }
         client.run("ALTER TABLE t DROP COLUMN name CASCADE");
-        assertEquals(4, entries("L"));
+        assertEquals(4, entries("l"));
         client.run("UPDATE t SET n = 8 WHERE id = 1");
         client.run("ALTER TABLE t DROP COLUMN status CASCADE");
-        assertEquals(4, entries("K"));
+        assertEquals(4, entries("k"));
         client.run("ALTER TABLE t DROP COLUMN n CASCADE");
         assertEquals("[]", client.text("SELECT index_name FROM information_schema.indexes WHERE is_primary = 'NO'"));
     }
@@ -284,13 +284,13 @@ class IndexKindsTest {
         client.fails(ErrorCode.NUMERIC_OUT_OF_RANGE, "INSERT INTO t VALUES (5, 'x', 'y', 2000000000)");
         client.run("ALTER TABLE t ALTER COLUMN n TYPE BIGINT");
         client.run("INSERT INTO t VALUES (5, 'x', 'y', 2000000000)");
-        assertEquals(5, entries("I"));
+        assertEquals(5, entries("i"));
         client.run("ALTER TABLE t ALTER COLUMN name TYPE VARCHAR(40)");
         client.run("INSERT INTO t VALUES (6, 'a name of more than twenty characters', 'y', 1)");
-        assertEquals(6, entries("K"));
+        assertEquals(6, entries("k"));
         client.run("ALTER TABLE t ALTER COLUMN n TYPE DECIMAL(12, 2)");
-        assertEquals(6, entries("I"));
-        assertEquals(1, entries("J"));
+        assertEquals(6, entries("i"));
+        assertEquals(1, entries("j"));
     }
 
     @Test
@@ -300,7 +300,7 @@ class IndexKindsTest {
         client.run("CREATE INDEX b2 ON b (EXTRACT(YEAR FROM d))");
         TarnException e =
                 client.fails(ErrorCode.DATATYPE_MISMATCH, "ALTER TABLE b ALTER COLUMN id TYPE DOUBLE PRECISION");
-        assertTrue(String.valueOf(e.getMessage()).contains("index B1"), e::getMessage);
+        assertTrue(String.valueOf(e.getMessage()).contains("index b1"), e::getMessage);
         client.run("ALTER TABLE b ALTER COLUMN d TYPE TIMESTAMP");
     }
 
@@ -309,14 +309,14 @@ class IndexKindsTest {
         client.run("CREATE UNIQUE INDEX i ON t (LOWER(name) DESC, n) INCLUDE (status) NULLS NOT DISTINCT WHERE id > 1");
         client.run("CREATE INDEX j ON t (n)");
         assertEquals(
-                "[[I, NO, ID > 1], [J, null, null], [T_PKEY, YES, null]]",
+                "[[i, NO, id > 1], [j, null, null], [t_pkey, YES, null]]",
                 client.text("SELECT index_name, nulls_distinct, filter_condition FROM information_schema.indexes"
-                        + " WHERE table_name = 'T' ORDER BY index_name"));
+                        + " WHERE table_name = 't' ORDER BY index_name"));
         assertEquals(
-                "[[1, null, LOWER(NAME), DESC, FIRST, NO], [2, N, null, ASC, LAST, NO],"
-                        + " [3, STATUS, null, null, null, YES]]",
+                "[[1, null, LOWER(name), DESC, FIRST, NO], [2, n, null, ASC, LAST, NO],"
+                        + " [3, status, null, null, null, YES]]",
                 client.text("SELECT ordinal_position, column_name, expression, ordering, null_ordering, is_included"
-                        + " FROM information_schema.index_columns WHERE index_name = 'I' ORDER BY 1"));
+                        + " FROM information_schema.index_columns WHERE index_name = 'i' ORDER BY 1"));
     }
 
     @Test
@@ -331,6 +331,6 @@ class IndexKindsTest {
                 "[[1, Ann, 1]]",
                 client.text("SELECT id, name, n FROM t AS OF CSN " + csn
                         + " WHERE LOWER(name) = 'ann' AND status = 'open'"));
-        assertEquals(0, entries("I"));
+        assertEquals(0, entries("i"));
     }
 }

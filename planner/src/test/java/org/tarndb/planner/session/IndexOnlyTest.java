@@ -39,7 +39,7 @@ class IndexOnlyTest {
     }
 
     private void assertIndexOnly(String sql) {
-        assertTrue(explain(sql).contains("IndexOnlyScan T by I "), () -> explain(sql));
+        assertTrue(explain(sql).contains("IndexOnlyScan t by i "), () -> explain(sql));
     }
 
     @Test
@@ -78,8 +78,8 @@ class IndexOnlyTest {
 
     @Test
     void fetchesRowsToLockOrModify() {
-        assertTrue(explain("SELECT id FROM t WHERE a = 1 FOR UPDATE").contains("IndexScan T by I "));
-        assertTrue(explain("DELETE FROM t WHERE a = 1").contains("IndexScan T by I "));
+        assertTrue(explain("SELECT id FROM t WHERE a = 1 FOR UPDATE").contains("IndexScan t by i "));
+        assertTrue(explain("DELETE FROM t WHERE a = 1").contains("IndexScan t by i "));
         assertEquals(5, a.run("UPDATE t SET a = 1 WHERE a = 1"));
     }
 

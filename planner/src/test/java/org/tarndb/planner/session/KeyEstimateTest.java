@@ -46,8 +46,8 @@ class KeyEstimateTest {
     }
 
     private double estimate(String index, Sargable bounds) {
-        TableDef table = db.database().confirmed().catalog().table(new TableName("PUBLIC", "T"));
-        IndexDef def = db.database().confirmed().catalog().index(new TableName("PUBLIC", index));
+        TableDef table = db.database().confirmed().catalog().table(new TableName("public", "t"));
+        IndexDef def = db.database().confirmed().catalog().index(new TableName("public", index));
         assertNotNull(table);
         assertNotNull(def);
         return new KeyEstimate(new TableStatistics(client.session().view(), List.of(), TableTerms::ofColumns))
@@ -55,7 +55,7 @@ class KeyEstimateTest {
     }
 
     private void assertCounted(long expected, Sargable bounds) {
-        for (String index : List.of("UP", "DOWN")) {
+        for (String index : List.of("up", "down")) {
             assertEquals(expected, estimate(index, bounds), () -> index + " " + bounds);
         }
     }
@@ -122,11 +122,11 @@ class KeyEstimateTest {
         client.run("CREATE INDEX e_vw ON e (v, w)");
         for (String condition : List.of("v = 3", "v > 3", "v BETWEEN 3 AND 5", "v IS NULL")) {
             String plan = explain(condition);
-            assertTrue(plan.contains("E_V"), plan);
+            assertTrue(plan.contains("e_v"), plan);
         }
-        assertTrue(explain("v = 3 AND w = 4").contains("E_VW"));
+        assertTrue(explain("v = 3 AND w = 4").contains("e_vw"));
         String lookup = explain("id = 1 AND v = 3 AND w = 4");
-        assertFalse(lookup.contains("E_V"), lookup);
+        assertFalse(lookup.contains("e_v"), lookup);
     }
 
     private String explain(String condition) {

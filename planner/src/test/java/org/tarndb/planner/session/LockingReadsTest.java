@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
 
 /** Tests SELECT ... FOR UPDATE and FOR SHARE. */
@@ -91,7 +92,7 @@ class LockingReadsTest {
         for (String strength : List.of("UPDATE", "SHARE")) {
             String message =
                     b.fails(ErrorCode.LOCK_NOT_AVAILABLE, "SELECT * FROM job WHERE id = 1 FOR " + strength + " NOWAIT");
-            assertTrue(message.contains("(ID) = (1)"), message);
+            assertTrue(message.contains("(id) = (1)"), message);
             assertTrue(message.contains("running SELECT owner FROM job WHERE id = 1 FOR UPDATE"), message);
         }
         assertEquals("[[2, new, 2]]", b.run("SELECT * FROM job WHERE id = 2 FOR UPDATE NOWAIT"));
@@ -256,14 +257,14 @@ class LockingReadsTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "SELECT * FROM job WHERE id = 1; [[1, new, 1]]; ID STATE OWNER",
-                "SELECT * FROM job ORDER BY 2, 1; [[4, done, 2], [1, new, 1], [2, new, 2], [3, new, 1]]; ID STATE OWNER",
-                "SELECT j.*, name FROM job j, person p WHERE p.id = owner AND j.id = 1; [[1, new, 1, Ann]]; ID STATE OWNER NAME",
-                "SELECT * FROM job NATURAL JOIN person WHERE state = 'new' ORDER BY id; [[1, new, 1, Ann], [2, new, 2, Bob]]; ID STATE OWNER NAME",
-                "SELECT * FROM job JOIN person USING (id) WHERE state = 'new' ORDER BY 1; [[1, new, 1, Ann], [2, new, 2, Bob]]; ID STATE OWNER NAME",
-                "SELECT * FROM person AS p (x, y) WHERE x = 1; [[1, Ann]]; X Y",
-                "SELECT id + 1 AS n FROM person WHERE id = 1; [[2]]; N",
-                "SELECT name FROM person WHERE id IN (SELECT owner FROM job WHERE state = 'done'); [[Bob]]; NAME",
+                "SELECT * FROM job WHERE id = 1; [[1, new, 1]]; id state owner",
+                "SELECT * FROM job ORDER BY 2, 1; [[4, done, 2], [1, new, 1], [2, new, 2], [3, new, 1]]; id state owner",
+                "SELECT j.*, name FROM job j, person p WHERE p.id = owner AND j.id = 1; [[1, new, 1, Ann]]; id state owner name",
+                "SELECT * FROM job NATURAL JOIN person WHERE state = 'new' ORDER BY id; [[1, new, 1, Ann], [2, new, 2, Bob]]; id state owner name",
+                "SELECT * FROM job JOIN person USING (id) WHERE state = 'new' ORDER BY 1; [[1, new, 1, Ann], [2, new, 2, Bob]]; id state owner name",
+                "SELECT * FROM person AS p (x, y) WHERE x = 1; [[1, Ann]]; x y",
+                "SELECT id + 1 AS n FROM person WHERE id = 1; [[2]]; n",
+                "SELECT name FROM person WHERE id IN (SELECT owner FROM job WHERE state = 'done'); [[Bob]]; name",
             })
     void returnsSameResultAsPlainQuery(String sql, String rows, String labels) {
         assertEquals(rows, a.run(sql));
@@ -298,7 +299,7 @@ class LockingReadsTest {
     @Test
     void explainShowsTheLocks() {
         String plan = a.run("EXPLAIN " + NEXT);
-        assertTrue(plan.contains("LockRows JOB for update skip locked limit 1"), plan);
+        assertTrue(plan.contains("LockRows job for update skip locked limit 1"), plan);
     }
 
     @ParameterizedTest
@@ -327,7 +328,7 @@ class LockingReadsTest {
             })
     void rejectsInvalidLockingClause(String sql, String sqlState) {
         Call<String> call = a.start(sql);
-        var error = call.failure(org.tarndb.storage.error.TarnException.class);
+        var error = call.failure(TarnException.class);
         assertEquals(sqlState, error.code().sqlState(), error::toString);
     }
 

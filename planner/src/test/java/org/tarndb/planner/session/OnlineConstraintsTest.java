@@ -70,7 +70,7 @@ class OnlineConstraintsTest {
 
     private String constraints() {
         return client.text("SELECT constraint_name, constraint_type FROM information_schema.table_constraints"
-                + " WHERE table_name = 'T' ORDER BY 1");
+                + " WHERE table_name = 't' ORDER BY 1");
     }
 
     @ParameterizedTest
@@ -79,13 +79,13 @@ class OnlineConstraintsTest {
             value = {ADD_UNIQUE + "; UNIQUE", ADD_KEY + "; FOREIGN KEY"})
     void constraintAppearsAfterActivation(String add, String type) {
         Call<Long> adding = startBlocked(add);
-        assertEquals("[[T_PKEY, PRIMARY KEY]]", constraints());
+        assertEquals("[[t_pkey, PRIMARY KEY]]", constraints());
         client.run("INSERT INTO t VALUES (4, 30, 4, 'd')");
         client.fails(ErrorCode.DUPLICATE_OBJECT, add);
         client.fails(ErrorCode.DUPLICATE_OBJECT, "ALTER TABLE t ADD CONSTRAINT c CHECK (v > 0)");
         runBuild();
         adding.result();
-        assertEquals("[[C, " + type + "], [T_PKEY, PRIMARY KEY]]", constraints());
+        assertEquals("[[c, " + type + "], [t_pkey, PRIMARY KEY]]", constraints());
         assertConsistent("t");
     }
 
@@ -105,7 +105,7 @@ class OnlineConstraintsTest {
         runBuild();
         adding.result();
         TarnException e = client.fails(ErrorCode.UNIQUE_VIOLATION, "INSERT INTO t VALUES (4, NULL, 4, 'd')");
-        assertTrue(String.valueOf(e.getMessage()).contains("C"), e.getMessage());
+        assertTrue(String.valueOf(e.getMessage()).contains("c"), e.getMessage());
     }
 
     @Test
@@ -115,15 +115,15 @@ class OnlineConstraintsTest {
         runBuild();
         TarnException duplicate = unique.failure(TarnException.class);
         assertEquals(ErrorCode.UNIQUE_VIOLATION, duplicate.code());
-        assertTrue(String.valueOf(duplicate.getMessage()).contains("(V) = (20)"), duplicate.getMessage());
+        assertTrue(String.valueOf(duplicate.getMessage()).contains("(v) = (20)"), duplicate.getMessage());
         Call<Long> key = startBlocked(ADD_KEY);
         runBuild();
         TarnException orphan = key.failure(TarnException.class);
         assertEquals(ErrorCode.FOREIGN_KEY_VIOLATION, orphan.code());
         String message = String.valueOf(orphan.getMessage());
-        assertTrue(message.contains("(ID) = (5)") && message.contains("(V) = (99)"), message);
-        assertEquals("[[T_PKEY, PRIMARY KEY]]", constraints());
-        assertEquals("[[0]]", client.text("SELECT count(*) FROM information_schema.indexes WHERE index_name = 'C'"));
+        assertTrue(message.contains("(id) = (5)") && message.contains("(v) = (99)"), message);
+        assertEquals("[[t_pkey, PRIMARY KEY]]", constraints());
+        assertEquals("[[0]]", client.text("SELECT count(*) FROM information_schema.indexes WHERE index_name = 'c'"));
     }
 
     @Test
@@ -147,7 +147,7 @@ class OnlineConstraintsTest {
         assertEquals(
                 ErrorCode.QUERY_CANCELED, adding.failure(TarnException.class).code());
         assertEquals(BuildPhase.CANCELED, phase());
-        assertEquals("[[T_PKEY, PRIMARY KEY]]", constraints());
+        assertEquals("[[t_pkey, PRIMARY KEY]]", constraints());
         assertConsistent("t");
     }
 
@@ -264,9 +264,9 @@ class OnlineConstraintsTest {
         client.run("ROLLBACK");
         runBuild();
         adding.result();
-        assertEquals("[[D, UNIQUE], [PK, PRIMARY KEY]]", constraints());
+        assertEquals("[[d, UNIQUE], [pk, PRIMARY KEY]]", constraints());
         client.run("ALTER INDEX d RENAME TO e");
-        assertEquals("[[E, UNIQUE], [PK, PRIMARY KEY]]", constraints());
+        assertEquals("[[e, UNIQUE], [pk, PRIMARY KEY]]", constraints());
         client.run("ALTER TABLE t ADD CONSTRAINT f FOREIGN KEY (w) REFERENCES p NOT DEFERRABLE ONLINE NOWAIT");
         Call<Long> cancel = startBlocked("ALTER INDEX f CANCEL BUILD");
         runBuild();
@@ -274,9 +274,9 @@ class OnlineConstraintsTest {
         client.run("UPDATE t SET w = NULL");
         client.run("ALTER TABLE t ADD CONSTRAINT f FOREIGN KEY (w) REFERENCES p");
         client.run("ALTER TABLE t RENAME CONSTRAINT f TO g");
-        assertEquals("[[E, UNIQUE], [G, FOREIGN KEY], [PK, PRIMARY KEY]]", constraints());
+        assertEquals("[[e, UNIQUE], [g, FOREIGN KEY], [pk, PRIMARY KEY]]", constraints());
         TarnException e = client.fails(ErrorCode.FOREIGN_KEY_VIOLATION, "UPDATE t SET w = 5 WHERE id = 1");
-        assertTrue(String.valueOf(e.getMessage()).contains("foreign key G"), e.getMessage());
+        assertTrue(String.valueOf(e.getMessage()).contains("foreign key g"), e.getMessage());
     }
 
     /** Indexes and foreign keys have separate namespaces, so they can share a name. */
@@ -347,9 +347,9 @@ class OnlineConstraintsTest {
         client.fails(ErrorCode.OBJECT_IN_USE, "REINDEX INDEX i ONLINE");
         client.run("INSERT INTO t VALUES (4, 30, 4, 'd')");
         assertEquals(
-                "[[I], [J]]",
+                "[[i], [j]]",
                 client.text(
-                        "SELECT index_name FROM information_schema.indexes WHERE table_name = 'T' AND is_primary = 'NO'"
+                        "SELECT index_name FROM information_schema.indexes WHERE table_name = 't' AND is_primary = 'NO'"
                                 + " ORDER BY 1"));
         for (var status : db.database().builds().statuses()) {
             scheduler.background("build-" + status.indexName()).unhold();
@@ -393,7 +393,7 @@ class OnlineConstraintsTest {
         for (var status : db.database().builds().statuses()) {
             assertEquals(BuildPhase.DONE, status.phase(), () -> status.indexName() + ": " + status.error());
         }
-        assertEquals("[[C, UNIQUE], [F, FOREIGN KEY], [T_PKEY, PRIMARY KEY]]", constraints());
+        assertEquals("[[c, UNIQUE], [f, FOREIGN KEY], [t_pkey, PRIMARY KEY]]", constraints());
         assertConsistent("t");
     }
 

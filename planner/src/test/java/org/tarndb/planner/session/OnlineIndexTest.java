@@ -28,7 +28,7 @@ import org.tarndb.txn.indexbuild.BuildPhase;
 
 /** Tests when CREATE INDEX ... ONLINE waits, and which events end the wait or the build. */
 class OnlineIndexTest {
-    private static final TableName INDEX = new TableName("PUBLIC", "I");
+    private static final TableName INDEX = new TableName("public", "i");
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final DeterministicScheduler scheduler = new DeterministicScheduler(11);
@@ -234,7 +234,7 @@ class OnlineIndexTest {
         runBuild();
         cancel.result();
         assertPhase(BuildPhase.CANCELED);
-        assertNull(db.database().confirmed().catalog().index(new TableName("PUBLIC", "J")));
+        assertNull(db.database().confirmed().catalog().index(new TableName("public", "j")));
     }
 
     @ParameterizedTest

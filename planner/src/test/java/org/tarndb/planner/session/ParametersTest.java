@@ -3,6 +3,8 @@ package org.tarndb.planner.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.math.BigDecimal;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,11 +46,11 @@ class ParametersTest {
         assertEquals("[[5]]", run(byId, 5L));
     }
 
-    private String run(PreparedSql statement, @org.jspecify.annotations.Nullable Object... values) {
+    private String run(PreparedSql statement, @Nullable Object... values) {
         var rows = client.session()
                 .execute(statement, Client.parameters(values), 0)
                 .rows();
-        return Client.readAll(java.util.Objects.requireNonNull(rows)).toString();
+        return Client.readAll(Objects.requireNonNull(rows)).toString();
     }
 
     @Test

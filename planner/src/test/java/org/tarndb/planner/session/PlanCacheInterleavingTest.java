@@ -23,11 +23,11 @@ class PlanCacheInterleavingTest {
 
     /** Creates an entry. The syntax tree is a placeholder because it is not part of the cache key. */
     private static ParsedStatement statement(int number) {
-        return new ParsedStatement("SELECT " + number, "PUBLIC", PARSED);
+        return new ParsedStatement("SELECT " + number, "public", PARSED);
     }
 
     private static ParsedStatement getOrAdd(PlanCache cache, int number) {
-        ParsedStatement found = cache.get("PUBLIC", "SELECT " + number, List.of());
+        ParsedStatement found = cache.get("public", "SELECT " + number, List.of());
         return found != null ? found : cache.add(statement(number));
     }
 

@@ -26,22 +26,22 @@ class PlanCacheTest {
     @Test
     void findsByTextAndSchema() {
         PlanCache cache = new PlanCache(4);
-        ParsedStatement inPublic = cache.add(statement("PUBLIC", "SELECT * FROM t"));
-        ParsedStatement inOther = cache.add(statement("OTHER", "SELECT * FROM t"));
-        assertSame(inPublic, cache.get("PUBLIC", "SELECT * FROM t", NO_TYPES));
-        assertSame(inOther, cache.get("OTHER", "SELECT * FROM t", NO_TYPES));
-        assertNull(cache.get("PUBLIC", "select * from t", NO_TYPES));
+        ParsedStatement inPublic = cache.add(statement("public", "SELECT * FROM t"));
+        ParsedStatement inOther = cache.add(statement("other", "SELECT * FROM t"));
+        assertSame(inPublic, cache.get("public", "SELECT * FROM t", NO_TYPES));
+        assertSame(inOther, cache.get("other", "SELECT * FROM t", NO_TYPES));
+        assertNull(cache.get("public", "select * from t", NO_TYPES));
     }
 
     @Test
     void findsByParameterTypes() {
         PlanCache cache = new PlanCache(4);
-        ParsedStatement plain = cache.add(statement("PUBLIC", "SELECT * FROM t WHERE a = ?"));
+        ParsedStatement plain = cache.add(statement("public", "SELECT * FROM t WHERE a = ?"));
         List<@Nullable SqlType> types = Arrays.asList(null, SqlType.DOUBLE);
         ParsedStatement retyped = cache.add(plain.withParameterTypes(types));
-        assertSame(plain, cache.get("PUBLIC", plain.sql(), NO_TYPES));
-        assertSame(retyped, cache.get("PUBLIC", plain.sql(), Arrays.asList(null, SqlType.DOUBLE)));
-        assertNull(cache.get("PUBLIC", plain.sql(), Arrays.asList(null, SqlType.BIGINT)));
+        assertSame(plain, cache.get("public", plain.sql(), NO_TYPES));
+        assertSame(retyped, cache.get("public", plain.sql(), Arrays.asList(null, SqlType.DOUBLE)));
+        assertNull(cache.get("public", plain.sql(), Arrays.asList(null, SqlType.BIGINT)));
     }
 
     /** Preparing the same statement repeatedly must not replan it, even when its parameters need explicit types. */
@@ -69,8 +69,8 @@ class PlanCacheTest {
     @Test
     void keepsFirstEntryForKey() {
         PlanCache cache = new PlanCache(4);
-        ParsedStatement first = cache.add(statement("PUBLIC", "COMMIT"));
-        assertSame(first, cache.add(statement("PUBLIC", "COMMIT")));
+        ParsedStatement first = cache.add(statement("public", "COMMIT"));
+        assertSame(first, cache.add(statement("public", "COMMIT")));
         assertEquals(1, cache.size());
     }
 
@@ -80,8 +80,8 @@ class PlanCacheTest {
         Random random = new Random(7);
         for (int i = 0; i < 1000; i++) {
             String sql = "SAVEPOINT s" + random.nextInt(50);
-            if (cache.get("PUBLIC", sql, NO_TYPES) == null) {
-                cache.add(statement("PUBLIC", sql));
+            if (cache.get("public", sql, NO_TYPES) == null) {
+                cache.add(statement("public", sql));
             }
             assertTrue(cache.size() <= 8, () -> cache.size() + " entries");
         }
@@ -90,10 +90,10 @@ class PlanCacheTest {
     @Test
     void retainsFrequentlyUsedEntry() {
         PlanCache cache = new PlanCache(8);
-        ParsedStatement hot = cache.add(statement("PUBLIC", "COMMIT"));
+        ParsedStatement hot = cache.add(statement("public", "COMMIT"));
         for (int i = 0; i < 100; i++) {
-            assertSame(hot, Objects.requireNonNull(cache.get("PUBLIC", "COMMIT", NO_TYPES)));
-            cache.add(statement("PUBLIC", "SAVEPOINT s" + i));
+            assertSame(hot, Objects.requireNonNull(cache.get("public", "COMMIT", NO_TYPES)));
+            cache.add(statement("public", "SAVEPOINT s" + i));
         }
     }
 
@@ -101,7 +101,7 @@ class PlanCacheTest {
     void skipsVeryLongStatements() {
         PlanCache cache = new PlanCache(8);
         String sql = "COMMIT" + " ".repeat(70_000);
-        cache.add(statement("PUBLIC", sql));
+        cache.add(statement("public", sql));
         assertEquals(0, cache.size());
     }
 }

@@ -35,7 +35,7 @@ class PublicationCommandsTest {
 
     private PublicationDef publication() {
         PublicationDef publication =
-                db.database().confirmedVersion().catalog().publications().get("P");
+                db.database().confirmedVersion().catalog().publications().get("p");
         assertNotNull(publication);
         return publication;
     }
@@ -55,7 +55,7 @@ class PublicationCommandsTest {
         while (MemorySnapshots.at(uri).forgotten.isEmpty() && System.nanoTime() - deadline < 0) {
             Thread.onSpinWait();
         }
-        assertEquals(List.of("T"), MemorySnapshots.at(uri).forgotten);
+        assertEquals(List.of("t"), MemorySnapshots.at(uri).forgotten);
     }
 
     private void createPublication(String rest) {
@@ -68,7 +68,7 @@ class PublicationCommandsTest {
         awaitStatus(
                 "publication_name, tables, location, every_millis, retain_versions, retain_millis, state, last_rows,"
                         + " failures, error",
-                "[[P, T, " + uri + ", 300000, 3, 604800000, WAITING, 2, 0, null]]");
+                "[[p, t, " + uri + ", 300000, 3, 604800000, WAITING, 2, 0, null]]");
         assertEquals(1, MemorySnapshots.at(uri).versions.size());
     }
 
@@ -140,7 +140,7 @@ class PublicationCommandsTest {
         awaitStatus("state", "[[WAITING]]");
         MemorySnapshots.at(uri).failure = new TarnException(ErrorCode.MANIFEST_STORE_FAILED, "no answer");
         TarnException e = client.fails(ErrorCode.MANIFEST_STORE_FAILED, "DROP PUBLICATION p");
-        assertTrue(String.valueOf(e.getMessage()).contains("DROP PUBLICATION P FORCE"), e.getMessage());
+        assertTrue(String.valueOf(e.getMessage()).contains("DROP PUBLICATION p FORCE"), e.getMessage());
         assertNotNull(publication());
         client.run("DROP PUBLICATION p FORCE");
         assertTrue(db.database().confirmedVersion().catalog().publications().isEmpty());

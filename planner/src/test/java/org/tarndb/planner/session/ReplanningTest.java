@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
@@ -58,7 +59,7 @@ class ReplanningTest {
 
     private static int count(Session session, PreparedSql query) {
         int rows = 0;
-        try (var result = java.util.Objects.requireNonNull(
+        try (var result = Objects.requireNonNull(
                 session.execute(query, new Parameters(0), 0).rows())) {
             while (result.next()) {
                 rows++;

@@ -58,14 +58,14 @@ class SnapshotCommandsTest {
 
     @Test
     void publishesTheConfirmedRows() {
-        assertEquals("[[T, " + uri + ", 1, 1, 2, 20]]", publish());
+        assertEquals("[[t, " + uri + ", 1, 1, 2, 20]]", publish());
         try (Client other = db.connect()) {
             other.run("BEGIN");
             other.run("DELETE FROM t");
-            assertEquals("[[T, " + uri + ", 2, 1, 2, 20]]", publish());
+            assertEquals("[[t, " + uri + ", 2, 1, 2, 20]]", publish());
             other.run("COMMIT");
         }
-        assertEquals("[[T, " + uri + ", 3, 1, 0, 0]]", publish());
+        assertEquals("[[t, " + uri + ", 3, 1, 0, 0]]", publish());
         assertEquals(
                 db.database().confirmedVersion().csn(),
                 MemorySnapshots.at(uri).versions.get(2).info().csn());
@@ -83,7 +83,7 @@ class SnapshotCommandsTest {
                     table.publishedCsn = db.database().confirmedVersion().csn();
                 }
             };
-            assertEquals("[[T, " + uri + ", 1, 1, 5, 50]]", publish());
+            assertEquals("[[t, " + uri + ", 1, 1, 5, 50]]", publish());
         }
         assertEquals(table.publishedCsn, table.versions.get(0).info().csn());
         assertEquals("[[DONE, null]]", runs(), "retries must be reported as one run");
@@ -119,7 +119,7 @@ class SnapshotCommandsTest {
         client.run("CREATE SCHEMA s");
         client.run("CREATE TABLE s.u (a INT)");
         assertEquals(
-                "[[T, " + uri + "/t, 1, 1, 2, 20], [U, " + uri + "/u, 1, 1, 0, 0]]",
+                "[[t, " + uri + "/t, 1, 1, 2, 20], [u, " + uri + "/u, 1, 1, 0, 0]]",
                 client.text("PUBLISH TABLE t, s.u TO '" + uri + "'"));
     }
 
@@ -128,7 +128,7 @@ class SnapshotCommandsTest {
         PreparedSql publish = client.session().prepare("PUBLISH TABLE t TO '" + uri + "'");
         assertEquals(StatementKind.QUERY, publish.kind());
         assertEquals(
-                List.of("TABLE", "URI", "VERSION", "FILES", "ROWS", "BYTES"),
+                List.of("table", "uri", "version", "files", "rows", "bytes"),
                 publish.columns().stream().map(column -> column.label()).toList());
     }
 
@@ -145,20 +145,20 @@ class SnapshotCommandsTest {
         client.run("CREATE TABLE u (a INT)");
         client.fails(ErrorCode.ACTIVE_TRANSACTION, "PUBLISH TABLE t TO '" + uri + "'");
         client.run("COMMIT");
-        assertEquals("[[U, " + uri + ", 2, 1, 0, 0]]", client.text("PUBLISH TABLE u TO '" + uri + "'"));
+        assertEquals("[[u, " + uri + ", 2, 1, 0, 0]]", client.text("PUBLISH TABLE u TO '" + uri + "'"));
     }
 
     @Test
     void rejectsInvalidTableList() {
         TarnException e =
                 client.fails(ErrorCode.WRONG_OBJECT_TYPE, "PUBLISH TABLE information_schema.tables TO '" + uri + "'");
-        assertMessageContains("INFORMATION_SCHEMA", e);
+        assertMessageContains("information_schema", e);
         client.fails(ErrorCode.UNDEFINED_TABLE, "PUBLISH TABLE t, missing TO '" + uri + "'");
         client.fails(ErrorCode.UNDEFINED_SCHEMA, "PUBLISH TABLE s.t TO '" + uri + "'");
         client.run("CREATE SCHEMA s");
         client.run("CREATE TABLE s.t (a INT)");
         e = client.fails(ErrorCode.INVALID_PARAMETER_VALUE, "PUBLISH TABLE t, s.t TO '" + uri + "'");
-        assertMessageContains("T and S.T", e);
+        assertMessageContains("t and s.t", e);
         e = client.fails(ErrorCode.INVALID_PARAMETER_VALUE, "PUBLISH TABLE t, t TO '" + uri + "'");
         assertMessageContains("twice", e);
         assertTrue(MemorySnapshots.at(uri).versions.isEmpty());
@@ -366,8 +366,8 @@ class SnapshotCommandsTest {
         }
         assertEquals(
                 List.of(
-                        "[[null, PUBLIC, T, " + uri + ", WRITING, 0, 2, 0]]",
-                        "[[null, PUBLIC, T, " + uri + ", WRITING, 1, 2, 10]]"),
+                        "[[null, public, t, " + uri + ", WRITING, 0, 2, 0]]",
+                        "[[null, public, t, " + uri + ", WRITING, 1, 2, 10]]"),
                 seen);
         MemorySnapshots.at(uri).failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "no answer");
         client.fails(ErrorCode.OBJECT_STORE_FAILED, "PUBLISH TABLE t TO '" + uri + "'");

@@ -31,9 +31,9 @@ import org.tarndb.txn.snapshot.VersionChoice;
 /** Tests {@code SELECT ... FROM snapshot(...)}. */
 class SnapshotTableTest {
     private static final List<SnapshotColumn> COLUMNS = List.of(
-            new SnapshotColumn("ID", SqlType.INTEGER, false),
-            new SnapshotColumn("NAME", SqlType.VARCHAR, true),
-            new SnapshotColumn("N", SqlType.BIGINT, true));
+            new SnapshotColumn("id", SqlType.INTEGER, false),
+            new SnapshotColumn("name", SqlType.VARCHAR, true),
+            new SnapshotColumn("n", SqlType.BIGINT, true));
 
     private final InMemoryDatabase db = new InMemoryDatabase();
     private final Client client = db.connect();
@@ -180,10 +180,10 @@ class SnapshotTableTest {
         PreparedSql prepared = client.session().prepare("SELECT s.*, s.id AS x FROM " + snapshot + " s");
         assertEquals(
                 List.of(
-                        new ResultColumn("ID", "ID", SqlType.INTEGER, false, null),
-                        new ResultColumn("NAME", "NAME", SqlType.VARCHAR, true, null),
-                        new ResultColumn("N", "N", SqlType.BIGINT, true, null),
-                        new ResultColumn("X", "ID", SqlType.INTEGER, false, null)),
+                        new ResultColumn("id", "id", SqlType.INTEGER, false, null),
+                        new ResultColumn("name", "name", SqlType.VARCHAR, true, null),
+                        new ResultColumn("n", "n", SqlType.BIGINT, true, null),
+                        new ResultColumn("x", "id", SqlType.INTEGER, false, null)),
                 prepared.columns());
         assertNothingIsOpen();
     }
@@ -277,8 +277,8 @@ class SnapshotTableTest {
         assertEquals(
                 List.of(
                         "Filter (($0 = 'x') AND ($1 >= 1))  rows=0",
-                        "  SnapshotScan memory:table/explainShowsPushdown version 1 (NAME, ID)"
-                                + " range ID in [1, ), NAME = 'x'  rows=3"),
+                        "  SnapshotScan memory:table/explainShowsPushdown version 1 (name, id)"
+                                + " range id in [1, ), name = 'x'  rows=3"),
                 client
                         .rows("EXPLAIN SELECT name, id FROM snapshot('memory:table/explainShowsPushdown?key=secret')"
                                 + " WHERE name = 'x' AND id >= 1")
@@ -406,7 +406,7 @@ class SnapshotTableTest {
         client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "SELECT * FROM other('x')");
         client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "SELECT * FROM s.snapshot('x')");
         e = client.fails(ErrorCode.UNDEFINED_COLUMN, "SELECT missing FROM " + snapshot);
-        assertMessageContains("MISSING", e);
+        assertMessageContains("missing", e);
         e = client.fails(ErrorCode.UNDEFINED_COLUMN, "SELECT s.missing FROM " + snapshot + " s");
         assertEquals(-1, String.valueOf(e.getMessage()).indexOf('\u0000'), e.getMessage());
     }
@@ -486,7 +486,7 @@ class SnapshotTableTest {
     void countsAgainstQueryMemoryLimit() {
         String large = "x".repeat((int) (MemoryBudget.DEFAULT_BYTES / 2));
         List<SnapshotColumn> columns =
-                List.of(COLUMNS.get(0), COLUMNS.get(1), new SnapshotColumn("B", SqlType.VARCHAR, true));
+                List.of(COLUMNS.get(0), COLUMNS.get(1), new SnapshotColumn("b", SqlType.VARCHAR, true));
         table.add(Instant.EPOCH, columns, List.<@Nullable Object[]>of(new @Nullable Object[] {1L, large, large}), 1);
         TarnException e = client.fails(ErrorCode.OUT_OF_MEMORY, "SELECT name, b FROM " + snapshot);
         assertMessageContains("a scan of a published table", e);
@@ -511,14 +511,14 @@ class SnapshotTableTest {
     void reportsNullInRequiredColumnAsCorruption() {
         table.add(Instant.EPOCH, COLUMNS, List.<@Nullable Object[]>of(new @Nullable Object[] {null, "x", 1L}), 1);
         TarnException e = client.fails(ErrorCode.SNAPSHOT_CORRUPTED, "SELECT id FROM " + snapshot);
-        assertMessageContains("column ID", e);
+        assertMessageContains("column id", e);
         assertEquals("[[x]]", client.text("SELECT name FROM " + snapshot));
     }
 
     @Test
     void timesOut() {
         addMany(5000);
-        client.run("SET STATEMENT_TIMEOUT = 1");
+        client.run("SET statement_timeout = 1");
         table.onRow = () -> {
             if (table.rowsRead == 100) {
                 awaitCanceled();
