@@ -3,6 +3,13 @@ package org.tarndb.planner.analyzer;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.Literal.ApproximateNumber;
+import org.tarndb.parser.ast.expression.Literal.BinaryLiteral;
+import org.tarndb.parser.ast.expression.Literal.BooleanLiteral;
+import org.tarndb.parser.ast.expression.Literal.DateTimeLiteral;
+import org.tarndb.parser.ast.expression.Literal.ExactNumber;
+import org.tarndb.parser.ast.expression.Literal.NullLiteral;
+import org.tarndb.parser.ast.expression.Literal.StringLiteral;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
@@ -24,25 +31,25 @@ public final class Literals {
      * values with a time zone and invalid values.
      */
     public static @Nullable Literal bind(org.tarndb.parser.ast.expression.Literal node) {
-        if (node instanceof org.tarndb.parser.ast.expression.Literal.NullLiteral) {
+        if (node instanceof NullLiteral) {
             return Literal.ofNull(SqlType.NULL);
         }
-        if (node instanceof org.tarndb.parser.ast.expression.Literal.BooleanLiteral literal) {
+        if (node instanceof BooleanLiteral literal) {
             return literal.value() ? Literal.TRUE : Literal.FALSE;
         }
-        if (node instanceof org.tarndb.parser.ast.expression.Literal.ExactNumber literal) {
+        if (node instanceof ExactNumber literal) {
             return exact(literal.value());
         }
-        if (node instanceof org.tarndb.parser.ast.expression.Literal.ApproximateNumber literal) {
+        if (node instanceof ApproximateNumber literal) {
             return new Literal(SqlType.DOUBLE, literal.value());
         }
-        if (node instanceof org.tarndb.parser.ast.expression.Literal.StringLiteral literal) {
+        if (node instanceof StringLiteral literal) {
             return new Literal(SqlType.VARCHAR, literal.value());
         }
-        if (node instanceof org.tarndb.parser.ast.expression.Literal.BinaryLiteral literal) {
+        if (node instanceof BinaryLiteral literal) {
             return new Literal(SqlType.VARBINARY, literal.value());
         }
-        if (node instanceof org.tarndb.parser.ast.expression.Literal.DateTimeLiteral literal) {
+        if (node instanceof DateTimeLiteral literal) {
             return dateTime(literal);
         }
         return null;
@@ -50,10 +57,10 @@ public final class Literals {
 
     /** Returns the negated constant, or null if the literal is not a number. */
     static @Nullable Literal negated(org.tarndb.parser.ast.expression.Literal node) {
-        if (node instanceof org.tarndb.parser.ast.expression.Literal.ExactNumber literal) {
+        if (node instanceof ExactNumber literal) {
             return exact(literal.value().negate());
         }
-        if (node instanceof org.tarndb.parser.ast.expression.Literal.ApproximateNumber literal) {
+        if (node instanceof ApproximateNumber literal) {
             return new Literal(SqlType.DOUBLE, -literal.value());
         }
         return null;
@@ -83,7 +90,7 @@ public final class Literals {
                 : new Literal(SqlType.decimal(Math.max(1, precision), scale), value.setScale(scale));
     }
 
-    private static @Nullable Literal dateTime(org.tarndb.parser.ast.expression.Literal.DateTimeLiteral node) {
+    private static @Nullable Literal dateTime(DateTimeLiteral node) {
         SqlType type = switch (node.kind()) {
             case DATE -> SqlType.DATE;
             case TIME -> TIME;

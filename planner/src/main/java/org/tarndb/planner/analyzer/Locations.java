@@ -2,9 +2,11 @@ package org.tarndb.planner.analyzer;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.storage.error.ErrorCode;
@@ -36,7 +38,7 @@ public final class Locations {
         if (queryStart >= 0) {
             addQuery(location.substring(queryStart + 1), uri, options);
         }
-        DoubledOptions.refuse(withClause);
+        rejectDuplicateOptions(withClause);
         for (Option option : withClause) {
             addOption(option, options);
         }
@@ -79,7 +81,24 @@ public final class Locations {
     private static void add(String name, String value, Map<String, String> options) {
         String lower = name.toLowerCase(Locale.ROOT);
         if (options.putIfAbsent(lower, value) != null) {
-            throw DoubledOptions.twice(lower);
+            throw duplicateOption(lower);
         }
+    }
+
+    /** Throws SYNTAX_ERROR if an option occurs twice, even with the same value. */
+    public static void rejectDuplicateOptions(List<Option> options) {
+        Set<String> names = new HashSet<>();
+        for (Option option : options) {
+            String name = option.name().text().toLowerCase(Locale.ROOT);
+            if (!names.add(name)) {
+                throw duplicateOption(name)
+                        .withPosition(
+                                option.position().line(), option.position().column());
+            }
+        }
+    }
+
+    static TarnException duplicateOption(String name) {
+        return new TarnException(ErrorCode.SYNTAX_ERROR, "option \"" + name + "\" specified more than once");
     }
 }

@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Between;
 import org.tarndb.parser.ast.expression.BinaryExpression;
@@ -19,6 +20,7 @@ import org.tarndb.parser.ast.expression.SpecialValue;
 import org.tarndb.parser.ast.expression.UnaryExpression;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
+import org.tarndb.planner.expr.Coalesce;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.ParameterRef;
@@ -63,7 +65,7 @@ public final class SimpleBinder {
             return cast(cast);
         }
         if (node instanceof FunctionCall call) {
-            return SimpleFunctions.bind(call, this);
+            return call(call);
         }
         return condition(node);
     }
@@ -257,5 +259,58 @@ public final class SimpleBinder {
 
     private static boolean isBoolean(Expr expr) {
         return expr.type().kind() == TypeKind.BOOLEAN;
+    }
+
+    /**
+     * Binds a call to one of the functions that are common in defaults and simple updates. Returns null for all others.
+     */
+    private @Nullable Expr call(FunctionCall node) {
+        if (!isScalarCall(node)) {
+            return null;
+        }
+        List<Expr> arguments = new ArrayList<>();
+        for (Expression argument : node.arguments()) {
+            Expr bound = bind(argument);
+            if (bound == null) {
+                return null;
+            }
+            arguments.add(bound);
+        }
+        return switch (node.name().last().text().toLowerCase(Locale.ROOT)) {
+            case "random_uuid", "gen_random_uuid" ->
+                arguments.isEmpty() ? Call.of(Function.RANDOM_UUID, SqlType.UUID) : null;
+            case "tarn_transaction_id" ->
+                arguments.isEmpty() ? Call.of(Function.TARN_TRANSACTION_ID, SqlType.VARCHAR) : null;
+            case "upper" -> textFunction(Function.UPPER, arguments);
+            case "lower" -> textFunction(Function.LOWER, arguments);
+            case "coalesce" -> coalesce(arguments);
+            default -> null;
+        };
+    }
+
+    private static boolean isScalarCall(FunctionCall node) {
+        return node.name().isSimple()
+                && !node.star()
+                && !node.distinct()
+                && node.orderBy().isEmpty()
+                && node.withinGroup().isEmpty()
+                && node.filter() == null
+                && node.over() == null;
+    }
+
+    private static @Nullable Expr textFunction(Function function, List<Expr> arguments) {
+        boolean text = arguments.size() == 1 && arguments.get(0).type().kind().isCharacter();
+        return text ? Call.of(function, SqlType.VARCHAR, arguments) : null;
+    }
+
+    /** Binds COALESCE only if all arguments have the same type, so that no coercion is needed. */
+    private static @Nullable Expr coalesce(List<Expr> arguments) {
+        if (arguments.isEmpty()) {
+            return null;
+        }
+        SqlType type = arguments.get(0).type();
+        boolean sameType =
+                arguments.stream().allMatch(argument -> argument.type().equals(type));
+        return sameType ? new Coalesce(arguments, type) : null;
     }
 }

@@ -9,6 +9,7 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * The name scope of a single table. It also tracks the referenced columns, so that the scan produces only those, in
@@ -45,7 +46,7 @@ public final class TableScope {
             used.add(ordinal);
         }
         if (ordinal < 0) {
-            return new ColumnRef(outputIndex, org.tarndb.storage.type.SqlType.VARBINARY, false);
+            return new ColumnRef(outputIndex, SqlType.VARBINARY, false);
         }
         ColumnDef column = table.columns().get(ordinal);
         return new ColumnRef(outputIndex, column.type(), column.nullable());

@@ -1,7 +1,7 @@
 /**
- * From the syntax tree to typed expressions without Calcite, for what needs no more: constants, parameters, the columns
- * of one table, arithmetic, comparisons, logic. What the binder does not know it leaves to the query planner, and what
- * it gives is the same as the query planner's.
+ * Name and type resolution on the syntax tree, without Calcite. The binder covers literals, parameters, the columns of
+ * one table and basic operators. It must produce the same results as the Calcite planner, which handles everything
+ * else.
  */
 @NullMarked
 package org.tarndb.planner.analyzer;

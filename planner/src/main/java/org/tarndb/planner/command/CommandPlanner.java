@@ -1,7 +1,15 @@
 package org.tarndb.planner.command;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.Backup;
 import org.tarndb.parser.ast.statement.CheckTable;
 import org.tarndb.parser.ast.statement.Checkpoint;
@@ -17,11 +25,39 @@ import org.tarndb.parser.ast.statement.ShowVariable;
 import org.tarndb.parser.ast.statement.Shutdown;
 import org.tarndb.parser.ast.statement.StartTransaction;
 import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.planner.analyzer.ObjectNames;
+import org.tarndb.planner.analyzer.SettingText;
+import org.tarndb.planner.api.ListRows;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.constraint.CheckCondition;
+import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.check.CheckResult;
+import org.tarndb.storage.check.TableCheck;
+import org.tarndb.storage.env.UserPath;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.recovery.BackupResult;
+import org.tarndb.txn.view.RowCursor;
+import org.tarndb.txn.view.TableView;
+import org.tarndb.txn.view.VersionReadView;
 
 /** Planner for transaction control, session and maintenance statements. Stateless and thread-safe. */
 public final class CommandPlanner {
+    private static final List<ResultColumn> BACKUP_COLUMNS =
+            List.of(ListRows.text("directory"), ListRows.number("csn"), ListRows.number("bytes"));
+    private static final List<ResultColumn> CHECK_TABLE_COLUMNS = List.of(
+            ListRows.text("status"), ListRows.text("object"), ListRows.number("entries"), ListRows.text("detail"));
+
     private CommandPlanner() {}
 
     /**
@@ -32,28 +68,28 @@ public final class CommandPlanner {
      */
     public static @Nullable CommandPlan plan(Statement statement, String schema) {
         if (statement instanceof CheckTable node) {
-            return new CheckTablePlan(node, schema);
+            return checkTable(node, schema);
         }
         if (statement instanceof ShowVariable node) {
-            return new ShowPlan(node);
+            return show(node);
         }
         if (statement instanceof SetVariable node) {
-            return new SetVariablePlan(node);
+            return setVariable(node);
         }
         if (statement instanceof SetConstraints node) {
-            return new SetConstraintsPlan(node, schema);
+            return setConstraints(node, schema);
         }
         if (statement instanceof Checkpoint) {
-            return Action.of("CHECKPOINT", session -> session.database().checkpoint());
+            return Command.of("CHECKPOINT", session -> session.database().checkpoint());
         }
         if (statement instanceof Backup node) {
-            return new BackupPlan(node);
+            return backup(node);
         }
         if (statement instanceof Shutdown) {
-            return Action.of("SHUTDOWN", SessionControl::shutdown);
+            return Command.of("SHUTDOWN", SessionControl::shutdown);
         }
         if (statement instanceof SetSchema node) {
-            return Action.of(
+            return Command.of(
                     "SET SCHEMA", session -> session.setSchema(node.name().text()));
         }
         return planTransactionControl(statement);
@@ -61,27 +97,27 @@ public final class CommandPlanner {
 
     private static @Nullable CommandPlan planTransactionControl(Statement statement) {
         if (statement instanceof StartTransaction node) {
-            return Action.of("START TRANSACTION", session -> session.begin(node.modes()));
+            return Command.of("START TRANSACTION", session -> session.begin(node.modes()));
         }
         if (statement instanceof Commit) {
-            return Action.of("COMMIT", SessionControl::commit);
+            return Command.of("COMMIT", SessionControl::commit);
         }
         if (statement instanceof Rollback node) {
             Identifier savepoint = node.savepoint();
             return savepoint == null
-                    ? Action.of("ROLLBACK", SessionControl::rollback)
-                    : Action.of("ROLLBACK TO SAVEPOINT", session -> session.rollbackTo(savepoint.text()));
+                    ? Command.of("ROLLBACK", SessionControl::rollback)
+                    : Command.of("ROLLBACK TO SAVEPOINT", session -> session.rollbackTo(savepoint.text()));
         }
         if (statement instanceof Savepoint node) {
-            return Action.of(
+            return Command.of(
                     "SAVEPOINT", session -> session.setSavepoint(node.name().text()));
         }
         if (statement instanceof ReleaseSavepoint node) {
-            return Action.of(
+            return Command.of(
                     "RELEASE SAVEPOINT", session -> session.release(node.name().text()));
         }
         if (statement instanceof SetTransaction node) {
-            return Action.of("SET TRANSACTION", session -> {
+            return Command.of("SET TRANSACTION", session -> {
                 if (node.session()) {
                     session.setSessionModes(node.modes());
                 } else {
@@ -90,5 +126,138 @@ public final class CommandPlanner {
             });
         }
         return null;
+    }
+
+    /**
+     * Verifies the latest confirmed version of a table. Returns one row for the table data and one for each index, foreign
+     * key and check constraint.
+     */
+    private static CommandPlan checkTable(CheckTable node, String schema) {
+        return Command.withResult("CHECK TABLE", CHECK_TABLE_COLUMNS, session -> {
+            DatabaseVersion version = session.database().confirmedVersion();
+            TableDef table = ObjectNames.require(node.table(), schema, version.catalog());
+            List<@Nullable Object[]> rows = new ArrayList<>();
+            for (CheckResult result : TableCheck.check(version, table, session.cancellation())) {
+                rows.add(new @Nullable Object[] {result.status(), result.object(), result.entries(), result.detail()});
+            }
+            for (CheckDef check : table.checks()) {
+                rows.add(verifyCheckConstraint(version, table, check, session.cancellation()));
+            }
+            return new ListRows(CHECK_TABLE_COLUMNS, rows);
+        });
+    }
+
+    private static @Nullable Object[] verifyCheckConstraint(
+            DatabaseVersion version, TableDef table, CheckDef check, Cancellation cancellation) {
+        CheckCondition condition = CheckCondition.compile(new SqlParser().parseExpression(check.sql()), table);
+        TableView view = VersionReadView.of(version).table(table);
+        RowCursor rows = view.scan(KeyRange.all(), false);
+        String firstViolation = null;
+        long violations = 0;
+        while (rows.next()) {
+            cancellation.throwIfCancelled();
+            if (!condition.holdsFor(table.layout(), rows.row())) {
+                violations++;
+                firstViolation = firstViolation == null
+                        ? "constraint is violated by row " + table.describeKey(rows.key())
+                        : firstViolation;
+            }
+        }
+        return new @Nullable Object[] {
+            firstViolation == null ? CheckResult.OK : firstViolation,
+            check.name(),
+            view.count(),
+            "check" + (violations == 0 ? "" : "; " + violations + " violations")
+        };
+    }
+
+    /** Returns the value of one session variable, or the names and values of all variables. */
+    private static CommandPlan show(ShowVariable node) {
+        String name = node.name().toString();
+        List<ResultColumn> columns =
+                node.isAll() ? List.of(ListRows.text("name"), ListRows.text("value")) : List.of(ListRows.text(name));
+        return Command.withResult("SHOW", columns, session -> {
+            List<@Nullable Object[]> rows = new ArrayList<>();
+            if (node.isAll()) {
+                for (String variable : session.variables()) {
+                    rows.add(new @Nullable Object[] {variable, session.variable(variable)});
+                }
+                return new ListRows(columns, rows);
+            }
+            String value = session.variable(name);
+            if (value == null) {
+                throw errorAt(node, ErrorCode.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"")
+                        .withHint("Available parameters: " + String.join(", ", session.variables()) + ".");
+            }
+            rows.add(new @Nullable Object[] {value});
+            return new ListRows(columns, rows);
+        });
+    }
+
+    private static CommandPlan setVariable(SetVariable node) {
+        return Command.of("SET", session -> {
+            String name = node.name().toString();
+            session.setVariable(name, SettingText.of(name, node.value()));
+        });
+    }
+
+    /** Sets when deferrable constraints are checked for the rest of the transaction. */
+    private static CommandPlan setConstraints(SetConstraints node, String schema) {
+        return Command.transactional(
+                "SET CONSTRAINTS",
+                scope -> scope.setConstraints(
+                        resolveConstraints(node, schema, scope.view().catalog()), node.deferred()));
+    }
+
+    private static @Nullable List<ForeignKeyDef> resolveConstraints(
+            SetConstraints node, String schema, Catalog catalog) {
+        if (node.names().isEmpty()) {
+            return null;
+        }
+        List<ForeignKeyDef> keys = new ArrayList<>();
+        for (QualifiedName name : node.names()) {
+            keys.add(requireDeferrable(ObjectNames.resolve(name, schema), name, catalog));
+        }
+        return keys;
+    }
+
+    private static ForeignKeyDef requireDeferrable(TableName name, QualifiedName nameNode, Catalog catalog) {
+        TableDef table = catalog.tableOfConstraint(name);
+        if (table == null) {
+            throw errorAt(nameNode, ErrorCode.UNDEFINED_OBJECT, "constraint \"" + nameNode + "\" does not exist");
+        }
+        for (ForeignKeyDef key : table.foreignKeys()) {
+            if (key.name().equals(name.name()) && key.deferrable()) {
+                return key;
+            }
+        }
+        throw errorAt(
+                nameNode,
+                ErrorCode.WRONG_OBJECT_TYPE,
+                "constraint \"" + name.name() + "\" of table \"" + table.name() + "\" is not deferrable");
+    }
+
+    /** Copies the latest confirmed version to a directory and returns one summary row. */
+    private static CommandPlan backup(Backup node) {
+        return Command.withResult("BACKUP", BACKUP_COLUMNS, session -> {
+            BackupResult result = session.database().backup(backupDirectory(node), session.cancellation());
+            List<@Nullable Object[]> rows = new ArrayList<>();
+            rows.add(new @Nullable Object[] {result.directory().toString(), result.csn(), result.sizeBytes()});
+            return new ListRows(BACKUP_COLUMNS, rows);
+        });
+    }
+
+    private static Path backupDirectory(Backup node) {
+        if (node.directory().isBlank()) {
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "backup directory must not be empty");
+        }
+        try {
+            return UserPath.of(node.directory());
+        } catch (InvalidPathException e) {
+            throw new TarnException(
+                    ErrorCode.INVALID_PARAMETER_VALUE,
+                    "invalid backup directory \"" + node.directory() + "\": " + e.getReason(),
+                    e);
+        }
     }
 }

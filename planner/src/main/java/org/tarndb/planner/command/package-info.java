@@ -1,4 +1,4 @@
-/** Statements to the session and to the database as a whole: transactions, settings, CHECKPOINT, CHECK TABLE, EXPLAIN. */
+/** Utility statements: transaction control, session settings, maintenance commands and EXPLAIN. */
 @NullMarked
 package org.tarndb.planner.command;
 

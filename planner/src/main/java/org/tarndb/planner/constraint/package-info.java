@@ -1,4 +1,7 @@
-/** Evaluates what a table's definition has as SQL for the transactions that write to it: CHECK conditions and defaults. */
+/**
+ * Compilation and evaluation of the SQL expressions stored in the catalog: check constraints, column defaults, index
+ * expressions and index predicates.
+ */
 @NullMarked
 package org.tarndb.planner.constraint;
 

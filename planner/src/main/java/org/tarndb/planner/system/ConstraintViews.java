@@ -1,5 +1,8 @@
 package org.tarndb.planner.system;
 
+import static org.tarndb.planner.system.InformationSchema.number;
+import static org.tarndb.planner.system.InformationSchema.text;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -14,7 +17,6 @@ import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.SqlType;
 
 /** The standard views that describe constraints (ISO/IEC 9075-11, subclauses 6.20, 6.41, 6.47 and 6.58). */
 final class ConstraintViews {
@@ -53,14 +55,6 @@ final class ConstraintViews {
                         text("update_rule"),
                         text("delete_rule")),
                 view("check_constraints", ConstraintViews::checkConstraints, text("check_clause")));
-    }
-
-    private static Column text(String name) {
-        return new Column(name, SqlType.VARCHAR);
-    }
-
-    private static Column number(String name) {
-        return new Column(name, SqlType.INTEGER);
     }
 
     private static VirtualTable view(String name, TableRows source, Column... rest) {

@@ -46,9 +46,6 @@ public final class InformationSchema {
         ConstraintViews.all().forEach(view -> tables.put(view.name(), view));
         indexes();
         indexColumns();
-        tables.put(IndexBuildsView.NAME, IndexBuildsView.of(database));
-        tables.put(PublicationsView.NAME, PublicationsView.of(database));
-        tables.put(PublicationRunsView.NAME, PublicationRunsView.of(database));
         new LiveViews(database).all().forEach(view -> tables.put(view.name(), view));
         databaseStatus(database);
     }
@@ -66,19 +63,19 @@ public final class InformationSchema {
         }));
     }
 
-    private static Column text(String name) {
+    static Column text(String name) {
         return new Column(name, VARCHAR);
     }
 
-    private static Column number(String name) {
+    static Column number(String name) {
         return new Column(name, INTEGER);
     }
 
-    private static Column big(String name) {
+    static Column bigint(String name) {
         return new Column(name, BIGINT);
     }
 
-    private static @Nullable Object[] row(@Nullable Object... values) {
+    static @Nullable Object[] row(@Nullable Object... values) {
         return values;
     }
 
@@ -90,7 +87,7 @@ public final class InformationSchema {
         return context.session().catalog();
     }
 
-    private static String yesNo(boolean value) {
+    static String yesNo(boolean value) {
         return value ? YES : NO;
     }
 
@@ -283,19 +280,19 @@ public final class InformationSchema {
         List<Column> columns = List.of(
                 text("name"),
                 text("directory"),
-                big("tip_csn"),
-                big("confirmed_csn"),
-                big("prepared_commits"),
+                bigint("tip_csn"),
+                bigint("confirmed_csn"),
+                bigint("prepared_commits"),
                 new Column("retention", SqlType.INTERVAL_DAY_TIME),
-                big("history_versions"),
-                big("history_oldest_csn"),
+                bigint("history_versions"),
+                bigint("history_oldest_csn"),
                 new Column("history_oldest_time", SqlType.TIMESTAMP_TZ),
-                big("history_bytes"),
-                big("transaction_bytes"),
-                big("memory_limit_bytes"),
-                big("journal_bytes"),
-                big("journal_records"),
-                big("journal_forces"));
+                bigint("history_bytes"),
+                bigint("transaction_bytes"),
+                bigint("memory_limit_bytes"),
+                bigint("journal_bytes"),
+                bigint("journal_records"),
+                bigint("journal_forces"));
         add("tarn_database", columns, (context, rows) -> {
             if (database != null) {
                 rows.add(status(database.status(), context.session().zone()));

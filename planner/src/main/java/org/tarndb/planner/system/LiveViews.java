@@ -1,21 +1,37 @@
 package org.tarndb.planner.system;
 
-import static org.tarndb.storage.type.SqlType.BIGINT;
-import static org.tarndb.storage.type.SqlType.VARCHAR;
+import static org.tarndb.planner.system.InformationSchema.bigint;
+import static org.tarndb.planner.system.InformationSchema.row;
+import static org.tarndb.planner.system.InformationSchema.text;
+import static org.tarndb.planner.system.InformationSchema.yesNo;
+import static org.tarndb.storage.type.SqlType.TIMESTAMP_TZ;
 
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.calcite.schema.VirtualTable;
 import org.tarndb.planner.calcite.schema.VirtualTable.Column;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.PublicationDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.LockStatus;
 import org.tarndb.txn.TransactionInfo;
 import org.tarndb.txn.commit.LimboEntry;
+import org.tarndb.txn.indexbuild.BuildSettings;
+import org.tarndb.txn.indexbuild.BuildStatus;
 import org.tarndb.txn.lock.LockOwner;
+import org.tarndb.txn.publication.PublicationStatus;
+import org.tarndb.txn.publication.RunStatus;
+import org.tarndb.txn.snapshot.PublishProgress;
 import org.tarndb.txn.status.TransactionId;
 
 /**
@@ -35,7 +51,7 @@ final class LiveViews {
     }
 
     List<VirtualTable> all() {
-        return List.of(transactions(), locks(), limbo());
+        return List.of(indexBuilds(), publications(), publicationRuns(), transactions(), locks(), limbo());
     }
 
     private VirtualTable transactions() {
@@ -44,10 +60,10 @@ final class LiveViews {
                 text("state"),
                 text("isolation"),
                 text("is_read_only"),
-                big("age_micros"),
+                bigint("age_micros"),
                 text("statement"),
-                big("changed_rows"),
-                big("snapshot_csn"),
+                bigint("changed_rows"),
+                bigint("snapshot_csn"),
                 text("waits_for"));
         return new VirtualTable("tarn_transactions", columns, context -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
@@ -69,8 +85,8 @@ final class LiveViews {
             Long awaitedCsn = info.awaitedCsn();
             rows.add(row(
                     info.id().toString(),
-                    words(info.state()),
-                    words(info.isolation()),
+                    displayName(info.state()),
+                    displayName(info.isolation()),
                     yesNo(info.readOnly()),
                     info.ageNanos() / NANOS_PER_MICRO,
                     info.statement().isEmpty() ? null : info.statement(),
@@ -89,7 +105,7 @@ final class LiveViews {
                         null,
                         prepared.rows(),
                         null,
-                        words(prepared.waitReason())));
+                        displayName(prepared.waitReason())));
             }
         }
     }
@@ -109,8 +125,8 @@ final class LiveViews {
                 for (LockStatus lock : database.lockStatuses()) {
                     rows.add(row(
                             lock.object(),
-                            words(lock.kind()),
-                            words(lock.mode()),
+                            displayName(lock.kind()),
+                            displayName(lock.mode()),
                             yesNo(lock.granted()),
                             lock.owner().name(),
                             lock.owner().describe(),
@@ -123,12 +139,12 @@ final class LiveViews {
 
     private VirtualTable limbo() {
         List<Column> columns = List.of(
-                big("csn"),
+                bigint("csn"),
                 text("transaction_id"),
                 text("kind"),
                 text("is_synchronous"),
-                big("age_micros"),
-                big("changed_rows"),
+                bigint("age_micros"),
+                bigint("changed_rows"),
                 text("waits_for"));
         return new VirtualTable("tarn_limbo", columns, context -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
@@ -142,7 +158,7 @@ final class LiveViews {
                             yesNo(entry.synchronous()),
                             entry.ageNanos() / NANOS_PER_MICRO,
                             entry.rows(),
-                            words(entry.waitReason())));
+                            displayName(entry.waitReason())));
                 }
             }
             return rows;
@@ -153,23 +169,216 @@ final class LiveViews {
         return owners.stream().map(LockOwner::name).distinct().collect(Collectors.joining(", "));
     }
 
-    private static String words(Enum<?> value) {
+    private static String displayName(Enum<?> value) {
         return value.name().replace('_', ' ');
     }
 
-    private static String yesNo(boolean value) {
-        return value ? "YES" : "NO";
+    /** Creates the view of running and recently finished online builds. */
+    private VirtualTable indexBuilds() {
+        List<Column> columns = List.of(
+                bigint("id"),
+                text("table_schema"),
+                text("table_name"),
+                text("index_name"),
+                text("kind"),
+                text("is_unique"),
+                text("phase"),
+                bigint("rows_done"),
+                bigint("rows_total"),
+                bigint("rows_per_second"),
+                bigint("max_rows_per_second"),
+                bigint("memory_bytes"),
+                timestamp("started"),
+                timestamp("estimated_end"),
+                timestamp("ended"),
+                text("wait_reason"),
+                text("waits_for"),
+                bigint("restarts"),
+                bigint("spilled_bytes"),
+                bigint("catch_up_rounds"),
+                bigint("latch_share_percent"),
+                bigint("latch_holds"),
+                bigint("latch_p99_micros"),
+                bigint("longest_latch_micros"),
+                bigint("error_code"),
+                text("sql_state"),
+                text("error"));
+        return new VirtualTable("tarn_index_builds", columns, context -> {
+            List<@Nullable Object[]> rows = new ArrayList<>();
+            if (database != null) {
+                ZoneId zone = context.session().zone();
+                database.builds().statuses().forEach(status -> rows.add(indexBuildRow(status, zone)));
+            }
+            return rows;
+        });
     }
 
-    private static Column text(String name) {
-        return new Column(name, VARCHAR);
+    private static @Nullable Object[] indexBuildRow(BuildStatus status, ZoneId zone) {
+        BuildStatus.Metrics progress = status.metrics();
+        BuildSettings settings = status.settings();
+        TarnException failure = status.failure();
+        return new @Nullable Object[] {
+            status.indexId(),
+            status.table().schema(),
+            status.table().name(),
+            status.indexName(),
+            displayName(status.kind()),
+            status.unique() ? "YES" : "NO",
+            displayName(status.phase()),
+            progress.rowsDone(),
+            progress.rowsTotal(),
+            nullIfZero(progress.rowsPerSecond()),
+            nullIfZero(settings.maxRowsPerSecond()),
+            nullIfZero(settings.memoryBytes()),
+            time(progress.started(), zone),
+            time(progress.estimatedEnd(), zone),
+            time(progress.ended(), zone),
+            status.waitReason() == null ? null : displayName(status.waitReason()),
+            status.blockers().isEmpty() ? null : String.join(", ", status.blockers()),
+            (long) progress.restarts(),
+            progress.spilledBytes(),
+            (long) progress.rounds(),
+            (long) progress.latchSharePercent(),
+            progress.latchHolds(),
+            progress.latchP99Nanos() / 1000,
+            progress.longestLatchNanos() / 1000,
+            failure == null ? null : (long) failure.code().number(),
+            failure == null ? null : failure.code().sqlState(),
+            failure == null ? null : failure.getMessage()
+        };
     }
 
-    private static Column big(String name) {
-        return new Column(name, BIGINT);
+    private static @Nullable Long nullIfZero(long value) {
+        return value == 0 ? null : value;
     }
 
-    private static @Nullable Object[] row(@Nullable Object... values) {
-        return values;
+    /** Creates the view of scheduled publications and their latest results. */
+    private VirtualTable publications() {
+        List<Column> columns = List.of(
+                text("publication_name"),
+                text("tables"),
+                text("location"),
+                bigint("every_millis"),
+                bigint("retain_versions"),
+                bigint("retain_millis"),
+                text("state"),
+                timestamp("due"),
+                timestamp("last_published"),
+                bigint("last_csn"),
+                bigint("last_files"),
+                bigint("last_rows"),
+                bigint("last_bytes"),
+                bigint("failures"),
+                bigint("error_code"),
+                text("sql_state"),
+                text("error"),
+                bigint("warnings"),
+                text("last_warning"));
+        return new VirtualTable("tarn_publications", columns, context -> {
+            List<@Nullable Object[]> rows = new ArrayList<>();
+            if (database != null) {
+                Catalog catalog = database.confirmedVersion().catalog();
+                ZoneId zone = context.session().zone();
+                database.publications().statuses().forEach(status -> rows.add(publicationRow(status, catalog, zone)));
+            }
+            return rows;
+        });
+    }
+
+    private static @Nullable Object[] publicationRow(PublicationStatus status, Catalog catalog, ZoneId zone) {
+        PublicationDef publication = status.definition();
+        PublicationStatus.Last last = status.last();
+        TarnException error = status.error();
+        return new @Nullable Object[] {
+            publication.name(),
+            tableNames(publication, catalog),
+            publication.location(),
+            publication.everyMillis(),
+            publication.keepVersions() == 0 ? null : (long) publication.keepVersions(),
+            publication.keepMillis() == 0 ? null : publication.keepMillis(),
+            status.state().name(),
+            time(status.due(), zone),
+            last == null ? null : time(last.time(), zone),
+            last == null ? null : last.csn(),
+            last == null ? null : last.files(),
+            last == null ? null : last.rows(),
+            last == null ? null : last.bytes(),
+            (long) status.failures(),
+            error == null ? null : (long) error.code().number(),
+            error == null ? null : error.code().sqlState(),
+            error == null ? null : error.getMessage(),
+            status.warnings(),
+            status.lastWarning()
+        };
+    }
+
+    private static String tableNames(PublicationDef publication, Catalog catalog) {
+        return publication.tableIds().stream()
+                .map(catalog::table)
+                .filter(Objects::nonNull)
+                .map(TableDef::name)
+                .map(Object::toString)
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Creates the view of running and recently finished publication runs, with one row per table. */
+    private VirtualTable publicationRuns() {
+        List<Column> columns = List.of(
+                bigint("id"),
+                text("publication_name"),
+                text("table_schema"),
+                text("table_name"),
+                text("location"),
+                text("phase"),
+                bigint("rows_done"),
+                bigint("rows_total"),
+                bigint("rows_per_second"),
+                bigint("bytes_written"),
+                timestamp("started"),
+                timestamp("estimated_end"),
+                timestamp("ended"),
+                bigint("restarts"),
+                bigint("error_code"),
+                text("sql_state"),
+                text("error"));
+        return new VirtualTable("tarn_publication_runs", columns, context -> {
+            List<@Nullable Object[]> rows = new ArrayList<>();
+            if (database != null) {
+                ZoneId zone = context.session().zone();
+                database.publications().publisher().runs().forEach(status -> rows.add(publicationRunRow(status, zone)));
+            }
+            return rows;
+        });
+    }
+
+    private static @Nullable Object[] publicationRunRow(RunStatus status, ZoneId zone) {
+        TarnException failure = status.failure();
+        return new @Nullable Object[] {
+            status.runId(),
+            status.publication(),
+            status.table().schema(),
+            status.table().name(),
+            status.location(),
+            status.phase().name(),
+            status.rowsDone(),
+            status.rowsTotal() == PublishProgress.UNKNOWN ? null : status.rowsTotal(),
+            status.rowsPerSecond() == 0 ? null : status.rowsPerSecond(),
+            status.bytesWritten(),
+            time(status.started(), zone),
+            time(status.estimatedEnd(), zone),
+            time(status.ended(), zone),
+            (long) status.restarts(),
+            failure == null ? null : (long) failure.code().number(),
+            failure == null ? null : failure.code().sqlState(),
+            failure == null ? null : failure.getMessage()
+        };
+    }
+
+    private static @Nullable OffsetDateTime time(@Nullable Instant instant, ZoneId zone) {
+        return instant == null ? null : instant.atZone(zone).toOffsetDateTime();
+    }
+
+    private static Column timestamp(String name) {
+        return new Column(name, TIMESTAMP_TZ);
     }
 }

@@ -1,4 +1,4 @@
-/** Tests of the binder. */
+/** Tests of name and type resolution. */
 @NullMarked
 package org.tarndb.planner.analyzer;
 

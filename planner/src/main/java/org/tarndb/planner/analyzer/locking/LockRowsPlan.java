@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.locking;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
@@ -36,7 +37,7 @@ public record LockRowsPlan(
      */
     public static LockRowsPlan of(
             Plan input, List<LockedTable> tables, List<ResultColumn> columns, List<SqlType> parameterTypes) {
-        List<SqlType> types = new java.util.ArrayList<>(parameterTypes);
+        List<SqlType> types = new ArrayList<>(parameterTypes);
         for (LockedTable table : tables) {
             int parameter = table.waiting().parameter();
             while (parameter >= types.size()) {

@@ -1,13 +1,21 @@
 package org.tarndb.planner.analyzer.simple;
 
+import java.time.ZoneOffset;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.exec.modify.TableDefaults;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 
@@ -63,5 +71,65 @@ final class InsertRows implements DmlPlan {
     @Override
     public List<String> explain() {
         return List.of("Insert " + assembler.table().name(), "  Values (" + rows.size() + " rows)");
+    }
+
+    /** The source of one column value in an inserted row. Immutable and thread-safe. */
+    sealed interface Cell {
+        /** Returns the value, converted to the column's type. */
+        @Nullable
+        Object value(StatementContext context);
+
+        static Cell of(Expr expr, int ordinal, RowAssembler assembler) {
+            if (expr instanceof ParameterRef parameter) {
+                return new OfParameter(parameter.index(), ordinal, assembler);
+            }
+            if (expr instanceof Literal literal && assembler.isIndependentOfZone(ordinal, literal.type())) {
+                try {
+                    return new Constant(assembler.assign(ordinal, literal.value(), literal.type(), ZoneOffset.UTC));
+                } catch (TarnException e) {
+                    // Defer the conversion error until the statement is executed.
+                    return new Computed(ExprCompiler.compile(expr), ordinal, assembler);
+                }
+            }
+            return new Computed(ExprCompiler.compile(expr), ordinal, assembler);
+        }
+
+        /** A value that was converted at planning time. */
+        record Constant(@Nullable Object constant) implements Cell {
+            @Override
+            public @Nullable Object value(StatementContext context) {
+                return constant;
+            }
+        }
+
+        /** A parameter, converted directly from the type of its bound value. */
+        record OfParameter(int index, int ordinal, RowAssembler assembler) implements Cell {
+            @Override
+            public @Nullable Object value(StatementContext context) {
+                Parameters parameters = context.parameters();
+                SqlType type = parameters.type(index);
+                if (type == null) {
+                    throw TarnException.internal("parameter " + (index + 1) + " has no type");
+                }
+                return assembler.assign(
+                        ordinal,
+                        parameters.value(index),
+                        type,
+                        context.session().zone());
+            }
+        }
+
+        /** An expression that is evaluated on each execution. */
+        record Computed(CompiledExpr expression, int ordinal, RowAssembler assembler) implements Cell {
+
+            @Override
+            public @Nullable Object value(StatementContext context) {
+                return assembler.assign(
+                        ordinal,
+                        expression.evaluate(ONE_ROW, context).get(0),
+                        expression.source().type(),
+                        context.session().zone());
+            }
+        }
     }
 }

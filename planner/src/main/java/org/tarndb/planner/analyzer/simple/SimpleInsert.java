@@ -17,6 +17,7 @@ import org.tarndb.planner.analyzer.ObjectNames;
 import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.SimpleBinder;
 import org.tarndb.planner.analyzer.StoreAssignment;
+import org.tarndb.planner.analyzer.simple.InsertRows.Cell;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.exec.modify.TableDefaults;
 import org.tarndb.planner.exec.statement.StatementPlan;

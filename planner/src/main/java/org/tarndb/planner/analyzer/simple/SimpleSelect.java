@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.query.NamedTable;
@@ -171,7 +172,7 @@ final class SimpleSelect {
         }
         SelectItem.SelectExpression selected = (SelectItem.SelectExpression) item;
         Expression expression = selected.expression();
-        if (expression instanceof org.tarndb.parser.ast.expression.ColumnReference reference) {
+        if (expression instanceof ColumnReference reference) {
             int ordinal = scope.ordinal(reference.name());
             if (ordinal >= 0) {
                 addColumn(ordinal, selected.alias());

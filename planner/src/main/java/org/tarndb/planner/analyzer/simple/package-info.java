@@ -1,6 +1,6 @@
 /**
- * Statements that name their rows by key, and INSERT of values: planned straight from the syntax tree, without a class
- * of Calcite, and run with as little as they need. Results, types and errors are those of the query planner.
+ * The fast path for key lookups, simple scans, {@code INSERT ... VALUES}, and UPDATE or DELETE by key. These statements
+ * are planned without loading Calcite. Their results, types and errors must match those of the Calcite planner.
  */
 @NullMarked
 package org.tarndb.planner.analyzer.simple;

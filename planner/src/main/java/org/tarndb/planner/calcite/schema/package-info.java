@@ -1,6 +1,4 @@
-/**
- * The catalog as Calcite sees it: types, schemas, tables, and the tables of INFORMATION_SCHEMA.
- */
+/** Adapters that expose Tarn's types, tables, system views and table snapshots to Calcite. */
 @NullMarked
 package org.tarndb.planner.calcite.schema;
 

@@ -64,7 +64,8 @@ public final class CreateTableAsPlan implements CommandPlan {
     public @Nullable Rows run(SessionControl session) {
         TableName name = ObjectNames.resolve(node.name(), schema);
         session.write(scope -> {
-            if (!TableNames.isTaken(name, node.ifNotExists(), scope.view().catalog())) {
+            if (!TableBuilder.skipIfExists(
+                    name, node.ifNotExists(), scope.view().catalog())) {
                 create(name, scope, session.context());
             }
         });

@@ -45,6 +45,8 @@ final class TableAlterer {
     void run(AlterTableAction action) {
         if (action instanceof AlterTableAction.AddColumn add) {
             addColumn(add);
+        } else if (action instanceof AlterTableAction.AddConstraint add) {
+            addConstraints(table, List.of(add.constraint()));
         } else if (action instanceof AlterTableAction.DropColumn drop) {
             dropColumn(drop);
         } else if (action instanceof AlterTableAction.RenameColumn rename) {
@@ -78,7 +80,7 @@ final class TableAlterer {
         boolean isKey = node.constraints().stream().anyMatch(TableConstraint.PrimaryKey.class::isInstance);
         ColumnDef column = TableBuilder.column(table.name(), node, isKey);
         TableDef altered = scope.alterTable(table, new TableAlteration.AddColumn(column, defaultValue(column)));
-        new AddedConstraints(scope, altered, schema).addAll(node.constraints());
+        addConstraints(altered, node.constraints());
     }
 
     /** Evaluates a new column's default once. All existing rows get this value. */
@@ -125,7 +127,7 @@ final class TableAlterer {
                         ordinal,
                         table.columns().get(ordinal).withName(name.text()),
                         ColumnChecks.withName(table, ordinal, name),
-                        IndexTexts.withName(table, ordinal, name)));
+                        ColumnChecks.renameInIndexes(table, ordinal, name)));
     }
 
     private void changeType(AlterTableAction.SetDataType setType) {
@@ -147,10 +149,10 @@ final class TableAlterer {
             throw ColumnChecks.dependent(
                     table, ordinal, checks, "Drop the constraints, alter the column, and add them again.");
         }
-        IndexTexts.requireFit(table, ordinal, type);
+        ColumnChecks.validateIndexes(table, ordinal, type);
         String defaultSql = column.defaultSql();
         if (defaultSql != null) {
-            DefaultText.check(new SqlParser().parseExpression(defaultSql), type, qualify(column.name()));
+            TableBuilder.validateDefault(new SqlParser().parseExpression(defaultSql), type, qualify(column.name()));
         }
         scope.alterTable(
                 table,
@@ -182,11 +184,35 @@ final class TableAlterer {
 
     private ColumnDef applyAction(AlterTableAction action, ColumnDef column) {
         if (action instanceof AlterTableAction.SetDefault set) {
-            return column.withDefault(DefaultText.check(set.value(), column.type(), qualify(column.name())));
+            return column.withDefault(TableBuilder.validateDefault(set.value(), column.type(), qualify(column.name())));
         }
         if (action instanceof AlterTableAction.DropDefault) {
             return column.withDefault(null);
         }
         return column.withNullable(action instanceof AlterTableAction.DropNotNull);
+    }
+
+    /** Adds constraints and validates them against the existing rows. */
+    private void addConstraints(TableDef target, List<TableConstraint> constraints) {
+        ConstraintNames names = new ConstraintNames(target.name(), scope.view().catalog());
+        ConstraintSpecs specs = new ConstraintSpecs(target.name(), target.columns(), names, schema);
+        TableDef current = target;
+        // The primary key comes first, because it rewrites the rows that the other constraints are checked against.
+        for (TableConstraint constraint : constraints) {
+            if (constraint instanceof TableConstraint.PrimaryKey key) {
+                List<Integer> ordinals = specs.ordinals(key.columns(), "primary key");
+                String name = names.primaryKey(key.name());
+                current = scope.alterTable(current, new TableAlteration.ChangePrimaryKey(ordinals, name));
+            }
+        }
+        for (TableConstraint constraint : constraints) {
+            if (constraint instanceof TableConstraint.Check check) {
+                scope.addCheck(current, specs.check(check));
+            } else if (constraint instanceof TableConstraint.ForeignKey key) {
+                scope.addForeignKey(current, specs.foreignKey(key));
+            } else if (constraint instanceof TableConstraint.Unique unique) {
+                scope.addUnique(current, specs.unique(unique));
+            }
+        }
     }
 }

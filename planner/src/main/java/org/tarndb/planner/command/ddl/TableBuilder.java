@@ -2,24 +2,41 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.Unsupported.errorAt;
 
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.ColumnDefinition.Nullability;
 import org.tarndb.parser.ast.statement.CreateTable;
+import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.ast.statement.TableConstraint;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.planner.analyzer.ObjectNames;
+import org.tarndb.planner.analyzer.ParameterTypes;
+import org.tarndb.planner.analyzer.SettingText;
+import org.tarndb.planner.analyzer.SimpleBinder;
+import org.tarndb.planner.analyzer.StoreAssignment;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.analyzer.Unsupported;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.TableOption;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
@@ -54,7 +71,7 @@ final class TableBuilder {
             columns.add(column(name, column, keyColumns.contains(column.name().text())));
         }
         requireDistinct(node.columns().stream().map(ColumnDefinition::name).toList(), "table definition");
-        return spec(TableOptions.ofNewTable(node.options()));
+        return spec(validateOptions(node.options()));
     }
 
     private void add(TableConstraint constraint) {
@@ -88,7 +105,7 @@ final class TableBuilder {
         SqlType type = TypeNames.toSqlType(node.type());
         boolean nullable = node.nullability() != Nullability.NOT_NULL && !inPrimaryKey;
         String label = table + "." + node.name();
-        String defaultSql = node.defaultValue() == null ? null : DefaultText.check(node.defaultValue(), type, label);
+        String defaultSql = node.defaultValue() == null ? null : validateDefault(node.defaultValue(), type, label);
         return new ColumnDef(node.name().text(), type, nullable, defaultSql);
     }
 
@@ -125,5 +142,76 @@ final class TableBuilder {
                         column, ErrorCode.DUPLICATE_COLUMN, "column \"" + column + "\" appears twice in " + clause);
             }
         }
+    }
+
+    /**
+     * Validates a default expression and returns the SQL text to store in the catalog.
+     *
+     * @param column the column name for error messages
+     * @throws TarnException if the expression is unsupported or cannot be assigned to the column
+     */
+    static String validateDefault(Expression node, SqlType type, String column) {
+        ParameterTypes parameters = new ParameterTypes(List.of());
+        Expr value = new SimpleBinder(null, parameters).bind(node);
+        if (value == null || !parameters.toList().isEmpty()) {
+            throw Unsupported.feature("this DEFAULT expression", node);
+        }
+        if (!StoreAssignment.isAllowed(value, type)) {
+            throw errorAt(
+                    node,
+                    ErrorCode.DATATYPE_MISMATCH,
+                    "column \"" + column + "\" is of type " + type + " but default expression is of type "
+                            + value.type());
+        }
+        if (value instanceof Literal literal) {
+            Casts.assign(literal.value(), literal.type(), type, column, ZoneOffset.UTC);
+        }
+        return SqlPrinter.print(node);
+    }
+
+    /**
+     * Returns the unvalidated value of each table option, with null for DEFAULT.
+     *
+     * @throws TarnException UNDEFINED_OBJECT for an unknown option; INVALID_DEFINITION for a duplicate option
+     */
+    static Map<TableOption, @Nullable String> parseOptions(List<Option> nodes) {
+        Map<TableOption, @Nullable String> options = new EnumMap<>(TableOption.class);
+        for (Option node : nodes) {
+            TableOption option = TableOption.named(node.name().text());
+            if (options.containsKey(option)) {
+                throw errorAt(
+                        node, ErrorCode.INVALID_DEFINITION, "option \"" + node.name() + "\" specified more than once");
+            }
+            options.put(option, SettingText.of(node.name().text(), node.value()));
+        }
+        return options;
+    }
+
+    /** Returns the validated options of a new table by name. */
+    static SortedMap<String, String> validateOptions(List<Option> nodes) {
+        SortedMap<String, String> options = new TreeMap<>();
+        parseOptions(nodes).forEach((option, value) -> {
+            if (value != null) {
+                options.put(option.name(), option.check(value));
+            }
+        });
+        return options;
+    }
+
+    /**
+     * Returns whether creation should be skipped because the table exists and IF NOT EXISTS was specified.
+     *
+     * @throws TarnException UNDEFINED_SCHEMA if the schema does not exist; DUPLICATE_TABLE if the table exists and
+     *     {@code ifNotExists} is false
+     */
+    static boolean skipIfExists(TableName name, boolean ifNotExists, Catalog catalog) {
+        ObjectNames.requireSchema(name.schema(), catalog);
+        if (catalog.table(name) == null) {
+            return false;
+        }
+        if (!ifNotExists) {
+            throw new TarnException(ErrorCode.DUPLICATE_TABLE, "table \"" + name + "\" already exists");
+        }
+        return true;
     }
 }

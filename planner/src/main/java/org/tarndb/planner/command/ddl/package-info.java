@@ -1,6 +1,6 @@
 /**
- * Statements that change the schema. They look names up when they run and work through the session's transaction, so that
- * a rollback undoes them; an online index build alone is a matter of the database.
+ * DDL statements. They resolve names at execution time and run in the session's transaction, so ROLLBACK undoes them.
+ * Online builds are the exception: they run in the background, outside any transaction.
  */
 @NullMarked
 package org.tarndb.planner.command.ddl;

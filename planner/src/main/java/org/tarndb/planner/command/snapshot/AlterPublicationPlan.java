@@ -5,17 +5,21 @@ import static org.tarndb.planner.analyzer.Unsupported.errorAt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.statement.AlterPublication;
 import org.tarndb.parser.ast.statement.Option;
-import org.tarndb.planner.analyzer.DoubledOptions;
+import org.tarndb.planner.analyzer.Locations;
+import org.tarndb.planner.analyzer.SettingText;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.PublicationDef;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.snapshot.SnapshotLocation;
@@ -38,16 +42,16 @@ record AlterPublicationPlan(
     }
 
     static AlterPublicationPlan of(AlterPublication node) {
-        DoubledOptions.refuse(node.options());
+        Locations.rejectDuplicateOptions(node.options());
         return new AlterPublicationPlan(
                 node.name().text(),
                 node.action(),
                 node.options().stream()
-                        .filter(option -> !LayoutChange.is(option))
+                        .filter(option -> !LayoutChange.isLayoutOption(option))
                         .map(AlterPublicationPlan::setting)
                         .toList(),
                 node.options().stream()
-                        .filter(LayoutChange::is)
+                        .filter(LayoutChange::isLayoutOption)
                         .map(LayoutChange::of)
                         .toList());
     }
@@ -126,5 +130,51 @@ record AlterPublicationPlan(
             Snapshots.provider().checkExpirable(new SnapshotLocation(publication.location(), publication.options()));
         }
         return publication.withSchedule(every, versions, millis);
+    }
+
+    /**
+     * A change to a file layout option of a publication.
+     *
+     * @param option the option name in lower case
+     * @param value the new value, or null to remove the option
+     */
+    record LayoutChange(String option, @Nullable String value) {
+        private static final List<String> OPTIONS = List.of("partition_by", "sort_by");
+
+        /** Returns whether an option is a layout option, including the per-table form {@code "sort_by.orders"}. */
+        static boolean isLayoutOption(Option option) {
+            String name = nameOf(option);
+            return OPTIONS.stream().anyMatch(prefix -> name.equals(prefix) || name.startsWith(prefix + "."));
+        }
+
+        static LayoutChange of(Option option) {
+            return new LayoutChange(nameOf(option), SettingText.of(nameOf(option), option.value()));
+        }
+
+        private static String nameOf(Option option) {
+            return option.name().text().toLowerCase(Locale.ROOT);
+        }
+
+        /** Applies the changes and has the snapshot provider validate the resulting layout. */
+        static PublicationDef apply(List<LayoutChange> changes, PublicationDef publication, Catalog catalog) {
+            if (changes.isEmpty()) {
+                return publication;
+            }
+            TreeMap<String, String> options = new TreeMap<>(publication.options());
+            for (LayoutChange change : changes) {
+                if (change.value == null) {
+                    options.remove(change.option);
+                } else {
+                    options.put(change.option, change.value);
+                }
+            }
+            PublicationDef changed = publication.withOptions(options);
+            List<TableDef> tables = changed.tableIds().stream()
+                    .map(catalog::table)
+                    .filter(Objects::nonNull)
+                    .toList();
+            Snapshots.provider().check(tables, SnapshotLocation.of(changed));
+            return changed;
+        }
     }
 }

@@ -1,6 +1,7 @@
 package org.tarndb.planner.command.snapshot;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -12,16 +13,16 @@ final class Schedules {
 
     private Schedules() {}
 
-    static CommandValue every(Expression node) {
-        return CommandValue.interval("publication interval", node);
+    static @Nullable CommandValue every(@Nullable Expression node) {
+        return node == null ? null : CommandValue.interval("publication interval", node);
     }
 
-    static CommandValue versions(Expression node) {
-        return CommandValue.number("number of versions to retain", node);
+    static @Nullable CommandValue versions(@Nullable Expression node) {
+        return node == null ? null : CommandValue.number("number of versions to retain", node);
     }
 
-    static CommandValue age(Expression node) {
-        return CommandValue.interval("retention period", node);
+    static @Nullable CommandValue age(@Nullable Expression node) {
+        return node == null ? null : CommandValue.interval("retention period", node);
     }
 
     /**

@@ -1,20 +1,82 @@
 package org.tarndb.planner.command.snapshot;
 
+import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.statement.AlterPublication;
 import org.tarndb.parser.ast.statement.CreatePublication;
 import org.tarndb.parser.ast.statement.CreateTag;
 import org.tarndb.parser.ast.statement.DropPublication;
 import org.tarndb.parser.ast.statement.DropTag;
 import org.tarndb.parser.ast.statement.ExpireSnapshots;
+import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.ast.statement.PublishTables;
+import org.tarndb.parser.ast.statement.Retention;
 import org.tarndb.parser.ast.statement.ShowSnapshots;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.Locations;
+import org.tarndb.planner.analyzer.ObjectNames;
+import org.tarndb.planner.api.ListRows;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.PublicationDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.ddl.PublicationSpec;
+import org.tarndb.txn.snapshot.ExpiredSnapshots;
+import org.tarndb.txn.snapshot.PublishedTable;
+import org.tarndb.txn.snapshot.RetentionPolicy;
+import org.tarndb.txn.snapshot.SnapshotInfo;
+import org.tarndb.txn.snapshot.SnapshotLocation;
+import org.tarndb.txn.snapshot.SnapshotProvider;
+import org.tarndb.txn.snapshot.Snapshots;
+import org.tarndb.txn.snapshot.VersionChoice;
 
 /** Planner for the statements that manage table snapshots and publications. Stateless and thread-safe. */
 public final class SnapshotCommands {
+    private static final List<ResultColumn> EXPIRE_SNAPSHOTS_COLUMNS = List.of(
+            ListRows.number("versions"),
+            ListRows.number("files"),
+            ListRows.number("bytes"),
+            ListRows.number("orphans"));
+    private static final String ORPHANS_OLDER_THAN = "orphans_older_than";
+    private static final List<ResultColumn> SHOW_SNAPSHOTS_COLUMNS = List.of(
+            ListRows.number("version"),
+            new ResultColumn("published", "published", SqlType.TIMESTAMP_TZ, true, null),
+            ListRows.number("csn"),
+            ListRows.text("publication_id"),
+            ListRows.number("files"),
+            ListRows.number("rows"),
+            ListRows.number("bytes"),
+            ListRows.text("tags"));
+    private static final List<ResultColumn> PUBLISH_COLUMNS = List.of(
+            ListRows.text("table"),
+            ListRows.text("uri"),
+            ListRows.number("version"),
+            ListRows.number("files"),
+            ListRows.number("rows"),
+            ListRows.number("bytes"));
+
     private SnapshotCommands() {}
 
     /**
@@ -26,33 +88,293 @@ public final class SnapshotCommands {
      */
     public static @Nullable CommandPlan plan(Statement statement, String schema) {
         if (statement instanceof PublishTables node) {
-            return PublishPlan.of(node, schema);
+            return publish(node, schema);
         }
         if (statement instanceof ShowSnapshots node) {
-            return new ShowSnapshotsPlan(Locations.of(node.location(), node.options()));
+            return showSnapshots(node);
         }
         if (statement instanceof CreateTag node) {
-            return CreateTagPlan.of(node);
+            return createTag(node);
         }
         if (statement instanceof DropTag node) {
-            return DropTagPlan.of(node);
+            return dropTag(node);
         }
         if (statement instanceof ExpireSnapshots node) {
-            return ExpireSnapshotsPlan.of(node);
+            return expireSnapshots(node);
         }
-        return publication(statement, schema);
-    }
 
-    private static @Nullable CommandPlan publication(Statement statement, String schema) {
         if (statement instanceof CreatePublication node) {
-            return CreatePublicationPlan.of(node, schema);
+            return createPublication(node, schema);
         }
         if (statement instanceof AlterPublication node) {
             return AlterPublicationPlan.of(node);
         }
         if (statement instanceof DropPublication node) {
-            return new DropPublicationPlan(node.name().text(), node.ifExists(), node.force());
+            return dropPublication(node);
         }
         return null;
+    }
+
+    /** Publishes the latest confirmed version of the tables and returns one row per table. */
+    private static CommandPlan publish(PublishTables node, String schema) {
+        SnapshotLocation location = Locations.of(node.location(), node.options());
+        return Command.withResult("PUBLISH TABLE", PUBLISH_COLUMNS, session -> {
+            session.requireWritable("PUBLISH TABLE");
+            requireNoChanges(session);
+            List<@Nullable Object[]> rows = new ArrayList<>();
+            for (PublishedTable table : publishLatest(node, schema, location, session)) {
+                rows.add(new @Nullable Object[] {
+                    table.table(), table.uri(), table.version(), table.files(), table.rows(), table.bytes()
+                });
+            }
+            return new ListRows(PUBLISH_COLUMNS, rows);
+        });
+    }
+
+    private static List<PublishedTable> publishLatest(
+            PublishTables node, String schema, SnapshotLocation location, SessionControl session) {
+        return session.database()
+                .publications()
+                .publisher()
+                .publishNewest(
+                        null,
+                        catalog -> resolveTables(node.tables(), schema, catalog, location),
+                        location,
+                        session.context().snapshotCall())
+                .tables();
+    }
+
+    /** Rejects a transaction with uncommitted changes, because the table snapshot would silently omit them. */
+    private static void requireNoChanges(SessionControl session) {
+        if (session.hasChanges()) {
+            throw new TarnException(
+                            ErrorCode.ACTIVE_TRANSACTION,
+                            "PUBLISH TABLE cannot run in a transaction with uncommitted changes")
+                    .withHint("Commit or roll back the transaction first.");
+        }
+    }
+
+    /** Returns one row per published version, oldest first. */
+    private static CommandPlan showSnapshots(ShowSnapshots node) {
+        SnapshotLocation location = Locations.of(node.location(), node.options());
+        return Command.withResult("SHOW SNAPSHOTS", SHOW_SNAPSHOTS_COLUMNS, session -> {
+            ZoneId zone = session.context().session().zone();
+            List<@Nullable Object[]> rows = new ArrayList<>();
+            for (SnapshotInfo info : Snapshots.provider().list(session.context().snapshotCall(), location)) {
+                rows.add(snapshotRow(info, zone));
+            }
+            return new ListRows(SHOW_SNAPSHOTS_COLUMNS, rows);
+        });
+    }
+
+    private static @Nullable Object[] snapshotRow(SnapshotInfo info, ZoneId zone) {
+        OffsetDateTime published =
+                info.published().truncatedTo(ChronoUnit.MICROS).atZone(zone).toOffsetDateTime();
+        return new @Nullable Object[] {
+            info.version(),
+            published,
+            info.csn(),
+            info.publicationId(),
+            info.files(),
+            info.rows(),
+            info.bytes(),
+            info.tags().isEmpty() ? null : String.join(", ", info.tags())
+        };
+    }
+
+    /** Tags a published version, by default the latest. */
+    private static CommandPlan createTag(CreateTag node) {
+        SnapshotLocation location = Locations.of(node.location(), node.options());
+        CommandValue version = node.version() == null ? null : CommandValue.number("tag version", node.version());
+        return Command.of("CREATE TAG", CommandValue.parameterTypes(version), session -> {
+            session.requireWritable("CREATE TAG");
+            VersionChoice choice = version == null
+                    ? new VersionChoice.Latest()
+                    : new VersionChoice.Number(version.number(session.context().parameters()));
+            Snapshots.provider()
+                    .tag(session.context().snapshotCall(), location, node.name().text(), choice);
+        });
+    }
+
+    /** Drops a tag. IF EXISTS covers only the tag; the published table must exist. */
+    private static CommandPlan dropTag(DropTag node) {
+        SnapshotLocation location = Locations.of(node.location(), node.options());
+        return Command.of("DROP TAG", session -> {
+            session.requireWritable("DROP TAG");
+            Snapshots.provider()
+                    .untag(
+                            session.context().snapshotCall(),
+                            location,
+                            node.name().text(),
+                            node.ifExists());
+        });
+    }
+
+    /** Deletes versions outside the retention policy and old orphan files. Returns one summary row. */
+    private static CommandPlan expireSnapshots(ExpireSnapshots node) {
+        Locations.rejectDuplicateOptions(node.options());
+        List<Option> locationOptions = new ArrayList<>(node.options());
+        locationOptions.removeIf(SnapshotCommands::isOrphanAge);
+        SnapshotLocation location = Locations.of(node.location(), locationOptions);
+        Retention retain = node.retain();
+        CommandValue versions = Schedules.versions(retain.versions());
+        CommandValue age = Schedules.age(retain.age());
+        CommandValue orphansOlderThan = orphanAge(node.options());
+        return new Command(
+                "EXPIRE SNAPSHOTS",
+                EXPIRE_SNAPSHOTS_COLUMNS,
+                CommandValue.parameterTypes(versions, age, orphansOlderThan),
+                session -> {
+                    session.requireWritable("EXPIRE SNAPSHOTS");
+                    Parameters parameters = session.context().parameters();
+                    ExpiredSnapshots expired = Snapshots.provider()
+                            .expire(
+                                    session.context().snapshotCall(),
+                                    location,
+                                    retentionPolicy(versions, age, parameters),
+                                    orphansOlderThan == null
+                                            ? SnapshotProvider.ORPHAN_AGE
+                                            : orphansOlderThan.interval(parameters));
+                    List<@Nullable Object[]> rows = new ArrayList<>();
+                    rows.add(new @Nullable Object[] {
+                        expired.versions(), expired.files(), expired.bytes(), expired.orphans()
+                    });
+                    return new ListRows(EXPIRE_SNAPSHOTS_COLUMNS, rows);
+                });
+    }
+
+    private static boolean isOrphanAge(Option option) {
+        return option.name().text().equalsIgnoreCase(ORPHANS_OLDER_THAN);
+    }
+
+    private static @Nullable CommandValue orphanAge(List<Option> options) {
+        for (Option option : options) {
+            if (isOrphanAge(option) && !(option.value() instanceof DefaultValue)) {
+                return CommandValue.interval("option \"" + ORPHANS_OLDER_THAN + "\"", option.value());
+            }
+        }
+        return null;
+    }
+
+    private static RetentionPolicy retentionPolicy(
+            @Nullable CommandValue versions, @Nullable CommandValue age, Parameters parameters) {
+        long number = versions == null ? 1 : versions.number(parameters);
+        return new RetentionPolicy(Schedules.count(number), age == null ? null : age.interval(parameters));
+    }
+
+    /** Creates a publication. Publishing starts when the transaction commits. */
+    private static CommandPlan createPublication(CreatePublication node, String schema) {
+        String name = node.name().text();
+        SnapshotLocation location = Locations.of(node.location(), node.options());
+        CommandValue every = Schedules.every(node.every());
+        Retention retain = node.retain();
+        CommandValue versions = retain == null ? null : Schedules.versions(retain.versions());
+        CommandValue age = retain == null ? null : Schedules.age(retain.age());
+        return Command.of("CREATE PUBLICATION", CommandValue.parameterTypes(every, versions, age), session -> {
+            // Load the provider now, so that a missing module fails the statement, not the background task.
+            SnapshotProvider provider = Snapshots.provider();
+            Parameters parameters = session.context().parameters();
+            long everyMillis = Schedules.everyMillis(every == null ? Schedules.DEFAULT : every.interval(parameters));
+            int keepVersions = versions == null ? 0 : Schedules.count(versions.number(parameters));
+            Duration retainAge = age == null ? Duration.ZERO : age.interval(parameters);
+            session.write(scope -> {
+                Catalog catalog = scope.view().catalog();
+                if (node.ifNotExists() && catalog.publications().containsKey(name)) {
+                    return;
+                }
+                List<TableDef> published = resolveTables(node.tables(), schema, catalog, location);
+                provider.check(published, location);
+                if (versions != null || age != null) {
+                    provider.checkExpirable(location);
+                }
+                scope.createPublication(new PublicationSpec(
+                        name,
+                        published,
+                        location.uri(),
+                        new TreeMap<>(location.options()),
+                        everyMillis,
+                        keepVersions,
+                        retainAge.toMillis()));
+            });
+        });
+    }
+
+    /**
+     * Drops a publication. Its table snapshots remain readable.
+     *
+     * <p>The manifest store cannot take part in the transaction, so its entries are deleted after the commit. Unless FORCE
+     * is specified, the store must first complete its pending work, which also shows that it is reachable.
+     */
+    private static CommandPlan dropPublication(DropPublication node) {
+        String name = node.name().text();
+        return Command.of("DROP PUBLICATION", session -> {
+            Catalog catalog = session.view().catalog();
+            PublicationDef publication = catalog.publications().get(name);
+            if (publication != null && !node.force()) {
+                finishPendingCommits(name, session, publication, catalog);
+            }
+            session.write(scope -> {
+                if (!node.ifExists() || scope.view().catalog().publications().containsKey(name)) {
+                    scope.dropPublication(name);
+                }
+            });
+        });
+    }
+
+    private static void finishPendingCommits(
+            String name, SessionControl session, PublicationDef publication, Catalog catalog) {
+        List<TableDef> tables = publication.tableIds().stream()
+                .map(catalog::table)
+                .filter(Objects::nonNull)
+                .toList();
+        try {
+            Snapshots.provider().settle(session.context().snapshotCall(), SnapshotLocation.of(publication), tables);
+        } catch (TarnException e) {
+            if (session.cancellation().isCancelled()) {
+                throw e;
+            }
+            throw e.wrap(e.code(), "could not drop publication \"" + name + "\": " + e.primaryMessage())
+                    .withHint("Retry when the manifest store is available, or use DROP PUBLICATION " + name
+                            + " FORCE, which may leave entries in the store.");
+        }
+    }
+
+    /**
+     * Resolves the tables to publish. Each table is stored below the location under its lower-case name.
+     *
+     * @throws TarnException UNDEFINED_TABLE for an unknown table; WRONG_OBJECT_TYPE for a system view;
+     *     INVALID_PARAMETER_VALUE if two tables would share a location
+     */
+    private static List<TableDef> resolveTables(
+            List<QualifiedName> tables, String schema, Catalog catalog, SnapshotLocation location) {
+        List<TableDef> resolved = new ArrayList<>();
+        Map<String, TableName> tablesByDirectory = new HashMap<>();
+        for (QualifiedName name : tables) {
+            TableDef table = resolveTable(name, schema, catalog);
+            TableName other = tablesByDirectory.put(table.name().name().toLowerCase(Locale.ROOT), table.name());
+            if (table.name().equals(other)) {
+                throw errorAt(
+                        name, ErrorCode.INVALID_PARAMETER_VALUE, "table \"" + other + "\" specified more than once");
+            }
+            if (other != null) {
+                throw errorAt(
+                                name,
+                                ErrorCode.INVALID_PARAMETER_VALUE,
+                                "tables \"" + other + "\" and \"" + table.name()
+                                        + "\" would be published to the same location under \"" + location.uri() + "\"")
+                        .withHint("Publish them to different locations with separate statements.");
+            }
+            resolved.add(table);
+        }
+        return resolved;
+    }
+
+    private static TableDef resolveTable(QualifiedName name, String schema, Catalog catalog) {
+        TableDef table = ObjectNames.find(name, schema, catalog);
+        if (table == null) {
+            throw errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "cannot publish system view \"" + name + "\"")
+                    .withHint("Copy the rows with CREATE TABLE AS and publish the copy.");
+        }
+        return table;
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Statements about published snapshots: PUBLISH TABLE, SHOW SNAPSHOTS, tags, EXPIRE SNAPSHOTS. The work is done by the
- * {@link org.tarndb.txn.snapshot.SnapshotProvider}; here are the names, locations and values that the statements write.
+ * Statements that manage table snapshots, tags and publications. This package validates their arguments and delegates
+ * the work to the snapshot provider.
  */
 @NullMarked
 package org.tarndb.planner.command.snapshot;

@@ -1,7 +1,6 @@
 /**
- * INSERT, UPDATE and DELETE: plans whose rows say what to change, and what turns those rows into changes of a
- * {@link org.tarndb.txn.StatementScope}: store assignment, defaults, NOT NULL. Rows stream: a statement holds one batch,
- * however many rows it changes.
+ * Execution of INSERT, UPDATE, DELETE and row locking. DML plans read their source one batch at a time, apply store
+ * assignment, defaults and NOT NULL checks, and write to a {@link org.tarndb.txn.StatementScope}.
  */
 @NullMarked
 package org.tarndb.planner.exec.modify;

@@ -1,7 +1,6 @@
 /**
- * What a planned statement is, whoever planned it: a query, a change of rows, or a command, which acts on the schema, the
- * session or the database. Plans are immutable and shared by all sessions: they capture no transaction, no session and
- * no value.
+ * The interfaces of executable statements and their execution context. Plans are immutable and shared between sessions,
+ * so they must not capture a transaction, a session or a parameter value.
  */
 @NullMarked
 package org.tarndb.planner.exec.statement;

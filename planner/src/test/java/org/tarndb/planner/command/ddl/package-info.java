@@ -1,4 +1,4 @@
-/** Tests of schema changes. */
+/** Tests of DDL validation. */
 @NullMarked
 package org.tarndb.planner.command.ddl;
 

@@ -1,0 +1,48 @@
+package org.tarndb.planner.exec.statement;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.StatementScope;
+
+/** A command plan whose behavior is a lambda. The lambda must not capture session state, because plans are shared. */
+public record Command(String command, List<ResultColumn> columns, List<SqlType> parameterTypes, Body body)
+        implements CommandPlan {
+    /** The implementation of {@link CommandPlan#run}. */
+    @FunctionalInterface
+    public interface Body {
+        @Nullable
+        Rows run(SessionControl session);
+    }
+
+    /** Creates a command that has no parameters and returns no rows. */
+    public static Command of(String name, Consumer<SessionControl> action) {
+        return of(name, List.of(), action);
+    }
+
+    /** Creates a command that returns no rows. */
+    public static Command of(String name, List<SqlType> parameterTypes, Consumer<SessionControl> action) {
+        return new Command(name, List.of(), parameterTypes, session -> {
+            action.accept(session);
+            return null;
+        });
+    }
+
+    /** Creates a command that runs entirely inside {@link SessionControl#write}. */
+    public static Command transactional(String name, Consumer<StatementScope> action) {
+        return of(name, session -> session.write(action));
+    }
+
+    /** Creates a command that has no parameters and returns rows. */
+    public static Command withResult(String name, List<ResultColumn> columns, Body body) {
+        return new Command(name, columns, List.of(), body);
+    }
+
+    @Override
+    public @Nullable Rows run(SessionControl session) {
+        return body.run(session);
+    }
+}
