@@ -10,7 +10,7 @@ import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.build.AstBuilder;
-import org.tarndb.parser.build.Source;
+import org.tarndb.parser.build.SourceText;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.NestingLimitedParser.NestingException;
 import org.tarndb.parser.grammar.QueryParentheses;
@@ -48,12 +48,12 @@ public final class SqlParser {
     }
 
     private interface Production<T> {
-        T parse(Source source, TarnParser parser);
+        T parse(SourceText source, TarnParser parser);
     }
 
     private static <T> T parse(String sql, int startRule, Production<T> production) {
         CommonTokenStream tokens = Tokenizer.tokens(sql);
-        Source source = new Source(sql, tokens.getTokens());
+        SourceText source = new SourceText(sql, tokens.getTokens());
         List<Token> visible = tokens.getTokens().stream()
                 .filter(token -> token.getChannel() == Token.DEFAULT_CHANNEL)
                 .toList();
@@ -73,7 +73,7 @@ public final class SqlParser {
     }
 
     /** Uses ANTLR's two-stage strategy: fast SLL prediction first, and full LL prediction only if that fails. */
-    private static <T> T parseTwoStage(CommonTokenStream tokens, Source source, Production<T> production) {
+    private static <T> T parseTwoStage(CommonTokenStream tokens, SourceText source, Production<T> production) {
         TarnParser parser = new TarnParser(tokens);
         parser.removeErrorListeners();
         parser.setErrorHandler(new BailErrorStrategy());

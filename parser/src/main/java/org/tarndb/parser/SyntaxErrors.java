@@ -2,7 +2,7 @@ package org.tarndb.parser;
 
 import java.util.List;
 import org.antlr.v4.runtime.Token;
-import org.tarndb.parser.build.Source;
+import org.tarndb.parser.build.SourceText;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.TarnParser;
@@ -13,11 +13,11 @@ final class SyntaxErrors {
     /** The maximum number of characters of a token to quote in a message. */
     private static final int MAX_QUOTED_LENGTH = 40;
 
-    private final Source source;
+    private final SourceText source;
     private final List<Token> tokens;
 
     /** @param tokens the tokens without comments and whitespace, ending with EOF */
-    SyntaxErrors(Source source, List<Token> tokens) {
+    SyntaxErrors(SourceText source, List<Token> tokens) {
         this.source = source;
         this.tokens = tokens;
     }
@@ -45,7 +45,9 @@ final class SyntaxErrors {
                             "An identifier that starts with a digit must be double-quoted.");
                 case TarnLexer.UNKNOWN_CHARACTER ->
                     throw source.error(
-                            token, "syntax error " + describeLocation(token), Hints.forCharacter(token.getText()));
+                            token,
+                            "syntax error " + describeLocation(token),
+                            SyntaxHints.forCharacter(token.getText()));
                 default -> {}
             }
         }
@@ -59,17 +61,17 @@ final class SyntaxErrors {
         List<Integer> types = tokens.stream().map(Token::getType).toList();
         ViablePrefix prefix = new ViablePrefix(TarnParser._ATN, startRule, types);
         Token errorToken = tokens.get(Math.min(prefix.index(), tokens.size() - 1));
-        Hints hints = new Hints(source, tokens, prefix);
+        SyntaxHints hints = new SyntaxHints(source, tokens, prefix);
         if (hints.isSecondStatement()) {
             return source.error(
                     errorToken, "cannot execute multiple statements at once", "Execute each statement separately.");
         }
-        String expected = Expectation.describe(prefix.expected());
+        String expected = ExpectedTokens.describe(prefix.expected());
         return new ParseException(
                 source.position(errorToken),
                 "syntax error " + describeLocation(errorToken),
                 "Expected " + expected + ".",
-                hints.best());
+                hints.suggest());
     }
 
     private static boolean isTerminator(Token token) {

@@ -19,13 +19,13 @@ class ConcurrencyTest {
         SqlParser parser = new SqlParser();
         List<String> statements = Samples.statements();
         List<String> expected =
-                statements.stream().map(sql -> Trees.show(parser.parse(sql))).toList();
+                statements.stream().map(sql -> Trees.format(parser.parse(sql))).toList();
         ExecutorService threads = Executors.newFixedThreadPool(4);
         try {
             List<Future<List<String>>> results = new ArrayList<>();
             for (int i = 0; i < 4; i++) {
                 results.add(threads.submit(() -> statements.stream()
-                        .map(sql -> Trees.show(parser.parse(sql)))
+                        .map(sql -> Trees.format(parser.parse(sql)))
                         .toList()));
             }
             for (Future<List<String>> result : results) {

@@ -102,9 +102,9 @@ class KeywordTest {
     @MethodSource("nonReserved")
     void acceptsNonReservedKeywordAsIdentifier(String word) {
         for (String template : TEMPLATES) {
-            String expected = Trees.show(PARSER.parse(template)).replace(PLACEHOLDER, word.toLowerCase(Locale.ROOT));
+            String expected = Trees.format(PARSER.parse(template)).replace(PLACEHOLDER, word.toLowerCase(Locale.ROOT));
             String sql = template.replace(PLACEHOLDER, word.toLowerCase(Locale.ROOT));
-            assertEquals(expected, Trees.show(PARSER.parse(sql)), sql);
+            assertEquals(expected, Trees.format(PARSER.parse(sql)), sql);
         }
     }
 
@@ -112,8 +112,8 @@ class KeywordTest {
     @MethodSource("reserved")
     void requiresQuotesForReservedKeyword(String word) {
         String expected =
-                Trees.show(PARSER.parse("CREATE TABLE \"zzz\" (\"zzz\" INT)")).replace(PLACEHOLDER, word);
-        assertEquals(expected, Trees.show(PARSER.parse("CREATE TABLE \"" + word + "\" (\"" + word + "\" INT)")));
+                Trees.format(PARSER.parse("CREATE TABLE \"zzz\" (\"zzz\" INT)")).replace(PLACEHOLDER, word);
+        assertEquals(expected, Trees.format(PARSER.parse("CREATE TABLE \"" + word + "\" (\"" + word + "\" INT)")));
         ParseException error =
                 assertThrows(ParseException.class, () -> PARSER.parse("CREATE TABLE " + word + " (a INT)"));
         assertEquals(14, error.column());

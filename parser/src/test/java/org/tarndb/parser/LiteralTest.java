@@ -72,10 +72,10 @@ class LiteralTest {
     void preservesDateTimeText() {
         assertEquals(
                 "DateTimeLiteral(TIMESTAMP, false, '2024-02-29 12:00:00')",
-                Trees.show(PARSER.parseExpression("timestamp '2024-02-29 12:00:00'")));
+                Trees.format(PARSER.parseExpression("timestamp '2024-02-29 12:00:00'")));
         assertEquals(
                 "DateTimeLiteral(TIME, true, '12:00')",
-                Trees.show(PARSER.parseExpression("TIME WITH TIME ZONE '12:00'")));
+                Trees.format(PARSER.parseExpression("TIME WITH TIME ZONE '12:00'")));
     }
 
     @Test
@@ -84,12 +84,12 @@ class LiteralTest {
                 literal("INTERVAL -'1 2' DAY(3) TO SECOND(6)", Literal.IntervalLiteral.class);
         assertEquals("1 2", interval.text());
         assertEquals(true, interval.negative());
-        assertEquals("IntervalQualifier(DAY, 3, SECOND, 6)", Trees.show(interval.qualifier()));
+        assertEquals("IntervalQualifier(DAY, 3, SECOND, 6)", Trees.format(interval.qualifier()));
         assertEquals(
                 "IntervalQualifier(SECOND, 2, null, 3)",
-                Trees.show(literal("INTERVAL '1' SECOND(2, 3)", Literal.IntervalLiteral.class)
+                Trees.format(literal("INTERVAL '1' SECOND(2, 3)", Literal.IntervalLiteral.class)
                         .qualifier()));
-        assertEquals("IntervalLiteral('1 day', false, null)", Trees.show(PARSER.parseExpression("INTERVAL '1 day'")));
+        assertEquals("IntervalLiteral('1 day', false, null)", Trees.format(PARSER.parseExpression("INTERVAL '1 day'")));
         assertEquals(IntervalField.YEAR, IntervalField.values()[0]);
     }
 

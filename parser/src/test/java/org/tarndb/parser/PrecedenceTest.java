@@ -96,10 +96,10 @@ class PrecedenceTest {
                 "SELECT * FROM a CROSS JOIN b NATURAL JOIN c | SELECT * FROM (a CROSS JOIN b) NATURAL JOIN c",
             })
     void matchesParenthesizedQuery(String plain, String parenthesized) {
-        assertEquals(Trees.show(PARSER.parse(parenthesized)), Trees.show(PARSER.parse(plain)));
+        assertEquals(Trees.format(PARSER.parse(parenthesized)), Trees.format(PARSER.parse(plain)));
     }
 
     private static String show(String expression) {
-        return Trees.show(PARSER.parseExpression(expression));
+        return Trees.format(PARSER.parseExpression(expression));
     }
 }

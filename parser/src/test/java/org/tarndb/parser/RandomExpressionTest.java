@@ -25,7 +25,7 @@ class RandomExpressionTest {
             Expression expression = new RandomExpressions(new Random(seed)).expression(5);
             String printed = SqlPrinter.print(expression);
             Expression parsed = parse(printed, "seed " + seed + ": " + printed);
-            assertEquals(Trees.show(expression), Trees.show(parsed), "seed " + seed + ": " + printed);
+            assertEquals(Trees.format(expression), Trees.format(parsed), "seed " + seed + ": " + printed);
         }
     }
 

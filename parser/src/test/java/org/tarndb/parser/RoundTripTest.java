@@ -30,7 +30,7 @@ class RoundTripTest {
         Statement statement = PARSER.parse(sql);
         String printed = SqlPrinter.print(statement);
         Statement reparsed = PARSER.parse(printed);
-        assertEquals(Trees.show(statement), Trees.show(reparsed), printed);
+        assertEquals(Trees.format(statement), Trees.format(reparsed), printed);
         assertEquals(printed, SqlPrinter.print(reparsed));
     }
 

@@ -37,7 +37,7 @@ class TreeTest {
     @MethodSource("trees")
     void buildsExpectedTree(String block) {
         String[] lines = block.split("\n");
-        assertEquals(lines[1], Trees.show(new SqlParser().parse(lines[0])));
+        assertEquals(lines[1], Trees.format(new SqlParser().parse(lines[0])));
     }
 
     @Test

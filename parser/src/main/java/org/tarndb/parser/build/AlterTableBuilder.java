@@ -12,7 +12,7 @@ import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
 
     private final AstBuilder builders;
-    private final Source source;
+    private final SourceText source;
 
     AlterTableBuilder(AstBuilder builders) {
         this.builders = builders;

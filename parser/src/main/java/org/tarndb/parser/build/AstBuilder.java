@@ -10,7 +10,7 @@ import org.tarndb.parser.grammar.TarnParser;
  */
 public final class AstBuilder {
 
-    final Source source;
+    final SourceText source;
     final NameBuilder names;
     final TypeBuilder types;
     final LiteralBuilder literals;
@@ -18,13 +18,13 @@ public final class AstBuilder {
     final PrimaryBuilder primaries;
     final CallBuilder calls;
     final QueryBuilder queries;
-    final TableBuilder tables;
+    final TableReferenceBuilder tables;
     final DmlBuilder dml;
     final ConstraintBuilder constraints;
     final StatementBuilder statements;
     final AlterTableBuilder alterTable;
 
-    private AstBuilder(Source source) {
+    private AstBuilder(SourceText source) {
         this.source = source;
         this.names = new NameBuilder(source);
         this.types = new TypeBuilder(source);
@@ -33,7 +33,7 @@ public final class AstBuilder {
         this.primaries = new PrimaryBuilder(this);
         this.calls = new CallBuilder(this);
         this.queries = new QueryBuilder(this);
-        this.tables = new TableBuilder(this);
+        this.tables = new TableReferenceBuilder(this);
         this.dml = new DmlBuilder(this);
         this.constraints = new ConstraintBuilder(this);
         this.statements = new StatementBuilder(this);
@@ -46,12 +46,12 @@ public final class AstBuilder {
      * @throws org.tarndb.parser.error.ParseException for errors that the grammar does not detect, such as an unknown
      *     type
      */
-    public static Statement statement(Source source, TarnParser.StatementContext context) {
+    public static Statement statement(SourceText source, TarnParser.StatementContext context) {
         return new AstBuilder(source).statements.build(context);
     }
 
     /** Builds an expression. Reports errors like {@link #statement}. */
-    public static Expression expression(Source source, TarnParser.ExpressionContext context) {
+    public static Expression expression(SourceText source, TarnParser.ExpressionContext context) {
         return new AstBuilder(source).expressions.expression(context);
     }
 }

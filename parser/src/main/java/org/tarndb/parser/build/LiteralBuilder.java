@@ -16,10 +16,10 @@ final class LiteralBuilder {
     /** The maximum length of a numeric literal. It exceeds any DECIMAL precision but keeps conversion cheap. */
     private static final int MAX_DIGITS = 1_000;
 
-    private final Source source;
+    private final SourceText source;
     private final TypeBuilder types;
 
-    LiteralBuilder(Source source, TypeBuilder types) {
+    LiteralBuilder(SourceText source, TypeBuilder types) {
         this.source = source;
         this.types = types;
     }

@@ -15,9 +15,9 @@ import org.tarndb.parser.grammar.TarnParser.QualifiedNameContext;
 /** Builder for identifiers. Unquoted identifiers fold to lower case, as in PostgreSQL. */
 final class NameBuilder {
 
-    private final Source source;
+    private final SourceText source;
 
-    NameBuilder(Source source) {
+    NameBuilder(SourceText source) {
         this.source = source;
     }
 

@@ -23,7 +23,7 @@ import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
 
     private final AstBuilder builders;
-    private final Source source;
+    private final SourceText source;
 
     PrimaryBuilder(AstBuilder builders) {
         this.builders = builders;

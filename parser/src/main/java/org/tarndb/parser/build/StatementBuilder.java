@@ -72,7 +72,7 @@ import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     private final AstBuilder builders;
-    private final Source source;
+    private final SourceText source;
 
     StatementBuilder(AstBuilder builders) {
         this.builders = builders;

@@ -59,9 +59,9 @@ final class TypeBuilder {
             Map.entry("INTERVAL", Kind.INTERVAL),
             Map.entry("UUID", Kind.UUID));
 
-    private final Source source;
+    private final SourceText source;
 
-    TypeBuilder(Source source) {
+    TypeBuilder(SourceText source) {
         this.source = source;
     }
 

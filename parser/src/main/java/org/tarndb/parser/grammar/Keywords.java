@@ -30,12 +30,12 @@ public final class Keywords {
     }
 
     public static boolean isReserved(int tokenType) {
-        String word = word(tokenType);
+        String word = text(tokenType);
         return word != null && Character.isLetter(word.charAt(0)) && !NON_RESERVED.contains(tokenType);
     }
 
     /** Returns whether a token type is an identifier or a non-reserved keyword. */
-    public static boolean mayBeName(int tokenType) {
+    public static boolean canBeIdentifier(int tokenType) {
         return tokenType == TarnLexer.IDENTIFIER
                 || tokenType == TarnLexer.QUOTED_IDENTIFIER
                 || NON_RESERVED.contains(tokenType);
@@ -45,7 +45,7 @@ public final class Keywords {
      * Returns the text of a keyword or symbol, such as {@code SELECT} or {@code <=}, or null if the token type has no
      * fixed text.
      */
-    public static @Nullable String word(int tokenType) {
+    public static @Nullable String text(int tokenType) {
         String quoted = TarnLexer.VOCABULARY.getLiteralName(tokenType);
         return quoted == null ? null : quoted.substring(1, quoted.length() - 1);
     }
@@ -57,7 +57,7 @@ public final class Keywords {
      */
     public static int type(String word) {
         for (int type = 1; type <= TarnLexer.VOCABULARY.getMaxTokenType(); type++) {
-            if (word.equals(word(type))) {
+            if (word.equals(text(type))) {
                 return type;
             }
         }
@@ -68,7 +68,7 @@ public final class Keywords {
         Vocabulary vocabulary = TarnLexer.VOCABULARY;
         SortedSet<String> words = new TreeSet<>();
         for (int type = 1; type <= vocabulary.getMaxTokenType(); type++) {
-            String word = word(type);
+            String word = text(type);
             if (word != null && isKeyword(type) && isReserved(type) == reserved) {
                 words.add(word);
             }

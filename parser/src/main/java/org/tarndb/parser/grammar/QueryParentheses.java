@@ -87,7 +87,7 @@ public final class QueryParentheses {
         return switch (before) {
             case TarnLexer.VALUES, TarnLexer.CHECK, TarnLexer.LEFT, TarnLexer.RIGHT, TarnLexer.CAST -> true;
             case TarnLexer.EXPLAIN, TarnLexer.ANALYZE -> false;
-            default -> Keywords.mayBeName(before) && !isTargetOfInsert(open - 1);
+            default -> Keywords.canBeIdentifier(before) && !isTargetOfInsert(open - 1);
         };
     }
 

@@ -14,13 +14,13 @@ import org.tarndb.parser.ast.statement.TableConstraint.ReferentialAction;
 /** Printer for column definitions and constraints. */
 final class ColumnPrinter {
 
-    private final Output out;
+    private final SqlBuffer out;
 
-    ColumnPrinter(Output out) {
+    ColumnPrinter(SqlBuffer out) {
         this.out = out;
     }
 
-    Output column(ColumnDefinition column) {
+    SqlBuffer column(ColumnDefinition column) {
         out.name(column.name()).add(" ").type(column.type());
         if (column.defaultValue() != null) {
             out.add(" DEFAULT ").value(column.defaultValue());
@@ -56,12 +56,12 @@ final class ColumnPrinter {
                 .add(")");
     }
 
-    Output tableConstraint(TableConstraint constraint) {
+    SqlBuffer tableConstraint(TableConstraint constraint) {
         return constraint(constraint, true);
     }
 
     /** Prints a table constraint if {@code withColumns} is true, and a column constraint otherwise. */
-    private Output constraint(TableConstraint constraint, boolean withColumns) {
+    private SqlBuffer constraint(TableConstraint constraint, boolean withColumns) {
         Identifier name = constraint.name();
         if (name != null) {
             out.add("CONSTRAINT ").name(name).add(" ");

@@ -46,35 +46,35 @@ import org.tarndb.parser.ast.expression.WindowFrame;
 import org.tarndb.parser.ast.expression.WindowFrame.FrameBound;
 
 /** Printer for expressions. It adds parentheses only where precedence requires them. */
-final class ExpressionPrinter implements ExpressionVisitor<Output> {
+final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
 
     /** The EXTRACT fields that are printed without quotes. Other fields are printed as strings. */
     private static final Set<String> FIELDS =
             Set.of("YEAR", "QUARTER", "MONTH", "WEEK", "DAY", "HOUR", "MINUTE", "SECOND", "DOW", "DOY", "EPOCH");
 
-    private final Output out;
+    private final SqlBuffer out;
 
-    ExpressionPrinter(Output out) {
+    ExpressionPrinter(SqlBuffer out) {
         this.out = out;
     }
 
     @Override
-    public Output visitLiteral(Literal node) {
+    public SqlBuffer visitLiteral(Literal node) {
         return literal(out, node);
     }
 
     @Override
-    public Output visitParameter(Parameter node) {
+    public SqlBuffer visitParameter(Parameter node) {
         return out.add("?");
     }
 
     @Override
-    public Output visitColumnReference(ColumnReference node) {
+    public SqlBuffer visitColumnReference(ColumnReference node) {
         return out.column(node.name());
     }
 
     @Override
-    public Output visitUnaryExpression(UnaryExpression node) {
+    public SqlBuffer visitUnaryExpression(UnaryExpression node) {
         if (node.operator() == UnaryOperator.NOT) {
             return out.add("NOT ").expression(node.operand(), Precedence.NOT);
         }
@@ -85,7 +85,7 @@ final class ExpressionPrinter implements ExpressionVisitor<Output> {
 
     /** Iterates over the left operands, because recursion could overflow the stack on a long chain. */
     @Override
-    public Output visitBinaryExpression(BinaryExpression node) {
+    public SqlBuffer visitBinaryExpression(BinaryExpression node) {
         int precedence = Precedence.of(node);
         Deque<BinaryExpression> chain = new ArrayDeque<>();
         Expression first = node;
@@ -101,7 +101,7 @@ final class ExpressionPrinter implements ExpressionVisitor<Output> {
     }
 
     @Override
-    public Output visitLogicalExpression(LogicalExpression node) {
+    public SqlBuffer visitLogicalExpression(LogicalExpression node) {
         int precedence = Precedence.of(node);
         String separator = "";
         for (Expression operand : node.operands()) {
@@ -112,40 +112,40 @@ final class ExpressionPrinter implements ExpressionVisitor<Output> {
     }
 
     @Override
-    public Output visitComparison(Comparison node) {
+    public SqlBuffer visitComparison(Comparison node) {
         return out.expression(node.left(), Precedence.RANGE)
                 .add(" " + node.operator().symbol() + " ")
                 .expression(node.right(), Precedence.RANGE);
     }
 
     @Override
-    public Output visitQuantifiedComparison(QuantifiedComparison node) {
+    public SqlBuffer visitQuantifiedComparison(QuantifiedComparison node) {
         return out.expression(node.left(), Precedence.RANGE)
                 .add(" " + node.operator().symbol() + " " + node.quantifier() + " ")
                 .subquery(node.query());
     }
 
     @Override
-    public Output visitIsNull(IsNull node) {
+    public SqlBuffer visitIsNull(IsNull node) {
         return truthTest(node.operand(), node.negated()).add("NULL");
     }
 
     @Override
-    public Output visitIsTruth(IsTruth node) {
+    public SqlBuffer visitIsTruth(IsTruth node) {
         return truthTest(node.operand(), node.negated()).add(node.value().name());
     }
 
     @Override
-    public Output visitIsDistinctFrom(IsDistinctFrom node) {
+    public SqlBuffer visitIsDistinctFrom(IsDistinctFrom node) {
         return truthTest(node.left(), node.negated()).add("DISTINCT FROM ").value(node.right());
     }
 
-    private Output truthTest(Expression operand, boolean negated) {
+    private SqlBuffer truthTest(Expression operand, boolean negated) {
         return out.expression(operand, Precedence.TRUTH_TEST).add(" IS ").addIf(negated, "NOT ");
     }
 
     @Override
-    public Output visitBetween(Between node) {
+    public SqlBuffer visitBetween(Between node) {
         return rangeTest(node.operand(), node.negated(), "BETWEEN ")
                 .addIf(node.symmetric(), "SYMMETRIC ")
                 .value(node.low())
@@ -154,35 +154,35 @@ final class ExpressionPrinter implements ExpressionVisitor<Output> {
     }
 
     @Override
-    public Output visitInList(InList node) {
+    public SqlBuffer visitInList(InList node) {
         return rangeTest(node.operand(), node.negated(), "IN (")
                 .list(node.values(), out::expression)
                 .add(")");
     }
 
     @Override
-    public Output visitInQuery(InQuery node) {
+    public SqlBuffer visitInQuery(InQuery node) {
         return rangeTest(node.operand(), node.negated(), "IN ").subquery(node.query());
     }
 
     @Override
-    public Output visitLike(Like node) {
+    public SqlBuffer visitLike(Like node) {
         rangeTest(node.operand(), node.negated(), node.ignoreCase() ? "ILIKE " : "LIKE ")
                 .value(node.pattern());
         return node.escape() == null ? out : out.add(" ESCAPE ").value(node.escape());
     }
 
-    private Output rangeTest(Expression operand, boolean negated, String word) {
+    private SqlBuffer rangeTest(Expression operand, boolean negated, String word) {
         return out.value(operand).add(negated ? " NOT " : " ").add(word);
     }
 
     @Override
-    public Output visitExists(Exists node) {
+    public SqlBuffer visitExists(Exists node) {
         return out.add("EXISTS ").subquery(node.query());
     }
 
     @Override
-    public Output visitCaseExpression(CaseExpression node) {
+    public SqlBuffer visitCaseExpression(CaseExpression node) {
         out.add("CASE").clause(" ", node.operand());
         for (WhenClause branch : node.branches()) {
             out.add(" WHEN ").expression(branch.when()).add(" THEN ").expression(branch.then());
@@ -191,7 +191,7 @@ final class ExpressionPrinter implements ExpressionVisitor<Output> {
     }
 
     @Override
-    public Output visitCast(Cast node) {
+    public SqlBuffer visitCast(Cast node) {
         return out.add("CAST(")
                 .expression(node.operand())
                 .add(" AS ")
@@ -200,7 +200,7 @@ final class ExpressionPrinter implements ExpressionVisitor<Output> {
     }
 
     @Override
-    public Output visitExtract(Extract node) {
+    public SqlBuffer visitExtract(Extract node) {
         out.add("EXTRACT(");
         if (FIELDS.contains(node.field())) {
             out.add(node.field());
@@ -211,7 +211,7 @@ final class ExpressionPrinter implements ExpressionVisitor<Output> {
     }
 
     @Override
-    public Output visitTrim(Trim node) {
+    public SqlBuffer visitTrim(Trim node) {
         return out.add("TRIM(" + node.side())
                 .clause(" ", node.characters())
                 .add(" FROM ")
@@ -220,51 +220,51 @@ final class ExpressionPrinter implements ExpressionVisitor<Output> {
     }
 
     @Override
-    public Output visitSpecialValue(SpecialValue node) {
+    public SqlBuffer visitSpecialValue(SpecialValue node) {
         return out.add(node.kind().name()).addIf(node.precision() != null, "(" + node.precision() + ")");
     }
 
     @Override
-    public Output visitFunctionCall(FunctionCall node) {
+    public SqlBuffer visitFunctionCall(FunctionCall node) {
         return call(node);
     }
 
     /** Prints ROW for a single value, which would otherwise parse as a parenthesized expression. */
     @Override
-    public Output visitRowConstructor(RowConstructor node) {
+    public SqlBuffer visitRowConstructor(RowConstructor node) {
         return out.add(node.values().size() == 1 ? "ROW(" : "(")
                 .list(node.values(), out::expression)
                 .add(")");
     }
 
     @Override
-    public Output visitArrayConstructor(ArrayConstructor node) {
+    public SqlBuffer visitArrayConstructor(ArrayConstructor node) {
         return out.add("ARRAY[").list(node.values(), out::expression).add("]");
     }
 
     @Override
-    public Output visitScalarSubquery(ScalarSubquery node) {
+    public SqlBuffer visitScalarSubquery(ScalarSubquery node) {
         return out.subquery(node.query());
     }
 
     @Override
-    public Output visitAtTimeZone(AtTimeZone node) {
+    public SqlBuffer visitAtTimeZone(AtTimeZone node) {
         return out.expression(node.operand(), Precedence.SUFFIX)
                 .add(" AT TIME ZONE ")
                 .expression(node.zone(), Precedence.PRIMARY);
     }
 
     @Override
-    public Output visitDefaultValue(DefaultValue node) {
+    public SqlBuffer visitDefaultValue(DefaultValue node) {
         return out.add("DEFAULT");
     }
 
     @Override
-    public Output visitNextValue(NextValue node) {
+    public SqlBuffer visitNextValue(NextValue node) {
         return out.add("NEXT VALUE FOR ").name(node.sequence());
     }
 
-    private Output call(FunctionCall call) {
+    private SqlBuffer call(FunctionCall call) {
         out.name(call.name()).add("(").addIf(call.distinct(), "DISTINCT ").addIf(call.star(), "*");
         arguments(call).orderBy(" ORDER BY ", call.orderBy()).add(")");
         if (!call.withinGroup().isEmpty()) {
@@ -281,7 +281,7 @@ final class ExpressionPrinter implements ExpressionVisitor<Output> {
      * Prints call arguments. A predicate as the first argument of POSITION needs parentheses, because the grammar
      * allows IN after that argument.
      */
-    private Output arguments(FunctionCall call) {
+    private SqlBuffer arguments(FunctionCall call) {
         Identifier name = call.name().last();
         boolean position =
                 call.name().isSimple() && !name.quoted() && name.text().equals("position");
@@ -292,14 +292,14 @@ final class ExpressionPrinter implements ExpressionVisitor<Output> {
         return out.value(arguments.get(0)).clause(", ", arguments.subList(1, arguments.size()), out::expression);
     }
 
-    private static Output window(Output out, Window window) {
+    private static SqlBuffer window(SqlBuffer out, Window window) {
         if (window instanceof WindowName name) {
             return out.name(name.name());
         }
         return windowSpecification(out, (WindowSpecification) window);
     }
 
-    static Output windowSpecification(Output out, WindowSpecification window) {
+    static SqlBuffer windowSpecification(SqlBuffer out, WindowSpecification window) {
         out.add("(");
         String separator = "";
         if (window.base() != null) {
@@ -319,7 +319,7 @@ final class ExpressionPrinter implements ExpressionVisitor<Output> {
                 : frame(out.add(separator), window.frame()).add(")");
     }
 
-    private static Output frame(Output out, WindowFrame frame) {
+    private static SqlBuffer frame(SqlBuffer out, WindowFrame frame) {
         out.add(frame.unit() + " ");
         if (frame.end() == null) {
             bound(out, frame.start());
@@ -335,14 +335,14 @@ final class ExpressionPrinter implements ExpressionVisitor<Output> {
         };
     }
 
-    private static Output bound(Output out, FrameBound bound) {
+    private static SqlBuffer bound(SqlBuffer out, FrameBound bound) {
         if (bound.offset() != null) {
             out.value(bound.offset()).add(" ");
         }
         return out.add(bound.kind().name().replace('_', ' '));
     }
 
-    private static Output literal(Output out, Literal literal) {
+    private static SqlBuffer literal(SqlBuffer out, Literal literal) {
         if (literal instanceof Literal.BooleanLiteral value) {
             return out.add(value.value() ? "TRUE" : "FALSE");
         }
@@ -373,7 +373,7 @@ final class ExpressionPrinter implements ExpressionVisitor<Output> {
         return text.indexOf('E') < 0 ? text + "E0" : text;
     }
 
-    private static Output interval(Output out, Literal.IntervalLiteral interval) {
+    private static SqlBuffer interval(SqlBuffer out, Literal.IntervalLiteral interval) {
         out.add("INTERVAL ").addIf(interval.negative(), "-").string(interval.text());
         return interval.qualifier() == null ? out : TypePrinter.print(out.add(" "), interval.qualifier());
     }

@@ -31,20 +31,20 @@ import org.tarndb.parser.ast.query.TableReferenceVisitor;
 import org.tarndb.parser.ast.query.Values;
 
 /** Printer for queries and FROM items. */
-final class QueryPrinter implements QueryVisitor<Output>, TableReferenceVisitor<Output> {
+final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisitor<SqlBuffer> {
 
     private static final int UNION = 1;
     private static final int INTERSECT = 2;
     private static final int PRIMARY = 3;
 
-    private final Output out;
+    private final SqlBuffer out;
 
-    QueryPrinter(Output out) {
+    QueryPrinter(SqlBuffer out) {
         this.out = out;
     }
 
     @Override
-    public Output visitQueryExpression(QueryExpression node) {
+    public SqlBuffer visitQueryExpression(QueryExpression node) {
         if (node.with() != null) {
             out.add(node.with().recursive() ? "WITH RECURSIVE " : "WITH ")
                     .list(node.with().tables(), this::commonTable)
@@ -98,7 +98,7 @@ final class QueryPrinter implements QueryVisitor<Output>, TableReferenceVisitor<
 
     /** Iterates over the left operands, because recursion could overflow the stack on a long chain. */
     @Override
-    public Output visitSetOperation(SetOperation node) {
+    public SqlBuffer visitSetOperation(SetOperation node) {
         int precedence = precedence(node);
         Deque<SetOperation> chain = new ArrayDeque<>();
         Query first = node;
@@ -130,7 +130,7 @@ final class QueryPrinter implements QueryVisitor<Output>, TableReferenceVisitor<
     }
 
     @Override
-    public Output visitValues(Values node) {
+    public SqlBuffer visitValues(Values node) {
         return out.add("VALUES ").list(node.rows(), this::valuesRow);
     }
 
@@ -139,12 +139,12 @@ final class QueryPrinter implements QueryVisitor<Output>, TableReferenceVisitor<
     }
 
     @Override
-    public Output visitExplicitTable(ExplicitTable node) {
+    public SqlBuffer visitExplicitTable(ExplicitTable node) {
         return out.add("TABLE ").name(node.name());
     }
 
     @Override
-    public Output visitSelect(Select node) {
+    public SqlBuffer visitSelect(Select node) {
         out.add(node.distinct() ? "SELECT DISTINCT " : "SELECT ")
                 .list(node.items(), this::selectItem)
                 .clause(" FROM ", node.from(), out::table)
@@ -162,7 +162,7 @@ final class QueryPrinter implements QueryVisitor<Output>, TableReferenceVisitor<
         ExpressionPrinter.windowSpecification(out.name(window.name()).add(" AS "), window.specification());
     }
 
-    Output selectItem(SelectItem item) {
+    SqlBuffer selectItem(SelectItem item) {
         if (item instanceof SelectItem.SelectExpression column) {
             out.expression(column.expression());
             return column.alias() == null ? out : out.add(" AS ").name(column.alias());
@@ -194,14 +194,14 @@ final class QueryPrinter implements QueryVisitor<Output>, TableReferenceVisitor<
         }
     }
 
-    Output sortItem(SortItem item) {
+    SqlBuffer sortItem(SortItem item) {
         return out.expression(item.expression())
                 .addIf(item.descending(), " DESC")
                 .addIf(item.nullOrder() != NullOrder.UNSPECIFIED, " NULLS " + item.nullOrder());
     }
 
     @Override
-    public Output visitNamedTable(NamedTable node) {
+    public SqlBuffer visitNamedTable(NamedTable node) {
         out.name(node.name());
         if (node.asOf() instanceof AsOf.SystemTime time) {
             out.add(" FOR SYSTEM_TIME AS OF ").value(time.time());
@@ -212,12 +212,12 @@ final class QueryPrinter implements QueryVisitor<Output>, TableReferenceVisitor<
     }
 
     @Override
-    public Output visitDerivedTable(DerivedTable node) {
+    public SqlBuffer visitDerivedTable(DerivedTable node) {
         return alias(out.addIf(node.lateral(), "LATERAL ").subquery(node.query()), node.alias());
     }
 
     @Override
-    public Output visitTableFunction(TableFunction node) {
+    public SqlBuffer visitTableFunction(TableFunction node) {
         out.addIf(node.lateral(), "LATERAL ")
                 .name(node.name())
                 .add("(")
@@ -227,17 +227,17 @@ final class QueryPrinter implements QueryVisitor<Output>, TableReferenceVisitor<
         return alias(node.alias());
     }
 
-    private Output alias(@Nullable TableAlias alias) {
+    private SqlBuffer alias(@Nullable TableAlias alias) {
         return alias(out, alias);
     }
 
-    private static Output alias(Output out, @Nullable TableAlias alias) {
+    private static SqlBuffer alias(SqlBuffer out, @Nullable TableAlias alias) {
         return alias == null ? out : out.add(" AS ").name(alias.name()).names(alias.columns());
     }
 
     /** Iterates over the left operands, because recursion could overflow the stack on a long chain. */
     @Override
-    public Output visitJoin(Join node) {
+    public SqlBuffer visitJoin(Join node) {
         Deque<Join> chain = new ArrayDeque<>();
         TableReference first = node;
         while (first instanceof Join join) {

@@ -19,13 +19,13 @@ public final class SqlPrinter {
 
     /** Returns the SQL text of a statement, without a semicolon. */
     public static String print(Statement statement) {
-        Output out = new Output();
+        SqlBuffer out = new SqlBuffer();
         return out.statement(statement).toString();
     }
 
     /** Returns the SQL text of an expression. */
     public static String print(Expression expression) {
-        return new Output().expression(expression).toString();
+        return new SqlBuffer().expression(expression).toString();
     }
 
     /**
@@ -34,13 +34,13 @@ public final class SqlPrinter {
      * @param columns maps each referenced column to the name to print
      */
     public static String print(Expression expression, UnaryOperator<Identifier> columns) {
-        return new Output(name -> QualifiedName.of(columns.apply(name.last())))
+        return new SqlBuffer(name -> QualifiedName.of(columns.apply(name.last())))
                 .expression(expression)
                 .toString();
     }
 
     /** Returns the SQL text of a type name. */
     public static String print(TypeName type) {
-        return new Output().type(type).toString();
+        return new SqlBuffer().type(type).toString();
     }
 }

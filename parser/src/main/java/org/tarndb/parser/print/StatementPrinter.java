@@ -65,23 +65,23 @@ import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.parser.ast.statement.Update;
 
 /** Printer for all statements other than queries. */
-final class StatementPrinter implements StatementVisitor<Output> {
+final class StatementPrinter implements StatementVisitor<SqlBuffer> {
 
-    private final Output out;
+    private final SqlBuffer out;
     private final ColumnPrinter columns;
 
-    StatementPrinter(Output out) {
+    StatementPrinter(SqlBuffer out) {
         this.out = out;
         this.columns = new ColumnPrinter(out);
     }
 
     @Override
-    public Output visitQuery(Query node) {
+    public SqlBuffer visitQuery(Query node) {
         return out.query(node);
     }
 
     @Override
-    public Output visitInsert(Insert node) {
+    public SqlBuffer visitInsert(Insert node) {
         out.add("INSERT INTO ").name(node.table());
         alias(node.alias()).names(node.columns());
         overriding(node.overriding());
@@ -97,7 +97,7 @@ final class StatementPrinter implements StatementVisitor<Output> {
     }
 
     @Override
-    public Output visitUpdate(Update node) {
+    public SqlBuffer visitUpdate(Update node) {
         out.add("UPDATE ").name(node.table());
         alias(node.alias())
                 .add(" SET ")
@@ -108,14 +108,14 @@ final class StatementPrinter implements StatementVisitor<Output> {
     }
 
     @Override
-    public Output visitDelete(Delete node) {
+    public SqlBuffer visitDelete(Delete node) {
         out.add("DELETE FROM ").name(node.table());
         alias(node.alias()).clause(" USING ", node.using(), out::table).clause(" WHERE ", node.where());
         return returning(node.returning());
     }
 
     @Override
-    public Output visitMerge(Merge node) {
+    public SqlBuffer visitMerge(Merge node) {
         out.add("MERGE INTO ").name(node.table());
         alias(node.alias()).add(" USING ").table(node.source()).add(" ON ").expression(node.on());
         node.branches().forEach(this::mergeBranch);
@@ -123,7 +123,7 @@ final class StatementPrinter implements StatementVisitor<Output> {
     }
 
     @Override
-    public Output visitCreateTable(CreateTable node) {
+    public SqlBuffer visitCreateTable(CreateTable node) {
         out.add("CREATE TABLE ").addIf(node.ifNotExists(), "IF NOT EXISTS ").name(node.name());
         out.add(" (")
                 .list(node.columns(), columns::column)
@@ -134,19 +134,19 @@ final class StatementPrinter implements StatementVisitor<Output> {
     }
 
     @Override
-    public Output visitCreateTableAs(CreateTableAs node) {
+    public SqlBuffer visitCreateTableAs(CreateTableAs node) {
         out.add("CREATE TABLE ").addIf(node.ifNotExists(), "IF NOT EXISTS ").name(node.name());
         return out.names(node.columns()).add(" AS ").query(node.query()).addIf(!node.withData(), " WITH NO DATA");
     }
 
     @Override
-    public Output visitDropTable(DropTable node) {
+    public SqlBuffer visitDropTable(DropTable node) {
         out.add("DROP TABLE ").addIf(node.ifExists(), "IF EXISTS ").list(node.names(), out::name);
         return behavior(out, node.behavior());
     }
 
     @Override
-    public Output visitAlterTable(AlterTable node) {
+    public SqlBuffer visitAlterTable(AlterTable node) {
         out.add("ALTER TABLE ")
                 .addIf(node.ifExists(), "IF EXISTS ")
                 .name(node.table())
@@ -176,7 +176,7 @@ final class StatementPrinter implements StatementVisitor<Output> {
     }
 
     @Override
-    public Output visitCreateIndex(CreateIndex node) {
+    public SqlBuffer visitCreateIndex(CreateIndex node) {
         out.add(node.unique() ? "CREATE UNIQUE INDEX " : "CREATE INDEX ")
                 .addIf(node.ifNotExists(), "IF NOT EXISTS ")
                 .name(node.name())
@@ -195,24 +195,24 @@ final class StatementPrinter implements StatementVisitor<Output> {
     }
 
     @Override
-    public Output visitDropIndex(DropIndex node) {
+    public SqlBuffer visitDropIndex(DropIndex node) {
         out.add("DROP INDEX ").addIf(node.ifExists(), "IF EXISTS ").name(node.name());
         return behavior(out, node.behavior());
     }
 
     @Override
-    public Output visitAlterIndexBuild(AlterIndexBuild node) {
+    public SqlBuffer visitAlterIndexBuild(AlterIndexBuild node) {
         return out.add("ALTER INDEX ").name(node.name()).add(" " + node.action() + " BUILD");
     }
 
     @Override
-    public Output visitAlterIndexOptions(AlterIndexOptions node) {
+    public SqlBuffer visitAlterIndexOptions(AlterIndexOptions node) {
         out.add("ALTER INDEX ").name(node.name());
         return options(" SET ", node.options());
     }
 
     @Override
-    public Output visitRenameIndex(RenameIndex node) {
+    public SqlBuffer visitRenameIndex(RenameIndex node) {
         return out.add("ALTER INDEX ")
                 .addIf(node.ifExists(), "IF EXISTS ")
                 .name(node.name())
@@ -221,41 +221,41 @@ final class StatementPrinter implements StatementVisitor<Output> {
     }
 
     @Override
-    public Output visitReindex(Reindex node) {
+    public SqlBuffer visitReindex(Reindex node) {
         out.add("REINDEX " + node.target() + " ").name(node.name());
         return online(node.online());
     }
 
     @Override
-    public Output visitCreateSchema(CreateSchema node) {
+    public SqlBuffer visitCreateSchema(CreateSchema node) {
         return out.add("CREATE SCHEMA ")
                 .addIf(node.ifNotExists(), "IF NOT EXISTS ")
                 .name(node.name());
     }
 
     @Override
-    public Output visitDropSchema(DropSchema node) {
+    public SqlBuffer visitDropSchema(DropSchema node) {
         out.add("DROP SCHEMA ").addIf(node.ifExists(), "IF EXISTS ").name(node.name());
         return behavior(out, node.behavior());
     }
 
     @Override
-    public Output visitTruncate(Truncate node) {
+    public SqlBuffer visitTruncate(Truncate node) {
         return out.add("TRUNCATE TABLE ").list(node.tables(), out::name);
     }
 
     @Override
-    public Output visitStartTransaction(StartTransaction node) {
+    public SqlBuffer visitStartTransaction(StartTransaction node) {
         return modes(out.add("START TRANSACTION"), node.modes());
     }
 
     @Override
-    public Output visitSetTransaction(SetTransaction node) {
+    public SqlBuffer visitSetTransaction(SetTransaction node) {
         out.add(node.session() ? "SET SESSION CHARACTERISTICS AS TRANSACTION" : "SET TRANSACTION");
         return modes(out, node.modes());
     }
 
-    private static Output modes(Output out, TransactionModes modes) {
+    private static SqlBuffer modes(SqlBuffer out, TransactionModes modes) {
         List<String> clauses = new ArrayList<>();
         if (modes.isolation() != null) {
             clauses.add(" ISOLATION LEVEL " + modes.isolation().name().replace('_', ' '));
@@ -273,33 +273,33 @@ final class StatementPrinter implements StatementVisitor<Output> {
     }
 
     @Override
-    public Output visitCommit(Commit node) {
+    public SqlBuffer visitCommit(Commit node) {
         return out.add("COMMIT");
     }
 
     @Override
-    public Output visitRollback(Rollback node) {
+    public SqlBuffer visitRollback(Rollback node) {
         out.add("ROLLBACK");
         return node.savepoint() == null ? out : out.add(" TO SAVEPOINT ").name(node.savepoint());
     }
 
     @Override
-    public Output visitSavepoint(Savepoint node) {
+    public SqlBuffer visitSavepoint(Savepoint node) {
         return out.add("SAVEPOINT ").name(node.name());
     }
 
     @Override
-    public Output visitReleaseSavepoint(ReleaseSavepoint node) {
+    public SqlBuffer visitReleaseSavepoint(ReleaseSavepoint node) {
         return out.add("RELEASE SAVEPOINT ").name(node.name());
     }
 
     @Override
-    public Output visitSetVariable(SetVariable node) {
+    public SqlBuffer visitSetVariable(SetVariable node) {
         return out.add("SET ").name(node.name()).add(" = ").expression(node.value());
     }
 
     @Override
-    public Output visitSetConstraints(SetConstraints node) {
+    public SqlBuffer visitSetConstraints(SetConstraints node) {
         return out.add("SET CONSTRAINTS ")
                 .addIf(node.names().isEmpty(), "ALL")
                 .list(node.names(), out::name)
@@ -307,53 +307,53 @@ final class StatementPrinter implements StatementVisitor<Output> {
     }
 
     @Override
-    public Output visitSetDatabase(SetDatabase node) {
+    public SqlBuffer visitSetDatabase(SetDatabase node) {
         return out.add("SET DATABASE ").name(node.name()).add(" ").expression(node.value());
     }
 
     @Override
-    public Output visitShowVariable(ShowVariable node) {
+    public SqlBuffer visitShowVariable(ShowVariable node) {
         return node.isAll() ? out.add("SHOW ALL") : out.add("SHOW ").name(node.name());
     }
 
     @Override
-    public Output visitSetSchema(SetSchema node) {
+    public SqlBuffer visitSetSchema(SetSchema node) {
         return out.add("SET SCHEMA ").name(node.name());
     }
 
     @Override
-    public Output visitExplain(Explain node) {
+    public SqlBuffer visitExplain(Explain node) {
         return out.add(node.analyze() ? "EXPLAIN ANALYZE " : "EXPLAIN ").statement(node.statement());
     }
 
     @Override
-    public Output visitCheckpoint(Checkpoint node) {
+    public SqlBuffer visitCheckpoint(Checkpoint node) {
         return out.add("CHECKPOINT");
     }
 
     @Override
-    public Output visitBackup(Backup node) {
+    public SqlBuffer visitBackup(Backup node) {
         return out.add("BACKUP TO ").string(node.directory());
     }
 
     @Override
-    public Output visitCheckTable(CheckTable node) {
+    public SqlBuffer visitCheckTable(CheckTable node) {
         return out.add("CHECK TABLE ").name(node.table());
     }
 
     @Override
-    public Output visitShutdown(Shutdown node) {
+    public SqlBuffer visitShutdown(Shutdown node) {
         return out.add(node.immediately() ? "SHUTDOWN IMMEDIATELY" : "SHUTDOWN");
     }
 
     @Override
-    public Output visitPublishTables(PublishTables node) {
+    public SqlBuffer visitPublishTables(PublishTables node) {
         out.add("PUBLISH TABLE ").list(node.tables(), out::name).add(" TO ").string(node.location());
         return with(node.options());
     }
 
     @Override
-    public Output visitCreatePublication(CreatePublication node) {
+    public SqlBuffer visitCreatePublication(CreatePublication node) {
         out.add("CREATE PUBLICATION ")
                 .addIf(node.ifNotExists(), "IF NOT EXISTS ")
                 .name(node.name());
@@ -366,7 +366,7 @@ final class StatementPrinter implements StatementVisitor<Output> {
     }
 
     @Override
-    public Output visitAlterPublication(AlterPublication node) {
+    public SqlBuffer visitAlterPublication(AlterPublication node) {
         out.add("ALTER PUBLICATION ").name(node.name());
         return node.action() == AlterPublication.Action.SET
                 ? options(" SET ", node.options())
@@ -374,7 +374,7 @@ final class StatementPrinter implements StatementVisitor<Output> {
     }
 
     @Override
-    public Output visitDropPublication(DropPublication node) {
+    public SqlBuffer visitDropPublication(DropPublication node) {
         return out.add("DROP PUBLICATION ")
                 .addIf(node.ifExists(), "IF EXISTS ")
                 .name(node.name())
@@ -382,33 +382,33 @@ final class StatementPrinter implements StatementVisitor<Output> {
     }
 
     @Override
-    public Output visitShowSnapshots(ShowSnapshots node) {
+    public SqlBuffer visitShowSnapshots(ShowSnapshots node) {
         out.add("SHOW SNAPSHOTS FROM ").string(node.location());
         return with(node.options());
     }
 
     @Override
-    public Output visitCreateTag(CreateTag node) {
+    public SqlBuffer visitCreateTag(CreateTag node) {
         out.add("CREATE TAG ").name(node.name()).add(" ON ").string(node.location());
         value(" VERSION ", node.version());
         return with(node.options());
     }
 
     @Override
-    public Output visitDropTag(DropTag node) {
+    public SqlBuffer visitDropTag(DropTag node) {
         out.add("DROP TAG ").addIf(node.ifExists(), "IF EXISTS ").name(node.name());
         out.add(" ON ").string(node.location());
         return with(node.options());
     }
 
     @Override
-    public Output visitExpireSnapshots(ExpireSnapshots node) {
+    public SqlBuffer visitExpireSnapshots(ExpireSnapshots node) {
         out.add("EXPIRE SNAPSHOTS FROM ").string(node.location());
         retain(node.retain());
         return with(node.options());
     }
 
-    private Output alias(@Nullable Identifier alias) {
+    private SqlBuffer alias(@Nullable Identifier alias) {
         return alias == null ? out : out.add(" AS ").name(alias);
     }
 
@@ -437,7 +437,7 @@ final class StatementPrinter implements StatementVisitor<Output> {
         out.add(" = ").expression(assignment.value());
     }
 
-    private Output returning(List<SelectItem> items) {
+    private SqlBuffer returning(List<SelectItem> items) {
         return out.clause(" RETURNING ", items, out::selectItem);
     }
 
@@ -460,7 +460,7 @@ final class StatementPrinter implements StatementVisitor<Output> {
         }
     }
 
-    private Output rename(AlterTableAction action) {
+    private SqlBuffer rename(AlterTableAction action) {
         if (action instanceof AlterTableAction.RenameTable rename) {
             return out.add("RENAME TO ").name(rename.newName());
         }
@@ -476,7 +476,7 @@ final class StatementPrinter implements StatementVisitor<Output> {
         return alterColumn(action);
     }
 
-    private Output alterColumn(AlterTableAction action) {
+    private SqlBuffer alterColumn(AlterTableAction action) {
         if (action instanceof AlterTableAction.SetDefault set) {
             return alter(set.column()).add("SET DEFAULT ").value(set.value());
         }
@@ -495,16 +495,16 @@ final class StatementPrinter implements StatementVisitor<Output> {
         throw new IllegalStateException("no printer for " + action);
     }
 
-    private Output alter(Identifier column) {
+    private SqlBuffer alter(Identifier column) {
         return out.add("ALTER COLUMN ").name(column).add(" ");
     }
 
-    private static Output behavior(Output out, DropBehavior behavior) {
+    private static SqlBuffer behavior(SqlBuffer out, DropBehavior behavior) {
         return out.addIf(behavior != DropBehavior.UNSPECIFIED, " " + behavior);
     }
 
     /** Prints the ONLINE clause, if present. */
-    private Output online(@Nullable OnlineClause clause) {
+    private SqlBuffer online(@Nullable OnlineClause clause) {
         if (clause == null) {
             return out;
         }
@@ -523,7 +523,7 @@ final class StatementPrinter implements StatementVisitor<Output> {
     }
 
     /** Prints a keyword and a parenthesized option list, or nothing if the list is empty. */
-    private Output options(String keyword, List<Option> options) {
+    private SqlBuffer options(String keyword, List<Option> options) {
         return options.isEmpty()
                 ? out
                 : out.clause(keyword + "(", options, this::option).add(")");
@@ -549,7 +549,7 @@ final class StatementPrinter implements StatementVisitor<Output> {
         }
     }
 
-    private Output with(List<Option> options) {
+    private SqlBuffer with(List<Option> options) {
         return options(" WITH ", options);
     }
 }

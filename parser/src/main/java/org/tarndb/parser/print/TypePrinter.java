@@ -9,7 +9,7 @@ final class TypePrinter {
 
     private TypePrinter() {}
 
-    static Output print(Output out, TypeName type) {
+    static SqlBuffer print(SqlBuffer out, TypeName type) {
         out.add(type.kind().name());
         arguments(out, type.precision(), type.scale());
         if (type.interval() != null) {
@@ -18,7 +18,7 @@ final class TypePrinter {
         return out.addIf(type.withTimeZone(), " WITH TIME ZONE");
     }
 
-    static Output print(Output out, IntervalQualifier qualifier) {
+    static SqlBuffer print(SqlBuffer out, IntervalQualifier qualifier) {
         out.add(qualifier.start().name());
         if (qualifier.end() == null) {
             return arguments(out, qualifier.precision(), qualifier.fractionalPrecision());
@@ -28,7 +28,7 @@ final class TypePrinter {
         return arguments(out, qualifier.fractionalPrecision(), null);
     }
 
-    private static Output arguments(Output out, @Nullable Integer first, @Nullable Integer second) {
+    private static SqlBuffer arguments(SqlBuffer out, @Nullable Integer first, @Nullable Integer second) {
         if (first == null) {
             return out;
         }

@@ -19,7 +19,7 @@ public enum Completeness {
     /** The input ends inside a string literal. */
     OPEN_STRING,
     /** The input ends inside a quoted identifier. */
-    OPEN_NAME,
+    OPEN_IDENTIFIER,
     /** The input ends inside a block comment. */
     OPEN_COMMENT;
 
@@ -34,7 +34,7 @@ public enum Completeness {
         return switch (visible.get(visible.size() - 1).getType()) {
             case TarnLexer.SEMICOLON -> COMPLETE;
             case TarnLexer.UNCLOSED_STRING -> OPEN_STRING;
-            case TarnLexer.UNCLOSED_IDENTIFIER -> OPEN_NAME;
+            case TarnLexer.UNCLOSED_IDENTIFIER -> OPEN_IDENTIFIER;
             case TarnLexer.UNCLOSED_COMMENT -> OPEN_COMMENT;
             default -> NO_SEMICOLON;
         };

@@ -18,16 +18,16 @@ public final class Highlighter {
      * @param start the start index, inclusive
      * @param end the end index, exclusive
      */
-    public record Piece(TokenClass kind, int start, int end) {}
+    public record Span(TokenClass kind, int start, int end) {}
 
     /** Returns consecutive spans that cover the whole text. */
-    public static List<Piece> pieces(String text) {
-        List<Piece> spans = new ArrayList<>();
+    public static List<Span> highlight(String text) {
+        List<Span> spans = new ArrayList<>();
         int start = 0;
         for (Token token : Tokenizer.tokens(text).getTokens()) {
             if (token.getType() != Token.EOF) {
                 int end = start + token.getText().length();
-                spans.add(new Piece(kind(token.getType()), start, end));
+                spans.add(new Span(kind(token.getType()), start, end));
                 start = end;
             }
         }
@@ -39,18 +39,18 @@ public final class Highlighter {
             return TokenClass.KEYWORD;
         }
         return switch (type) {
-            case TarnLexer.IDENTIFIER, TarnLexer.QUOTED_IDENTIFIER -> TokenClass.NAME;
+            case TarnLexer.IDENTIFIER, TarnLexer.QUOTED_IDENTIFIER -> TokenClass.IDENTIFIER;
             case TarnLexer.STRING, TarnLexer.HEX_STRING -> TokenClass.STRING;
             case TarnLexer.EXACT_NUMBER, TarnLexer.APPROXIMATE_NUMBER -> TokenClass.NUMBER;
             case TarnLexer.QUESTION -> TokenClass.PARAMETER;
             case TarnLexer.LINE_COMMENT, TarnLexer.BLOCK_COMMENT -> TokenClass.COMMENT;
-            case TarnLexer.WHITESPACE -> TokenClass.SPACE;
+            case TarnLexer.WHITESPACE -> TokenClass.WHITESPACE;
             case TarnLexer.UNCLOSED_STRING,
                     TarnLexer.UNCLOSED_IDENTIFIER,
                     TarnLexer.UNCLOSED_COMMENT,
                     TarnLexer.MALFORMED_NUMBER,
-                    TarnLexer.UNKNOWN_CHARACTER -> TokenClass.MISTAKE;
-            default -> Keywords.isKeyword(type) ? TokenClass.SOFT_KEYWORD : TokenClass.SIGN;
+                    TarnLexer.UNKNOWN_CHARACTER -> TokenClass.ERROR;
+            default -> Keywords.isKeyword(type) ? TokenClass.SOFT_KEYWORD : TokenClass.SYMBOL;
         };
     }
 }

@@ -11,7 +11,7 @@ import org.tarndb.parser.ast.Position;
 public record ScriptStatement(String text, Position start) {
 
     /** Converts a position in this statement, such as that of a syntax error, to a position in the script. */
-    public Position inScript(int line, int column, int offset) {
+    public Position toScriptPosition(int line, int column, int offset) {
         int scriptColumn = line == 1 ? start.column() + column - 1 : column;
         return new Position(start.line() + line - 1, scriptColumn, start.offset() + offset);
     }

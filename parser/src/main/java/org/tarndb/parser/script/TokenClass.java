@@ -7,7 +7,7 @@ public enum TokenClass {
     /** A non-reserved keyword, which may also be an identifier. */
     SOFT_KEYWORD,
     /** A quoted or unquoted identifier. */
-    NAME,
+    IDENTIFIER,
     /** A character or binary string literal. */
     STRING,
     /** A numeric literal. */
@@ -15,11 +15,11 @@ public enum TokenClass {
     /** A {@code ?} parameter marker. */
     PARAMETER,
     /** An operator or punctuation. */
-    SIGN,
+    SYMBOL,
     /** A line or block comment. */
     COMMENT,
     /** Spaces and line breaks. */
-    SPACE,
+    WHITESPACE,
     /** An invalid token, or an unterminated quote or comment. */
-    MISTAKE
+    ERROR
 }

@@ -26,8 +26,8 @@ class ScriptTest {
         String script = "-- \uD83D\uDC18\nSELECT '\uD83D\uDC18';\n  SELECT 2";
         ScriptStatement second = ScriptSplitter.split(script).get(1);
         assertEquals(new Position(3, 3, script.indexOf("SELECT 2")), second.start());
-        assertEquals(new Position(3, 10, script.indexOf("2")), second.inScript(1, 8, 7));
-        assertEquals(new Position(4, 5, second.start().offset() + 20), second.inScript(2, 5, 20));
+        assertEquals(new Position(3, 10, script.indexOf("2")), second.toScriptPosition(1, 8, 7));
+        assertEquals(new Position(4, 5, second.start().offset() + 20), second.toScriptPosition(2, 5, 20));
     }
 
     @Test
@@ -72,17 +72,17 @@ class ScriptTest {
     @Test
     void classifiesTokens() {
         String text = "SELECT year, \"a\" + 1.5 /*c*/ FROM t WHERE x = ? AND 'b' <> 12z --d";
-        List<Highlighter.Piece> spans = Highlighter.pieces(text);
+        List<Highlighter.Span> spans = Highlighter.highlight(text);
         assertEquals(
                 "KEYWORD:SELECT SOFT_KEYWORD:year SIGN:, NAME:\"a\" SIGN:+ NUMBER:1.5 COMMENT:/*c*/ KEYWORD:FROM NAME:t"
                         + " KEYWORD:WHERE NAME:x SIGN:= PARAMETER:? KEYWORD:AND STRING:'b' SIGN:<> MISTAKE:12z"
                         + " COMMENT:--d",
                 spans.stream()
-                        .filter(span -> span.kind() != TokenClass.SPACE)
+                        .filter(span -> span.kind() != TokenClass.WHITESPACE)
                         .map(span -> span.kind() + ":" + text.substring(span.start(), span.end()))
                         .collect(Collectors.joining(" ")));
         int end = 0;
-        for (Highlighter.Piece span : spans) {
+        for (Highlighter.Span span : spans) {
             assertEquals(end, span.start());
             end = span.end();
         }
@@ -92,8 +92,8 @@ class ScriptTest {
     @Test
     void highlightsInvalidInput() {
         String text = "\uD83D\uDC18 \u0000 'open";
-        List<Highlighter.Piece> spans = Highlighter.pieces(text);
+        List<Highlighter.Span> spans = Highlighter.highlight(text);
         assertEquals(text.length(), spans.get(spans.size() - 1).end());
-        assertEquals(TokenClass.MISTAKE, spans.get(0).kind());
+        assertEquals(TokenClass.ERROR, spans.get(0).kind());
     }
 }

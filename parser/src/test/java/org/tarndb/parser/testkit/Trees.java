@@ -16,7 +16,7 @@ public final class Trees {
     private Trees() {}
 
     /** Formats a tree without positions, such as {@code ColumnReference(QualifiedName([a]))}. */
-    public static String show(@Nullable Object value) {
+    public static String format(@Nullable Object value) {
         if (value instanceof Identifier name) {
             return name.quoted() ? '"' + name.text() + '"' : name.text();
         }
@@ -24,11 +24,11 @@ public final class Trees {
             return tree.getClass().getSimpleName()
                     + Arrays.stream(tree.getClass().getRecordComponents())
                             .filter(component -> component.getType() != Position.class)
-                            .map(component -> show(get(tree, component)))
+                            .map(component -> format(get(tree, component)))
                             .collect(Collectors.joining(", ", "(", ")"));
         }
         if (value instanceof List<?> list) {
-            return list.stream().map(Trees::show).collect(Collectors.joining(", ", "[", "]"));
+            return list.stream().map(Trees::format).collect(Collectors.joining(", ", "[", "]"));
         }
         if (value instanceof byte[] bytes) {
             return Arrays.toString(bytes);

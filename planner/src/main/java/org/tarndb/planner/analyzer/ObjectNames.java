@@ -1,6 +1,6 @@
 package org.tarndb.planner.analyzer;
 
-import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -83,7 +83,7 @@ public final class ObjectNames {
     }
 
     /** Creates the error for a name that does not refer to a secondary index. */
-    public static TarnException noIndex(QualifiedName name, String schema, Catalog catalog) {
+    public static TarnException undefinedIndex(QualifiedName name, String schema, Catalog catalog) {
         TableName qualified = resolve(name, schema);
 
         TableDef table = catalog.tableOfConstraint(qualified);

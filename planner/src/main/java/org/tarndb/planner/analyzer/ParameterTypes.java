@@ -35,7 +35,7 @@ public final class ParameterTypes {
      * Returns the type for a parameter used where {@code type} is expected. Length and range limits are removed so that
      * an oversized value is compared or rejected rather than silently truncated.
      */
-    public static SqlType widened(SqlType type) {
+    public static SqlType widen(SqlType type) {
         return switch (type.kind()) {
             case TINYINT, SMALLINT, INTEGER -> SqlType.BIGINT;
             case CHAR, VARCHAR -> SqlType.VARCHAR;

@@ -50,7 +50,7 @@ public final class SimpleBinder {
             return scope == null ? null : scope.column(reference.name());
         }
         if (node instanceof org.tarndb.parser.ast.expression.Literal literal) {
-            return Literals.bind(literal);
+            return LiteralBinder.bind(literal);
         }
         if (node instanceof BinaryExpression binary) {
             return arithmetic(binary);
@@ -75,7 +75,7 @@ public final class SimpleBinder {
      * assignment can reject an oversized value.
      */
     public @Nullable Expr bindAssigned(Expression node, SqlType column) {
-        return node instanceof Parameter parameter ? parameter(parameter, ParameterTypes.widened(column)) : bind(node);
+        return node instanceof Parameter parameter ? parameter(parameter, ParameterTypes.widen(column)) : bind(node);
     }
 
     private Expr parameter(Parameter node, SqlType type) {
@@ -86,9 +86,9 @@ public final class SimpleBinder {
         Expr left = bind(node.left());
         Expr right = bind(node.right());
         if (left == null && right != null && node.left() instanceof Parameter parameter) {
-            left = parameter(parameter, ParameterTypes.widened(right.type()));
+            left = parameter(parameter, ParameterTypes.widen(right.type()));
         } else if (right == null && left != null && node.right() instanceof Parameter parameter) {
-            right = parameter(parameter, ParameterTypes.widened(left.type()));
+            right = parameter(parameter, ParameterTypes.widen(left.type()));
         }
         if (left == null || right == null) {
             return null;
@@ -142,7 +142,7 @@ public final class SimpleBinder {
 
     private @Nullable Expr negate(Expression operand) {
         if (operand instanceof org.tarndb.parser.ast.expression.Literal literal) {
-            return Literals.negated(literal);
+            return LiteralBinder.bindNegated(literal);
         }
         Expr bound = bind(operand);
         if (bound == null || !bound.type().kind().isNumeric()) {
@@ -170,7 +170,7 @@ public final class SimpleBinder {
     private @Nullable Expr cast(Cast node) {
         SqlType type = TypeNames.toSqlType(node.type());
         Expr operand = node.operand() instanceof Parameter parameter
-                ? parameter(parameter, ParameterTypes.widened(type))
+                ? parameter(parameter, ParameterTypes.widen(type))
                 : bind(node.operand());
         return operand == null ? null : new CastExpr(operand, type);
     }
@@ -224,9 +224,9 @@ public final class SimpleBinder {
         Expr left = bind(leftNode);
         Expr right = bind(rightNode);
         if (left == null && right != null && leftNode instanceof Parameter parameter) {
-            left = parameter(parameter, ParameterTypes.widened(right.type()));
+            left = parameter(parameter, ParameterTypes.widen(right.type()));
         } else if (right == null && left != null && rightNode instanceof Parameter parameter) {
-            right = parameter(parameter, ParameterTypes.widened(left.type()));
+            right = parameter(parameter, ParameterTypes.widen(left.type()));
         }
         if (left == null || right == null || !areComparable(left.type(), right.type())) {
             return null;

@@ -18,7 +18,7 @@ import org.tarndb.storage.type.SqlType;
 public final class TableScope {
     private final TableDef table;
     private final @Nullable Identifier alias;
-    private final List<Integer> used = new ArrayList<>();
+    private final List<Integer> usedColumns = new ArrayList<>();
 
     /** @param alias the table's alias in the statement, or null if it has none */
     public TableScope(TableDef table, @Nullable Identifier alias) {
@@ -31,8 +31,8 @@ public final class TableScope {
     }
 
     /** Returns the ordinals of the referenced columns in scan output order. */
-    public List<Integer> used() {
-        return used;
+    public List<Integer> usedColumns() {
+        return usedColumns;
     }
 
     /**
@@ -40,10 +40,10 @@ public final class TableScope {
      * pseudo-columns for the row key and the encoded row.
      */
     public ColumnRef use(int ordinal) {
-        int outputIndex = used.indexOf(ordinal);
+        int outputIndex = usedColumns.indexOf(ordinal);
         if (outputIndex < 0) {
-            outputIndex = used.size();
-            used.add(ordinal);
+            outputIndex = usedColumns.size();
+            usedColumns.add(ordinal);
         }
         if (ordinal < 0) {
             return new ColumnRef(outputIndex, SqlType.VARBINARY, false);

@@ -1,6 +1,6 @@
 package org.tarndb.planner.analyzer;
 
-import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.type.IntervalQualifier;

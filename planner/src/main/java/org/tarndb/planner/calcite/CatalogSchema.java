@@ -84,7 +84,7 @@ public final class CatalogSchema {
     }
 
     /** Returns whether a name is that of the hidden schema for table snapshots. */
-    public static boolean isOfSnapshots(String schema) {
+    public static boolean isSnapshotSchema(String schema) {
         return schema.equals(SNAPSHOTS);
     }
 

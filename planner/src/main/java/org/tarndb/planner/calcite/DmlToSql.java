@@ -28,7 +28,7 @@ import org.tarndb.parser.ast.statement.Assignment;
 import org.tarndb.parser.ast.statement.Delete;
 import org.tarndb.parser.ast.statement.Insert;
 import org.tarndb.parser.ast.statement.Update;
-import org.tarndb.planner.analyzer.Unsupported;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.calcite.schema.CatalogTable;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -49,7 +49,7 @@ final class DmlToSql {
     static SqlNode insert(Insert insert, Planning planning) {
         rejectIfPresent("RETURNING", insert.returning());
         if (insert.onConflict() != null) {
-            throw Unsupported.feature("ON CONFLICT", insert.onConflict());
+            throw StatementErrors.unsupported("ON CONFLICT", insert.onConflict());
         }
         TableDef table = planning.target(insert.table());
         List<ColumnDef> targets = new ArrayList<>();
@@ -61,14 +61,14 @@ final class DmlToSql {
         }
         Query source = insert.source();
         if (source == null) {
-            throw Unsupported.feature("INSERT DEFAULT VALUES as a query", insert);
+            throw StatementErrors.unsupported("INSERT DEFAULT VALUES as a query", insert);
         }
         return new DmlToSql(table, planning).source(source, targets);
     }
 
     private static void rejectIfPresent(String feature, List<? extends Node> nodes) {
         if (!nodes.isEmpty()) {
-            throw Unsupported.feature(feature, nodes.get(0));
+            throw StatementErrors.unsupported(feature, nodes.get(0));
         }
     }
 
@@ -186,7 +186,8 @@ final class DmlToSql {
             }
             return values;
         }
-        throw Unsupported.feature("a multiple-column assignment from anything but a row or a subquery", assignment);
+        throw StatementErrors.unsupported(
+                "a multiple-column assignment from anything but a row or a subquery", assignment);
     }
 
     /** Builds a scalar subquery for one column of a multicolumn subquery. The NUL prefix avoids name collisions. */

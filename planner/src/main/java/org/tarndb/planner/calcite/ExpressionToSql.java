@@ -47,7 +47,7 @@ import org.tarndb.parser.ast.expression.ScalarSubquery;
 import org.tarndb.parser.ast.expression.SpecialValue;
 import org.tarndb.parser.ast.expression.Trim;
 import org.tarndb.parser.ast.expression.UnaryExpression;
-import org.tarndb.planner.analyzer.Unsupported;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.calcite.operator.InListOperator;
 import org.tarndb.planner.calcite.operator.MinusOperator;
 import org.tarndb.planner.calcite.operator.Operators;
@@ -90,7 +90,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
 
     @Override
     public SqlNode visitArrayConstructor(ArrayConstructor node) {
-        throw Unsupported.feature("ARRAY", node);
+        throw StatementErrors.unsupported("ARRAY", node);
     }
 
     @Override
@@ -180,7 +180,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
 
     @Override
     public SqlNode visitDefaultValue(DefaultValue node) {
-        throw Unsupported.feature("DEFAULT in this context", node);
+        throw StatementErrors.unsupported("DEFAULT in this context", node);
     }
 
     @Override
@@ -283,7 +283,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
 
     @Override
     public SqlNode visitNextValue(NextValue node) {
-        throw Unsupported.feature("NEXT VALUE FOR", node);
+        throw StatementErrors.unsupported("NEXT VALUE FOR", node);
     }
 
     @Override

@@ -86,7 +86,7 @@ final class FromColumns {
         }
         Identifier table = FromLeaves.name(reference);
         if (table == null) {
-            throw LockClauses.refused(query, "* and an unaliased subquery in FROM");
+            throw LockClauses.unsupportedWith(query, "* and an unaliased subquery in FROM");
         }
         List<Identifier> names = names(reference);
         return names == null
@@ -108,7 +108,7 @@ final class FromColumns {
         columns.addAll(right);
         if (!merged.isEmpty()) {
             if (columns.stream().anyMatch(column -> column.name == null)) {
-                throw LockClauses.refused(query, "* and USING with a subquery in FROM");
+                throw LockClauses.unsupportedWith(query, "* and USING with a subquery in FROM");
             }
             int first = merged.size();
             List<Column> rest = columns.subList(first, columns.size());
@@ -127,7 +127,7 @@ final class FromColumns {
         for (Column column : left) {
             for (Column other : right) {
                 if (column.name == null || other.name == null) {
-                    throw LockClauses.refused(query, "NATURAL and a subquery in FROM");
+                    throw LockClauses.unsupportedWith(query, "NATURAL and a subquery in FROM");
                 }
                 if (column.name.sameName(other.name)) {
                     shared.add(column.name);

@@ -30,7 +30,7 @@ import org.tarndb.parser.ast.expression.Window.WindowSpecification;
 import org.tarndb.parser.ast.expression.WindowFrame;
 import org.tarndb.parser.ast.expression.WindowFrame.FrameBound;
 import org.tarndb.parser.ast.query.SortItem;
-import org.tarndb.planner.analyzer.Unsupported;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.calcite.operator.Operators;
 import org.tarndb.planner.calcite.operator.TypedLiteral;
 import org.tarndb.storage.error.ErrorCode;
@@ -194,7 +194,7 @@ final class FunctionToSql {
         SqlNode lower = frame == null ? null : bound(frame.start());
         SqlNode upper = frame == null || frame.end() == null ? null : bound(frame.end());
         if (frame != null && frame.unit() == WindowFrame.Unit.GROUPS) {
-            throw Unsupported.feature("GROUPS in a window frame", frame);
+            throw StatementErrors.unsupported("GROUPS in a window frame", frame);
         }
         return SqlWindow.create(
                 name,
@@ -235,7 +235,7 @@ final class FunctionToSql {
     private SqlNode offset(FrameBound bound) {
         Expression offset = bound.offset();
         if (offset == null) {
-            throw Unsupported.feature("a frame bound without an offset", bound);
+            throw StatementErrors.unsupported("a frame bound without an offset", bound);
         }
         return expressions.expression(offset);
     }

@@ -7,7 +7,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.Literal.DateTimeKind;
-import org.tarndb.planner.analyzer.IntervalText;
+import org.tarndb.planner.analyzer.IntervalParser;
 import org.tarndb.planner.calcite.operator.TypedLiteral;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.Casts;
@@ -52,7 +52,7 @@ final class Literals {
     }
 
     static org.tarndb.planner.expr.Literal typed(Literal literal) {
-        org.tarndb.planner.expr.Literal bound = org.tarndb.planner.analyzer.Literals.bind(literal);
+        org.tarndb.planner.expr.Literal bound = org.tarndb.planner.analyzer.LiteralBinder.bind(literal);
         if (bound != null) {
             return bound;
         }
@@ -61,7 +61,7 @@ final class Literals {
             SqlType type = type(dateTime);
             return new org.tarndb.planner.expr.Literal(type, Casts.cast(dateTime.text(), SqlType.VARCHAR, type));
         }
-        return IntervalText.bind((Literal.IntervalLiteral) literal);
+        return IntervalParser.bind((Literal.IntervalLiteral) literal);
     }
 
     static org.tarndb.planner.expr.Literal text(String value) {
@@ -73,7 +73,7 @@ final class Literals {
             return SqlType.DATE;
         }
         if (literal.kind() == DateTimeKind.TIME) {
-            return org.tarndb.planner.analyzer.Literals.TIME;
+            return org.tarndb.planner.analyzer.LiteralBinder.TIME;
         }
         return literal.withTimeZone() || ZONED.matcher(literal.text()).matches()
                 ? SqlType.TIMESTAMP_TZ

@@ -65,6 +65,6 @@ final class ParameterTypes {
     static SqlType widened(SqlType type) {
         return type.kind() == TypeKind.DECIMAL
                 ? Returns.ANY_NUMBER
-                : org.tarndb.planner.analyzer.ParameterTypes.widened(type);
+                : org.tarndb.planner.analyzer.ParameterTypes.widen(type);
     }
 }

@@ -208,7 +208,7 @@ final class Planning {
         int last = origin.size() - 1;
         String column = origin.get(last);
         String schema = origin.get(last - 2);
-        TableName table = CatalogSchema.isOfSnapshots(schema) ? null : new TableName(schema, origin.get(last - 1));
+        TableName table = CatalogSchema.isSnapshotSchema(schema) ? null : new TableName(schema, origin.get(last - 1));
         return new ResultColumn(label(field.getName(), column, realNames), column, type, nullable, table);
     }
 

@@ -70,12 +70,12 @@ public final class QueryPlanner {
                             .query(new LockedQuery(query, tables, planning::columnNames).rewritten()));
         } catch (TarnException e) {
             if (e.code() == ErrorCode.GROUPING_ERROR) {
-                throw LockClauses.refused(query, "aggregate functions");
+                throw LockClauses.unsupportedWith(query, "aggregate functions");
             }
             throw e;
         }
         if (hasWindow(planned.plan())) {
-            throw LockClauses.refused(query, "window functions");
+            throw LockClauses.unsupportedWith(query, "window functions");
         }
         return planned;
     }

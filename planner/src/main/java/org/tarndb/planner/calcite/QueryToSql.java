@@ -41,7 +41,7 @@ import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.SortItem.NullOrder;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.Values;
-import org.tarndb.planner.analyzer.Unsupported;
+import org.tarndb.planner.analyzer.StatementErrors;
 
 /** The translation of queries from Tarn's syntax tree to Calcite's. */
 final class QueryToSql implements QueryVisitor<SqlNode> {
@@ -78,7 +78,7 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
     @Override
     public SqlNode visitQueryExpression(QueryExpression node) {
         if (!node.locks().isEmpty()) {
-            throw Unsupported.feature(
+            throw StatementErrors.unsupported(
                     "FOR " + node.locks().get(0).strength(), node.locks().get(0));
         }
         SqlParserPos pos = SqlPositions.of(node);
@@ -88,7 +88,7 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
         }
         RowLimit limit = node.limit();
         if (limit != null && limit.withTies()) {
-            throw Unsupported.feature("FETCH ... WITH TIES", limit);
+            throw StatementErrors.unsupported("FETCH ... WITH TIES", limit);
         }
         if (node.orderBy().isEmpty() && limit == null) {
             return body;
@@ -109,7 +109,7 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
                 || count instanceof Literal.NullLiteral) {
             return expressions.orNull(count);
         }
-        throw Unsupported.feature("LIMIT or OFFSET with anything but a numeric literal or a parameter", count);
+        throw StatementErrors.unsupported("LIMIT or OFFSET with anything but a numeric literal or a parameter", count);
     }
 
     private SqlNodeList commonTables(With with) {

@@ -6,8 +6,8 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.parser.ast.query.TableFunction;
-import org.tarndb.planner.analyzer.Locations;
-import org.tarndb.planner.analyzer.Unsupported;
+import org.tarndb.planner.analyzer.SnapshotLocationParser;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.exec.SnapshotSource;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -36,7 +36,7 @@ final class SnapshotArguments {
      */
     static SnapshotSource source(TableFunction function) {
         if (function.withOrdinality()) {
-            throw Unsupported.feature("WITH ORDINALITY on snapshot(...)", function);
+            throw StatementErrors.unsupported("WITH ORDINALITY on snapshot(...)", function);
         }
         List<Expression> arguments = function.arguments();
         if (arguments.isEmpty() || arguments.size() > 2) {
@@ -50,7 +50,7 @@ final class SnapshotArguments {
         if (!(arguments.get(0) instanceof Literal.StringLiteral uri)) {
             throw invalid("location of snapshot(...) must be a string literal", arguments.get(0));
         }
-        SnapshotLocation location = Locations.of(uri.value(), List.of());
+        SnapshotLocation location = SnapshotLocationParser.of(uri.value(), List.of());
         return arguments.size() == 1
                 ? SnapshotSource.of(location, new VersionChoice.Latest())
                 : version(location, arguments.get(1));
@@ -58,7 +58,7 @@ final class SnapshotArguments {
 
     private static void requireLiteral(Expression argument) {
         if (argument instanceof Parameter) {
-            throw Unsupported.feature("a parameter in snapshot(...)", argument)
+            throw StatementErrors.unsupported("a parameter in snapshot(...)", argument)
                     .withDetail("The table must be known when the statement is planned.");
         }
     }

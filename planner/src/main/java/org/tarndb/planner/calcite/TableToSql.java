@@ -20,7 +20,7 @@ import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.parser.ast.query.TableReferenceVisitor;
-import org.tarndb.planner.analyzer.Unsupported;
+import org.tarndb.planner.analyzer.StatementErrors;
 
 /** The translation of FROM items from Tarn's syntax tree to Calcite's. */
 final class TableToSql implements TableReferenceVisitor<SqlNode> {
@@ -69,7 +69,7 @@ final class TableToSql implements TableReferenceVisitor<SqlNode> {
     @Override
     public SqlNode visitTableFunction(TableFunction node) {
         if (!SnapshotArguments.isSnapshot(node)) {
-            throw Unsupported.feature("table function \"" + node.name() + "\"", node);
+            throw StatementErrors.unsupported("table function \"" + node.name() + "\"", node);
         }
         SqlIdentifier table = new SqlIdentifier(queries.planning().path(node), SqlPositions.of(node));
         TableAlias named =

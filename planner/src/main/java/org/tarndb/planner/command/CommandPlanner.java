@@ -1,6 +1,6 @@
 package org.tarndb.planner.command;
 
-import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ import org.tarndb.parser.ast.statement.Shutdown;
 import org.tarndb.parser.ast.statement.StartTransaction;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.ObjectNames;
-import org.tarndb.planner.analyzer.SettingText;
+import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.constraint.CheckCondition;
@@ -156,7 +156,7 @@ public final class CommandPlanner {
         long violations = 0;
         while (rows.next()) {
             cancellation.throwIfCancelled();
-            if (!condition.holdsFor(table.layout(), rows.row())) {
+            if (!condition.isSatisfiedBy(table.layout(), rows.row())) {
                 violations++;
                 firstViolation = firstViolation == null
                         ? "constraint is violated by row " + table.describeKey(rows.key())
@@ -197,7 +197,7 @@ public final class CommandPlanner {
     private static CommandPlan setVariable(SetVariable node) {
         return Command.of("SET", session -> {
             String name = node.name().toString();
-            session.setVariable(name, SettingText.of(name, node.value()));
+            session.setVariable(name, SettingValues.of(name, node.value()));
         });
     }
 

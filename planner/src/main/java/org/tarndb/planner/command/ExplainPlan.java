@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Explain;
-import org.tarndb.planner.analyzer.Unsupported;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
@@ -24,7 +24,7 @@ public record ExplainPlan(StatementPlan explained) implements CommandPlan {
     /** Throws FEATURE_NOT_SUPPORTED for EXPLAIN ANALYZE. */
     public static void requireSupported(Explain node) {
         if (node.analyze()) {
-            throw Unsupported.feature("EXPLAIN ANALYZE", node);
+            throw StatementErrors.unsupported("EXPLAIN ANALYZE", node);
         }
     }
 

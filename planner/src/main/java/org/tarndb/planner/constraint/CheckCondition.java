@@ -14,9 +14,9 @@ import org.tarndb.storage.type.SqlType;
 /**
  * A compiled CHECK condition. Immutable and thread-safe.
  *
- * @param holds evaluates {@code condition IS NOT FALSE}
+ * @param expression evaluates {@code condition IS NOT FALSE}
  */
-public record CheckCondition(CompiledRow holds) {
+public record CheckCondition(CompiledRowExpression expression) {
     /**
      * Compiles a condition over the columns of a table. Simple conditions are compiled without loading Calcite.
      *
@@ -24,21 +24,22 @@ public record CheckCondition(CompiledRow holds) {
      *     parameter or a nondeterministic function
      */
     public static CheckCondition compile(Expression node, TableDef table) {
-        RowBinder binder = new RowBinder(table, "check constraint");
-        RowBound simple = binder.simpleCondition(node);
-        RowBound holds = simple != null
-                ? new RowBound(Call.of(Function.IS_NOT_FALSE, SqlType.BOOLEAN, simple.expr()), simple.columns())
-                : binder.planned(new IsTruth(node, TruthValue.FALSE, true, node.position()));
+        RowExpressionBinder binder = new RowExpressionBinder(table, "check constraint");
+        BoundRowExpression simple = binder.bindSimpleCondition(node);
+        BoundRowExpression holds = simple != null
+                ? new BoundRowExpression(
+                        Call.of(Function.IS_NOT_FALSE, SqlType.BOOLEAN, simple.expr()), simple.columns())
+                : binder.bindWithCalcite(new IsTruth(node, TruthValue.FALSE, true, node.position()));
         return new CheckCondition(holds.compile());
     }
 
     /** Returns the ordinals of the referenced columns. */
     public List<Integer> columns() {
-        return holds.columns();
+        return expression.columns();
     }
 
     /** Returns whether the condition is true or unknown for a row. */
-    public boolean holdsFor(RowLayout layout, byte[] row) {
-        return Boolean.TRUE.equals(holds.evaluate(layout, row));
+    public boolean isSatisfiedBy(RowLayout layout, byte[] row) {
+        return Boolean.TRUE.equals(expression.evaluate(layout, row));
     }
 }

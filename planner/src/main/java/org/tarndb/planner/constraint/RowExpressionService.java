@@ -34,7 +34,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
 
     private static final Cache<String, Parsed> PARSED =
             Caffeine.newBuilder().maximumSize(CAPACITY).executor(Runnable::run).build();
-    private static final Cache<Key, CompiledRow> COMPILED =
+    private static final Cache<Key, CompiledRowExpression> COMPILED =
             Caffeine.newBuilder().maximumSize(CAPACITY).executor(Runnable::run).build();
 
     /** Creates the compiler. Called by {@link java.util.ServiceLoader}. */
@@ -53,8 +53,9 @@ public final class RowExpressionService implements RowExpressionCompiler {
                 ordinals.add(ordinal);
             }
         }
-        CompiledRow compiled = compileCached(table, new Key(sql, names, types));
-        return compiled.at(compiled.columns().stream().map(ordinals::get).toList());
+        CompiledRowExpression compiled = compileCached(table, new Key(sql, names, types));
+        return compiled.withColumns(
+                compiled.columns().stream().map(ordinals::get).toList());
     }
 
     private static Parsed parseCached(String sql) {
@@ -80,10 +81,10 @@ public final class RowExpressionService implements RowExpressionCompiler {
      * Compiles an expression over the key's columns. Compilation happens outside the cache's locks, so that it never
      * blocks a thread that holds the commit latch.
      */
-    private static CompiledRow compileCached(TableDef table, Key key) {
-        CompiledRow cached = COMPILED.getIfPresent(key);
+    private static CompiledRowExpression compileCached(TableDef table, Key key) {
+        CompiledRowExpression cached = COMPILED.getIfPresent(key);
         if (cached == null) {
-            cached = new RowBinder(tableOf(table, key), "index expression")
+            cached = new RowExpressionBinder(tableOf(table, key), "index expression")
                     .bind(parseCached(key.sql).node)
                     .compile();
             COMPILED.put(key, cached);

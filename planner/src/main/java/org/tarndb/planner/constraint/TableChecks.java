@@ -29,7 +29,7 @@ public final class TableChecks {
     RowCheck of(TableDef table) {
         return (key, row) -> {
             for (Check check : checks) {
-                if (!check.condition.holdsFor(table.layout(), row)) {
+                if (!check.condition.isSatisfiedBy(table.layout(), row)) {
                     throw violation(table, check, key, row);
                 }
             }

@@ -90,7 +90,7 @@ final class AggregatePlanner {
                 && input instanceof TableScan;
         CatalogTable table =
                 allRows && input.getTable() != null ? input.getTable().unwrap(CatalogTable.class) : null;
-        return table == null ? null : new Candidate(table.at(new CountRows(table.table())), 1, true);
+        return table == null ? null : new Candidate(table.applyAsOf(new CountRows(table.table())), 1, true);
     }
 
     /** Plans MIN or MAX as {@code ORDER BY x LIMIT 1} over non-NULL values. Returns null if that would need a sort. */

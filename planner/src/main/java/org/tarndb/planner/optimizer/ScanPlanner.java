@@ -185,7 +185,7 @@ final class ScanPlanner {
     private Candidate lookup(Request request, List<Sargable> bounds, List<Access.Condition> covered) {
         List<Expr> key =
                 bounds.stream().map(bound -> bound.points().get(0).value()).toList();
-        Plan plan = request.source.at(KeyLookup.of(request.table, key, request.columns));
+        Plan plan = request.source.applyAsOf(KeyLookup.of(request.table, key, request.columns));
         Expr residual = filter(request, covered);
         if (residual != null) {
             plan = new Filter(plan, ExprCompiler.compile(residual), Math.min(1, request.resultRows));
@@ -228,7 +228,7 @@ final class ScanPlanner {
         }
         double perRow = 1 + (fetches ? Cost.FETCH : 0) + (filter == null ? 0 : Cost.EVALUATE);
         double cost = seeks(bounds) * Cost.SEEK + read * perRow;
-        return new Candidate(request.source.at(plan), cost, ordered);
+        return new Candidate(request.source.applyAsOf(plan), cost, ordered);
     }
 
     /** Returns whether an index covers all of the columns. */

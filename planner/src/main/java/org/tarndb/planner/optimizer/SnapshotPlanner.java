@@ -43,7 +43,7 @@ final class SnapshotPlanner {
         Plan plan = table.scan(fields, bounds(table, conjuncts, scope));
         double perRow = 1;
         if (!conjuncts.isEmpty()) {
-            double rows = table.rows();
+            double rows = table.rowCount();
             for (RexNode conjunct : conjuncts) {
                 rows *= estimator.selectivity(scan, conjunct);
             }
@@ -51,7 +51,7 @@ final class SnapshotPlanner {
             plan = new Filter(plan, ExprCompiler.compile(condition), rows);
             perRow += Cost.EVALUATE;
         }
-        return new Candidate(plan, Cost.REOPEN + table.rows() * perRow, !required.hasOrder());
+        return new Candidate(plan, Cost.REOPEN + table.rowCount() * perRow, !required.hasOrder());
     }
 
     private static List<SnapshotScan.ColumnBounds> bounds(

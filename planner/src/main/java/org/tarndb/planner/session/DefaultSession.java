@@ -15,7 +15,7 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.api.TableInfo;
-import org.tarndb.planner.constraint.SessionRules;
+import org.tarndb.planner.constraint.SessionRowRules;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
@@ -59,7 +59,7 @@ public final class DefaultSession implements Session {
         this.onClose = onClose;
         this.engine = engine;
         this.transaction =
-                new SessionTransaction(engine.database(), new SessionRules(engine.checks(), this::emptyContext));
+                new SessionTransaction(engine.database(), new SessionRowRules(engine.checks(), this::emptyContext));
         this.settings = new SessionSettings(
                 this,
                 new SessionInfo("tarn", Catalog.DEFAULT_SCHEMA, Catalog.SQL_NAME, ZoneId.systemDefault(), transaction));
@@ -120,7 +120,9 @@ public final class DefaultSession implements Session {
     /** Returns whether the cached plan is valid and so cheap that scheduling a timeout is not worthwhile. */
     private boolean isInstant(DefaultPreparedSql prepared) {
         PlannedStatement planned = prepared.planned();
-        return planned.plan() instanceof QueryPlan plan && plan.isInstant() && planned.isValidFor(transaction.view());
+        return planned.plan() instanceof QueryPlan plan
+                && plan.isPointLookup()
+                && planned.isValidFor(transaction.view());
     }
 
     /**

@@ -15,7 +15,7 @@ import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.Update;
 import org.tarndb.planner.analyzer.DefaultBinder;
 import org.tarndb.planner.analyzer.ObjectNames;
-import org.tarndb.planner.analyzer.Unsupported;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.locking.LockRowsPlan;
 import org.tarndb.planner.analyzer.locking.LockedTable;
 import org.tarndb.planner.calcite.PlanContext;
@@ -60,7 +60,7 @@ final class OptimizedPlanFactory {
             PlannedQuery planned = planner().planDelete(delete, context);
             return new DeletePlan(target(delete.table(), context), planned.plan(), planned.parameterTypes());
         }
-        throw Unsupported.feature("this statement", statement);
+        throw StatementErrors.unsupported("this statement", statement);
     }
 
     /** Plans a locking query. Each locked table adds two internal columns, which are hidden from the result. */

@@ -14,7 +14,7 @@ import org.tarndb.parser.ast.statement.Insert.Overriding;
 import org.tarndb.parser.ast.statement.Merge;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.Update;
-import org.tarndb.planner.analyzer.Unsupported;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.locking.LockClauses;
 import org.tarndb.planner.analyzer.locking.LockedTable;
 import org.tarndb.planner.analyzer.simple.SimplePlanner;
@@ -23,7 +23,7 @@ import org.tarndb.planner.command.CommandPlanner;
 import org.tarndb.planner.command.ExplainPlan;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import org.tarndb.planner.command.ddl.DdlPlanner;
-import org.tarndb.planner.command.snapshot.SnapshotCommands;
+import org.tarndb.planner.command.snapshot.SnapshotCommandPlanner;
 import org.tarndb.planner.exec.Versions;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementPlan;
@@ -65,7 +65,7 @@ final class StatementPlanner {
             command = DdlPlanner.plan(statement, schema);
         }
         if (command == null) {
-            command = SnapshotCommands.plan(statement, schema);
+            command = SnapshotCommandPlanner.plan(statement, schema);
         }
         if (command != null) {
             return command;
@@ -103,7 +103,7 @@ final class StatementPlanner {
             Versions versions) {
         Query query = node.query();
         if (query instanceof QueryExpression expression && !expression.locks().isEmpty()) {
-            throw LockClauses.refused(expression, "CREATE TABLE AS");
+            throw LockClauses.unsupportedWith(expression, "CREATE TABLE AS");
         }
         return new CreateTableAsPlan(
                 node,
@@ -119,12 +119,12 @@ final class StatementPlanner {
 
     private static void rejectUnsupported(Statement statement) {
         if (statement instanceof Merge) {
-            throw Unsupported.feature("MERGE", statement);
+            throw StatementErrors.unsupported("MERGE", statement);
         }
         if (statement instanceof Insert insert) {
             rejectIfPresent("ON CONFLICT", insert.onConflict());
             if (insert.overriding() != Overriding.UNSPECIFIED) {
-                throw Unsupported.feature("OVERRIDING", insert);
+                throw StatementErrors.unsupported("OVERRIDING", insert);
             }
             rejectReturning(insert.returning());
         } else if (statement instanceof Update update) {
@@ -140,7 +140,7 @@ final class StatementPlanner {
 
     private static void rejectIfPresent(String feature, @Nullable Node clause) {
         if (clause != null) {
-            throw Unsupported.feature(feature, clause);
+            throw StatementErrors.unsupported(feature, clause);
         }
     }
 }

@@ -46,7 +46,7 @@ public final class InformationSchema {
         ConstraintViews.all().forEach(view -> tables.put(view.name(), view));
         indexes();
         indexColumns();
-        new LiveViews(database).all().forEach(view -> tables.put(view.name(), view));
+        new MonitoringViews(database).all().forEach(view -> tables.put(view.name(), view));
         databaseStatus(database);
     }
 

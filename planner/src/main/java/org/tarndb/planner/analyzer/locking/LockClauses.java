@@ -1,6 +1,6 @@
 package org.tarndb.planner.analyzer.locking;
 
-import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.planner.analyzer.ObjectNames;
-import org.tarndb.planner.analyzer.Unsupported;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -54,18 +54,18 @@ public final class LockClauses {
     }
 
     /** Creates the error for a SQL construct that cannot be combined with a locking clause. */
-    public static TarnException refused(QueryExpression query, String construct) {
+    public static TarnException unsupportedWith(QueryExpression query, String construct) {
         LockClause first = query.locks().get(0);
-        return Unsupported.feature("FOR " + first.strength() + " with " + construct, first);
+        return StatementErrors.unsupported("FOR " + first.strength() + " with " + construct, first);
     }
 
     private Select requireLockableSelect() {
         if (!(query.body() instanceof Select select)) {
-            throw refused(query, "UNION, INTERSECT, EXCEPT, VALUES or TABLE");
+            throw unsupportedWith(query, "UNION, INTERSECT, EXCEPT, VALUES or TABLE");
         }
         String unsupportedConstruct = unsupportedConstruct(select);
         if (unsupportedConstruct != null) {
-            throw refused(query, unsupportedConstruct);
+            throw unsupportedWith(query, unsupportedConstruct);
         }
         return select;
     }
@@ -143,19 +143,19 @@ public final class LockClauses {
 
     private void add(TableReference leaf, LockClause clause) {
         LockMode mode = clause.strength() == Strength.UPDATE ? LockMode.EXCLUSIVE : LockMode.SHARED;
-        RowWait wait = RowWait.of(clause);
+        RowWaitPolicy wait = RowWaitPolicy.of(clause);
         for (int i = 0; i < tables.size(); i++) {
             if (tables.get(i).reference() == leaf) {
-                tables.set(i, tables.get(i).and(mode, wait));
+                tables.set(i, tables.get(i).merge(mode, wait));
                 return;
             }
         }
         if (!(leaf instanceof NamedTable named) || isCommonTable(query, named)) {
-            throw Unsupported.feature("FOR " + clause.strength() + " of a subquery, view or function", leaf)
+            throw StatementErrors.unsupported("FOR " + clause.strength() + " of a subquery, view or function", leaf)
                     .withHint("Use OF to list the tables to lock.");
         }
         if (named.asOf() != null) {
-            throw Unsupported.feature("FOR " + clause.strength() + " of a table AS OF an earlier time", named);
+            throw StatementErrors.unsupported("FOR " + clause.strength() + " of a table AS OF an earlier time", named);
         }
         tables.add(new LockedTable(named, table(named), mode, wait));
     }

@@ -39,7 +39,7 @@ public record LockRowsPlan(
             Plan input, List<LockedTable> tables, List<ResultColumn> columns, List<SqlType> parameterTypes) {
         List<SqlType> types = new ArrayList<>(parameterTypes);
         for (LockedTable table : tables) {
-            int parameter = table.waiting().parameter();
+            int parameter = table.waitPolicy().parameter();
             while (parameter >= types.size()) {
                 types.add(SqlType.VARCHAR);
             }
@@ -54,7 +54,7 @@ public record LockRowsPlan(
     @Override
     public Rows open(StatementScope scope, StatementContext context) {
         LockWait[] waits = tables.stream()
-                .map(table -> table.waiting().in(context.parameters()))
+                .map(table -> table.waitPolicy().resolve(context.parameters()))
                 .toArray(LockWait[]::new);
         return rows.run(
                 (table, key, row) -> scope.lockRow(

@@ -108,7 +108,7 @@ final class KeyCondition {
         for (Expr conjunct : conjuncts) {
             if (conjunct instanceof Call call && call.function() == Function.EQUAL) {
                 int column = columnOf(call);
-                int ordinal = column < 0 ? -1 : scope.used().get(column);
+                int ordinal = column < 0 ? -1 : scope.usedColumns().get(column);
                 if (ordinal >= 0
                         && KeyBounds.usable(
                                 scope.table().columns().get(ordinal).type(),
@@ -140,7 +140,7 @@ final class KeyCondition {
     }
 
     /** Returns whether this is a primary key lookup without a residual filter. */
-    boolean isPrimaryKeyAlone() {
+    boolean isPlainPrimaryKeyLookup() {
         return index == null && residual.isEmpty();
     }
 

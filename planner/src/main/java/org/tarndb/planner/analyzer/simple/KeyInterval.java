@@ -37,7 +37,7 @@ final class KeyInterval {
         KeyInterval interval = new KeyInterval();
         for (Expr conjunct : conjuncts) {
             if (!(conjunct instanceof Call call)
-                    || !interval.add(call, scope.used().indexOf(key))) {
+                    || !interval.add(call, scope.usedColumns().indexOf(key))) {
                 return null;
             }
         }

@@ -56,13 +56,13 @@ final class PointQuery implements QueryPlan {
             if (!(output.get(i) instanceof ColumnRef column)) {
                 return null;
             }
-            ordinals[i] = scope.used().get(column.index());
+            ordinals[i] = scope.usedColumns().get(column.index());
         }
         return new PointQuery(fallback, table, key, ordinals);
     }
 
     @Override
-    public boolean isInstant() {
+    public boolean isPointLookup() {
         return true;
     }
 
@@ -72,7 +72,7 @@ final class PointQuery implements QueryPlan {
         if (encoded == null) {
             return fallback.open(view, context);
         }
-        return new OneRow(
+        return new SingleRowResult(
                 fallback.columns(), table.layout(), ordinals, view.table(table).get(encoded));
     }
 
@@ -159,7 +159,7 @@ final class PointQuery implements QueryPlan {
     }
 
     /** A result of zero or one row that decodes columns on demand. */
-    private static final class OneRow implements Rows {
+    private static final class SingleRowResult implements Rows {
         private final List<ResultColumn> columns;
         private final RowLayout layout;
         private final int[] ordinals;
@@ -168,7 +168,7 @@ final class PointQuery implements QueryPlan {
 
         private boolean started;
 
-        OneRow(List<ResultColumn> columns, RowLayout layout, int[] ordinals, byte @Nullable [] row) {
+        SingleRowResult(List<ResultColumn> columns, RowLayout layout, int[] ordinals, byte @Nullable [] row) {
             this.columns = columns;
             this.layout = layout;
             this.ordinals = ordinals;

@@ -61,7 +61,7 @@ public final class SimplePlanner {
         if (!singleTable || (alias != null && !alias.columns().isEmpty())) {
             return null;
         }
-        RowsPlan rows = SimpleSelect.planRows(
+        RowsPlan rows = SimpleSelectPlanner.planLockingInput(
                 select, table.table(), alias == null ? null : alias.name(), new ParameterTypes(parameterTypes));
         return rows == null ? null : LockRowsPlan.of(rows.plan(), tables, rows.columns(), rows.parameterTypes());
     }
@@ -78,10 +78,10 @@ public final class SimplePlanner {
     public static @Nullable StatementPlan plan(
             Statement statement, String schema, Catalog catalog, List<@Nullable SqlType> parameterTypes) {
         if (statement instanceof Select select) {
-            return SimpleSelect.plan(select, schema, catalog, new ParameterTypes(parameterTypes));
+            return SimpleSelectPlanner.plan(select, schema, catalog, new ParameterTypes(parameterTypes));
         }
         if (statement instanceof Insert insert) {
-            return SimpleInsert.plan(insert, schema, catalog, new ParameterTypes(parameterTypes));
+            return SimpleInsertPlanner.plan(insert, schema, catalog, new ParameterTypes(parameterTypes));
         }
         if (statement instanceof Update update) {
             return planUpdateByKey(update, schema, catalog, new ParameterTypes(parameterTypes));
@@ -112,7 +112,7 @@ public final class SimplePlanner {
                 ? null
                 : new UpdatePlan(
                         new RowAssembler(table),
-                        Project.of(key.plan(scope.used()), output),
+                        Project.of(key.plan(scope.usedColumns()), output),
                         targets,
                         parameters.toList());
     }
@@ -156,6 +156,6 @@ public final class SimplePlanner {
         KeyCondition key = KeyCondition.of(node.where(), scope, new SimpleBinder(scope, parameters));
         return key == null
                 ? null
-                : new DeletePlan(table, Project.of(key.plan(scope.used()), output), parameters.toList());
+                : new DeletePlan(table, Project.of(key.plan(scope.usedColumns()), output), parameters.toList());
     }
 }

@@ -8,7 +8,7 @@ import org.tarndb.txn.view.ReadView;
 /** A historical database version that a statement reads with AS OF. */
 public record AsOfVersion(PointInTime point, ReadView view) {
     /** Wraps a plan so that it reads this version. */
-    Plan at(Plan plan) {
+    Plan wrap(Plan plan) {
         return new AsOf(plan, point, view.catalog());
     }
 }

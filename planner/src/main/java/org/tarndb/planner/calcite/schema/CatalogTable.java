@@ -37,8 +37,8 @@ public final class CatalogTable extends AbstractTable {
     }
 
     /** Wraps a plan so that it reads the table's AS OF version, if there is one. */
-    public Plan at(Plan plan) {
-        return asOf == null ? plan : asOf.at(plan);
+    public Plan applyAsOf(Plan plan) {
+        return asOf == null ? plan : asOf.wrap(plan);
     }
 
     /** Maps a Calcite field index to a column ordinal or a {@link TableColumns} pseudo-column. */

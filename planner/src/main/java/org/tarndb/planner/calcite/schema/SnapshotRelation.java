@@ -17,7 +17,7 @@ public final class SnapshotRelation extends AbstractTable {
     private final String uri;
     private final long version;
     private final List<SnapshotColumn> columns;
-    private final long rows;
+    private final long rowCount;
 
     /** Copies the metadata of an open table snapshot without retaining the snapshot. */
     public SnapshotRelation(SnapshotSource source, SnapshotTable snapshot) {
@@ -25,7 +25,7 @@ public final class SnapshotRelation extends AbstractTable {
         this.uri = snapshot.uri();
         this.version = snapshot.version();
         this.columns = List.copyOf(snapshot.columns());
-        this.rows = snapshot.rowCount();
+        this.rowCount = snapshot.rowCount();
     }
 
     public List<String> columnNames() {
@@ -36,13 +36,13 @@ public final class SnapshotRelation extends AbstractTable {
         return columns.stream().map(SnapshotColumn::type).toList();
     }
 
-    public long rows() {
-        return rows;
+    public long rowCount() {
+        return rowCount;
     }
 
     /** Returns a scan of the given fields. The reader uses {@code bounds} to skip data. */
     public Plan scan(List<Integer> fields, List<SnapshotScan.ColumnBounds> bounds) {
-        return new SnapshotScan(source, uri, version, columns, fields, bounds, rows);
+        return new SnapshotScan(source, uri, version, columns, fields, bounds, rowCount);
     }
 
     @Override

@@ -47,7 +47,7 @@ public final class VirtualTable extends AbstractTable {
     public Plan scan(double estimatedRows) {
         Plan scan = new VirtualScan(
                 "information_schema." + name, columns.stream().map(Column::type).toList(), source, estimatedRows);
-        return asOf == null ? scan : asOf.at(scan);
+        return asOf == null ? scan : asOf.wrap(scan);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
-import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.AlterTable;
@@ -73,7 +73,7 @@ final class AddConstraintOnlinePlan implements CommandPlan {
         if (node.ifExists() && session.view().catalog().table(ObjectNames.resolve(node.table(), schema)) == null) {
             return null;
         }
-        IndexBuild build = OnlineBuilds.retried(session, () -> start(session));
+        IndexBuild build = OnlineBuilds.startWithRetry(session, () -> start(session));
         if (!nowait) {
             OnlineBuilds.await(build, "ALTER TABLE ... ADD CONSTRAINT " + build.indexName(), session);
         }

@@ -1,6 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
-import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
-import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,7 +11,7 @@ import org.tarndb.parser.ast.statement.TableConstraint.Deferrability;
 import org.tarndb.parser.ast.statement.TableConstraint.MatchType;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.ObjectNames;
-import org.tarndb.planner.analyzer.Unsupported;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.CheckCondition;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -58,9 +58,9 @@ final class ConstraintSpecs {
 
     ForeignKeySpec foreignKey(TableConstraint.ForeignKey node) {
         if (node.match() != MatchType.SIMPLE) {
-            throw Unsupported.feature("MATCH " + node.match(), node);
+            throw StatementErrors.unsupported("MATCH " + node.match(), node);
         }
-        TableBuilder.requireDistinct(node.referencedColumns(), "referenced key");
+        TableSpecBuilder.requireDistinct(node.referencedColumns(), "referenced key");
         return new ForeignKeySpec(
                 names.foreignKey(node.name(), texts(node.columns())),
                 ordinals(node.columns(), "foreign key"),
@@ -87,7 +87,7 @@ final class ConstraintSpecs {
     }
 
     List<Integer> ordinals(List<Identifier> identifiers, String clause) {
-        TableBuilder.requireDistinct(identifiers, clause);
+        TableSpecBuilder.requireDistinct(identifiers, clause);
         List<Integer> ordinals = new ArrayList<>();
         for (Identifier column : identifiers) {
             ordinals.add(ordinalOf(column, clause));

@@ -1,6 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
-import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.CreateIndex;
@@ -95,7 +95,7 @@ final class CreateIndexPlan implements CommandPlan {
         IndexBuild build = index.isPublic() ? null : session.database().builds().find(name);
         if (build != null && !node.nowait()) {
             OnlineBuilds.requireNoTransaction(session, "CREATE INDEX IF NOT EXISTS on an index that is being built");
-            build.await(session.cancellation(), session.buildListener()::progressed);
+            build.await(session.cancellation(), session.buildListener()::onProgress);
         }
         return true;
     }
@@ -129,6 +129,6 @@ final class CreateIndexPlan implements CommandPlan {
     }
 
     private IndexSpec spec(TableDef table, TableName name) {
-        return new IndexSpec(name.name(), new IndexShapes(table).shape(node), false, settings.toOptions());
+        return new IndexSpec(name.name(), new IndexShapeBuilder(table).shape(node), false, settings.toOptions());
     }
 }

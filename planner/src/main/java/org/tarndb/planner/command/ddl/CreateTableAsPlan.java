@@ -1,6 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
-import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +64,7 @@ public final class CreateTableAsPlan implements CommandPlan {
     public @Nullable Rows run(SessionControl session) {
         TableName name = ObjectNames.resolve(node.name(), schema);
         session.write(scope -> {
-            if (!TableBuilder.skipIfExists(
+            if (!TableSpecBuilder.skipIfExists(
                     name, node.ifNotExists(), scope.view().catalog())) {
                 create(name, scope, session.context());
             }
@@ -97,7 +97,7 @@ public final class CreateTableAsPlan implements CommandPlan {
         for (int i = explicitNames.size(); i < results.size(); i++) {
             names.add(new Identifier(results.get(i).label(), true, node.position()));
         }
-        TableBuilder.requireDistinct(names, "table definition");
+        TableSpecBuilder.requireDistinct(names, "table definition");
         List<ColumnDef> columns = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
             columns.add(new ColumnDef(names.get(i).text(), typeOf(results.get(i)), true, null));

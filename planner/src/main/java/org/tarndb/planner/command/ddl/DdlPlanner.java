@@ -25,7 +25,7 @@ import org.tarndb.parser.ast.statement.SetDatabase;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.planner.analyzer.ObjectNames;
-import org.tarndb.planner.analyzer.SettingText;
+import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
@@ -117,9 +117,9 @@ public final class DdlPlanner {
         return Command.of("CREATE TABLE", session -> {
             TableName name = ObjectNames.resolve(node.name(), schema);
             session.write(scope -> {
-                if (!TableBuilder.skipIfExists(
+                if (!TableSpecBuilder.skipIfExists(
                         name, node.ifNotExists(), scope.view().catalog())) {
-                    scope.createTable(new TableBuilder(name, scope.view().catalog(), schema).build(node));
+                    scope.createTable(new TableSpecBuilder(name, scope.view().catalog(), schema).build(node));
                 }
             });
         });
@@ -239,7 +239,7 @@ public final class DdlPlanner {
     private static CommandPlan setDatabase(SetDatabase node) {
         return Command.of("SET DATABASE", session -> {
             DatabaseProperty property = DatabaseProperty.named(node.name().text());
-            String value = SettingText.of(node.name().text(), node.value());
+            String value = SettingValues.of(node.name().text(), node.value());
             session.write(scope -> scope.setProperty(property, value));
         });
     }
@@ -261,7 +261,7 @@ public final class DdlPlanner {
                     if (node.ifExists()) {
                         return;
                     }
-                    throw ObjectNames.noIndex(node.name(), schema, catalog);
+                    throw ObjectNames.undefinedIndex(node.name(), schema, catalog);
                 }
                 scope.dropIndex(name);
             });
@@ -275,7 +275,8 @@ public final class DdlPlanner {
                 if (scope.view().catalog().index(name) != null) {
                     scope.renameIndex(name, node.newName().text());
                 } else if (!node.ifExists()) {
-                    throw ObjectNames.noIndex(node.name(), schema, scope.view().catalog());
+                    throw ObjectNames.undefinedIndex(
+                            node.name(), schema, scope.view().catalog());
                 }
             });
         });
@@ -289,7 +290,7 @@ public final class DdlPlanner {
             switch (node.action()) {
                 case PAUSE -> build.alter(settings -> settings.withPaused(true), session.cancellation());
                 case RESUME -> build.alter(settings -> settings.withPaused(false), session.cancellation());
-                case CANCEL -> OnlineBuilds.requireCanceled(build, "ALTER INDEX ... CANCEL BUILD", session);
+                case CANCEL -> OnlineBuilds.cancelOrThrow(build, "ALTER INDEX ... CANCEL BUILD", session);
             }
         });
     }
@@ -297,7 +298,7 @@ public final class DdlPlanner {
     /** Changes the settings of a running build. */
     private static CommandPlan alterIndexOptions(AlterIndexOptions node, String schema) {
         return Command.of("ALTER INDEX", session -> {
-            UnaryOperator<BuildSettings> change = IndexOptions.change(node.options());
+            UnaryOperator<BuildSettings> change = IndexOptions.parseChanges(node.options());
             OnlineBuilds.require(session, node.name(), schema).alter(change, session.cancellation());
         });
     }
@@ -307,7 +308,7 @@ public final class DdlPlanner {
             session.write(scope -> {
                 Catalog catalog = scope.view().catalog();
                 if (!node.ifExists() || catalog.table(ObjectNames.resolve(node.table(), schema)) != null) {
-                    new TableAlterer(
+                    new AlterTableExecutor(
                                     scope,
                                     session.context(),
                                     ObjectNames.require(node.table(), schema, catalog),
@@ -320,7 +321,7 @@ public final class DdlPlanner {
 
     private static CommandPlan setTableOptions(AlterTable node, SetOptions action, String schema) {
         return Command.of("ALTER TABLE", session -> {
-            Map<TableOption, @Nullable String> options = TableBuilder.parseOptions(action.options());
+            Map<TableOption, @Nullable String> options = TableSpecBuilder.parseOptions(action.options());
             session.write(scope -> {
                 Catalog catalog = scope.view().catalog();
                 if (!node.ifExists() || catalog.table(ObjectNames.resolve(node.table(), schema)) != null) {

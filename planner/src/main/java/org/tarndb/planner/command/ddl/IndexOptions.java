@@ -1,13 +1,13 @@
 package org.tarndb.planner.command.ddl;
 
-import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.tarndb.parser.ast.statement.Option;
-import org.tarndb.planner.analyzer.SettingText;
+import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.storage.catalog.IndexOption;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -33,7 +33,7 @@ final class IndexOptions {
                         .withHint("Add ONLINE or remove the option.");
             }
         }
-        return change(options).apply(BuildSettings.DEFAULT);
+        return parseChanges(options).apply(BuildSettings.DEFAULT);
     }
 
     /**
@@ -42,7 +42,7 @@ final class IndexOptions {
      * @throws TarnException UNDEFINED_OBJECT for an unknown option; INVALID_PARAMETER_VALUE for an invalid value;
      *     INVALID_DEFINITION for a duplicate option
      */
-    static UnaryOperator<BuildSettings> change(List<Option> options) {
+    static UnaryOperator<BuildSettings> parseChanges(List<Option> options) {
         Set<IndexOption> seen = EnumSet.noneOf(IndexOption.class);
         UnaryOperator<BuildSettings> change = UnaryOperator.identity();
         for (Option node : options) {
@@ -76,7 +76,7 @@ final class IndexOptions {
     /** Returns the option's value, or 0 for DEFAULT. */
     private static long value(IndexOption option, Option node) {
         try {
-            String text = SettingText.of(node.name().text(), node.value());
+            String text = SettingValues.of(node.name().text(), node.value());
             return text == null ? 0 : Long.parseLong(option.check(text));
         } catch (TarnException e) {
             throw withPosition(node, e);

@@ -54,7 +54,7 @@ final class OnlineBuilds {
         }
         String description = describe(session.view().catalog(), name);
         throw description == null
-                ? ObjectNames.noIndex(nameNode, schema, session.view().catalog())
+                ? ObjectNames.undefinedIndex(nameNode, schema, session.view().catalog())
                 : new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, description + " is not being built");
     }
 
@@ -76,14 +76,14 @@ final class OnlineBuilds {
      * @param spec creates the index specification from the current table definition
      */
     static IndexBuild start(SessionControl session, Supplier<TableDef> table, Function<TableDef, IndexSpec> spec) {
-        return retried(session, () -> {
+        return startWithRetry(session, () -> {
             TableDef current = table.get();
             return session.database().builds().start(current, spec.apply(current), session.cancellation());
         });
     }
 
     /** Starts a build, retrying while it fails because of a concurrent schema change. */
-    static IndexBuild retried(SessionControl session, Supplier<IndexBuild> start) {
+    static IndexBuild startWithRetry(SessionControl session, Supplier<IndexBuild> start) {
         while (true) {
             try {
                 return start.get();
@@ -104,7 +104,7 @@ final class OnlineBuilds {
      */
     static void await(IndexBuild build, String statement, SessionControl session) {
         try {
-            build.await(session.cancellation(), session.buildListener()::progressed);
+            build.await(session.cancellation(), session.buildListener()::onProgress);
         } catch (TarnException e) {
             boolean statementCanceled = e.code() == ErrorCode.QUERY_CANCELED || e.code() == ErrorCode.QUERY_TIMEOUT;
             if (!statementCanceled
@@ -133,7 +133,7 @@ final class OnlineBuilds {
     static boolean cancel(IndexBuild build, String statement, SessionControl session) {
         build.cancel(statement);
         try {
-            build.await(session.cancellation(), session.buildListener()::progressed);
+            build.await(session.cancellation(), session.buildListener()::onProgress);
         } catch (TarnException e) {
             if (!build.isEnded()) {
                 throw e;
@@ -149,7 +149,7 @@ final class OnlineBuilds {
      * @throws TarnException OBJECT_NOT_IN_STATE if the build completed first; DATABASE_CLOSED or DATABASE_READ_ONLY if
      *     the removal could not be recorded, in which case the build may resume when the database is reopened
      */
-    static void requireCanceled(IndexBuild build, String statement, SessionControl session) {
+    static void cancelOrThrow(IndexBuild build, String statement, SessionControl session) {
         boolean removed = cancel(build, statement, session);
         if (build.status().phase() == BuildPhase.DONE) {
             throw new TarnException(

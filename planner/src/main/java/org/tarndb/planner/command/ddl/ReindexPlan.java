@@ -81,7 +81,7 @@ final class ReindexPlan implements CommandPlan {
         IndexDef index = catalog.index(name);
         TableDef table = index == null ? null : catalog.table(index.tableId());
         if (index == null || table == null) {
-            throw ObjectNames.noIndex(node.name(), schema, catalog);
+            throw ObjectNames.undefinedIndex(node.name(), schema, catalog);
         }
         return new Target(table, List.of(index));
     }
@@ -90,7 +90,7 @@ final class ReindexPlan implements CommandPlan {
         List<IndexBuild> builds = new ArrayList<>();
         try {
             for (IndexDef index : target(session.view().catalog()).indexes) {
-                builds.add(OnlineBuilds.retried(session, () -> start(session, index)));
+                builds.add(OnlineBuilds.startWithRetry(session, () -> start(session, index)));
             }
         } catch (RuntimeException | Error e) {
             builds.forEach(build -> build.cancel("could not start rebuilding another index of the table"));

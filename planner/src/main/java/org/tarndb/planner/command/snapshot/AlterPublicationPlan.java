@@ -1,6 +1,6 @@
 package org.tarndb.planner.command.snapshot;
 
-import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.statement.AlterPublication;
 import org.tarndb.parser.ast.statement.Option;
-import org.tarndb.planner.analyzer.Locations;
-import org.tarndb.planner.analyzer.SettingText;
+import org.tarndb.planner.analyzer.SettingValues;
+import org.tarndb.planner.analyzer.SnapshotLocationParser;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
@@ -33,7 +33,7 @@ record AlterPublicationPlan(
         String name, AlterPublication.Action action, List<Setting> settings, List<LayoutChange> layout)
         implements CommandPlan {
     /** A schedule or retention setting. A null value restores the default. */
-    record Setting(Kind kind, @Nullable CommandValue value) {}
+    record Setting(Kind kind, @Nullable CommandArgument value) {}
 
     enum Kind {
         EVERY,
@@ -42,7 +42,7 @@ record AlterPublicationPlan(
     }
 
     static AlterPublicationPlan of(AlterPublication node) {
-        Locations.rejectDuplicateOptions(node.options());
+        SnapshotLocationParser.rejectDuplicateOptions(node.options());
         return new AlterPublicationPlan(
                 node.name().text(),
                 node.action(),
@@ -64,9 +64,9 @@ record AlterPublicationPlan(
         return new Setting(
                 kind,
                 switch (kind) {
-                    case EVERY -> Schedules.every(option.value());
-                    case RETAIN_VERSIONS -> Schedules.versions(option.value());
-                    case RETAIN_AGE -> Schedules.age(option.value());
+                    case EVERY -> ScheduleArguments.every(option.value());
+                    case RETAIN_VERSIONS -> ScheduleArguments.versions(option.value());
+                    case RETAIN_AGE -> ScheduleArguments.age(option.value());
                 });
     }
 
@@ -86,9 +86,9 @@ record AlterPublicationPlan(
 
     @Override
     public List<SqlType> parameterTypes() {
-        List<@Nullable CommandValue> values = new ArrayList<>();
+        List<@Nullable CommandArgument> values = new ArrayList<>();
         settings.forEach(setting -> values.add(setting.value()));
-        return CommandValue.parameterTypes(values.toArray(new @Nullable CommandValue[0]));
+        return CommandArgument.parameterTypes(values.toArray(new @Nullable CommandArgument[0]));
     }
 
     @Override
@@ -117,11 +117,13 @@ record AlterPublicationPlan(
         int versions = publication.keepVersions();
         long millis = publication.keepMillis();
         for (Setting setting : settings) {
-            CommandValue value = setting.value();
+            CommandArgument value = setting.value();
             switch (setting.kind()) {
                 case EVERY ->
-                    every = Schedules.everyMillis(value == null ? Schedules.DEFAULT : value.interval(parameters));
-                case RETAIN_VERSIONS -> versions = value == null ? 0 : Schedules.count(value.number(parameters));
+                    every = ScheduleArguments.everyMillis(
+                            value == null ? ScheduleArguments.DEFAULT_INTERVAL : value.interval(parameters));
+                case RETAIN_VERSIONS ->
+                    versions = value == null ? 0 : ScheduleArguments.clampToInt(value.number(parameters));
                 case RETAIN_AGE ->
                     millis = value == null ? 0 : value.interval(parameters).toMillis();
             }
@@ -148,7 +150,7 @@ record AlterPublicationPlan(
         }
 
         static LayoutChange of(Option option) {
-            return new LayoutChange(nameOf(option), SettingText.of(nameOf(option), option.value()));
+            return new LayoutChange(nameOf(option), SettingValues.of(nameOf(option), option.value()));
         }
 
         private static String nameOf(Option option) {

@@ -60,7 +60,7 @@ public final class InsertPlan implements DmlPlan {
 
     private void insert(Batch batch, StatementScope scope, ExecutionContext execution) {
         List<SqlType> types = source.outputTypes();
-        TableDefaults.OfBatch batchDefaults = defaults.evaluate(batch, execution);
+        TableDefaults.BatchDefaults batchDefaults = defaults.evaluate(batch, execution);
         ZoneId zone = execution.session().zone();
         for (int row = 0; row < batch.size(); row++) {
             int position = batch.position(row);

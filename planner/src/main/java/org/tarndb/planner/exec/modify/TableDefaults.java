@@ -68,26 +68,26 @@ public final class TableDefaults {
      *
      * @throws TarnException NOT_NULL_VIOLATION if an omitted NOT NULL column has no default
      */
-    public OfBatch evaluate(Batch batch, EvaluationContext context) {
+    public BatchDefaults evaluate(Batch batch, EvaluationContext context) {
         if (missingNotNullColumn >= 0) {
             throw assembler.notNull(missingNotNullColumn);
         }
         if (computed.isEmpty()) {
-            return new OfBatch(NO_VECTORS, context.session().zone());
+            return new BatchDefaults(NO_VECTORS, context.session().zone());
         }
         ColumnVector[] vectors = new ColumnVector[computed.size()];
         for (int i = 0; i < vectors.length; i++) {
             vectors[i] = computed.get(i).value.evaluate(batch, context);
         }
-        return new OfBatch(vectors, context.session().zone());
+        return new BatchDefaults(vectors, context.session().zone());
     }
 
     /** The evaluated defaults of one batch. */
-    public final class OfBatch {
+    public final class BatchDefaults {
         private final ColumnVector[] vectors;
         private final ZoneId zone;
 
-        private OfBatch(ColumnVector[] vectors, ZoneId zone) {
+        private BatchDefaults(ColumnVector[] vectors, ZoneId zone) {
             this.vectors = vectors;
             this.zone = zone;
         }

@@ -13,5 +13,5 @@ public interface BuildListener {
      * reason changes, and after each percent of the rows. Rapid updates may be coalesced. An exception from this method
      * fails the statement but does not stop the build.
      */
-    void progressed(BuildStatus status);
+    void onProgress(BuildStatus status);
 }

@@ -17,7 +17,7 @@ public non-sealed interface QueryPlan extends StatementPlan {
      * Returns whether the query reads a bounded number of rows and uses only the parameters of its context. Such a
      * query does not need a timeout timer.
      */
-    default boolean isInstant() {
+    default boolean isPointLookup() {
         return false;
     }
 }

@@ -60,7 +60,9 @@ public final class RowEstimator {
         if (rel instanceof TableScan scan) {
             CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
             SnapshotRelation snapshot = scan.getTable().unwrap(SnapshotRelation.class);
-            return table != null ? statistics.rows(table.table()) : snapshot != null ? snapshot.rows() : DEFAULT_ROWS;
+            return table != null
+                    ? statistics.rows(table.table())
+                    : snapshot != null ? snapshot.rowCount() : DEFAULT_ROWS;
         }
         if (rel instanceof Filter filter) {
             return rows(filter.getInput()) * selectivity(filter.getInput(), filter.getCondition());

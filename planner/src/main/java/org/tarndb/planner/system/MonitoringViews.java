@@ -40,13 +40,13 @@ import org.tarndb.txn.status.TransactionId;
  * <p>These views are not versioned. Each scan samples the live state once, so two views may be inconsistent with each
  * other.
  */
-final class LiveViews {
+final class MonitoringViews {
     private static final long NANOS_PER_MICRO = 1000;
 
     private final @Nullable Database database;
 
     /** @param database the database to monitor, or null to leave the views empty */
-    LiveViews(@Nullable Database database) {
+    MonitoringViews(@Nullable Database database) {
         this.database = database;
     }
 

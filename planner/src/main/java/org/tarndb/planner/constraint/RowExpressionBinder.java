@@ -1,6 +1,6 @@
 package org.tarndb.planner.constraint;
 
-import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ import org.tarndb.txn.view.WriteSetIndexes;
  * A binder for deterministic expressions over a single row: check constraints, index keys and index predicates. Simple
  * expressions are bound without loading Calcite. Not thread-safe.
  */
-public final class RowBinder {
+public final class RowExpressionBinder {
     private static final String UNSUPPORTED_CONSTRUCT = "cannot contain subqueries, aggregates or parameters";
 
     private final TableDef table;
@@ -49,7 +49,7 @@ public final class RowBinder {
      * @param table the table whose columns are visible
      * @param description the role of the expression in error messages, such as "check constraint"
      */
-    public RowBinder(TableDef table, String description) {
+    public RowExpressionBinder(TableDef table, String description) {
         this.table = table;
         this.description = description;
     }
@@ -60,9 +60,9 @@ public final class RowBinder {
      * @throws TarnException if the expression is invalid; INVALID_DEFINITION if it contains a subquery, an aggregate, a
      *     parameter or a nondeterministic function; DATATYPE_MISMATCH for an untyped NULL
      */
-    public RowBound bind(Expression node) {
-        RowBound simple = simple(node, false);
-        RowBound bound = simple != null ? simple : planned(node);
+    public BoundRowExpression bind(Expression node) {
+        BoundRowExpression simple = bindSimple(node, false);
+        BoundRowExpression bound = simple != null ? simple : bindWithCalcite(node);
         if (bound.expr().type().kind() == TypeKind.NULL) {
             throw wrongType(node, "has no data type").withHint("Add an explicit cast.");
         }
@@ -74,9 +74,9 @@ public final class RowBinder {
      *
      * @throws TarnException DATATYPE_MISMATCH if the expression is not BOOLEAN
      */
-    public RowBound bindCondition(Expression node) {
-        RowBound simple = simple(node, true);
-        RowBound bound = simple != null ? simple : planned(node);
+    public BoundRowExpression bindCondition(Expression node) {
+        BoundRowExpression simple = bindSimple(node, true);
+        BoundRowExpression bound = simple != null ? simple : bindWithCalcite(node);
         if (bound.expr().type().kind() != TypeKind.BOOLEAN) {
             throw wrongType(
                     node, "must be type BOOLEAN, not type " + bound.expr().type());
@@ -89,11 +89,11 @@ public final class RowBinder {
      *
      * @throws TarnException INVALID_DEFINITION if the condition is not deterministic
      */
-    public @Nullable RowBound simpleCondition(Expression node) {
-        return simple(node, true);
+    public @Nullable BoundRowExpression bindSimpleCondition(Expression node) {
+        return bindSimple(node, true);
     }
 
-    private @Nullable RowBound simple(Expression node, boolean condition) {
+    private @Nullable BoundRowExpression bindSimple(Expression node, boolean condition) {
         TableScope scope = new TableScope(table, null);
         ParameterTypes parameters = new ParameterTypes(List.of());
         SimpleBinder binder = new SimpleBinder(scope, parameters);
@@ -102,22 +102,22 @@ public final class RowBinder {
             return null;
         }
         requireDeterministic(expr, node);
-        return new RowBound(expr, scope.used());
+        return new BoundRowExpression(expr, scope.usedColumns());
     }
 
     /**
      * Binds an expression by planning {@code SELECT expression FROM table} with Calcite. Reports errors like
      * {@link #bind}.
      */
-    public RowBound planned(Expression node) {
+    public BoundRowExpression bindWithCalcite(Expression node) {
         PlannedQuery query = query(node, context());
-        RowBound bound = null;
+        BoundRowExpression bound = null;
         if (query.parameterTypes().isEmpty()) {
             if (query.plan() instanceof Project project && project.input() instanceof TableScan scan) {
-                bound = new RowBound(project.expressions().get(0).source(), scan.columns());
+                bound = new BoundRowExpression(project.expressions().get(0).source(), scan.columns());
             } else if (query.plan() instanceof TableScan scan) {
                 ColumnDef column = table.columns().get(scan.columns().get(0));
-                bound = new RowBound(new ColumnRef(0, column.type(), column.nullable()), scan.columns());
+                bound = new BoundRowExpression(new ColumnRef(0, column.type(), column.nullable()), scan.columns());
             }
         }
         if (bound == null) {

@@ -20,20 +20,20 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 
 /** The plan for {@code INSERT ... VALUES}, which assembles rows directly instead of running operators. */
-final class InsertRows implements DmlPlan {
+final class InsertValuesPlan implements DmlPlan {
     private static final Batch ONE_ROW = Batch.of(new ColumnVector[0], 1);
     /** The number of rows between cancellation checks. */
     private static final int CANCELLATION_CHECK_INTERVAL = 1024;
 
     private final RowAssembler assembler;
-    private final List<Cell[]> rows;
+    private final List<ValueSource[]> rows;
     private final int[] targets;
     private final TableDefaults defaults;
     private final List<SqlType> parameterTypes;
 
-    InsertRows(
+    InsertValuesPlan(
             RowAssembler assembler,
-            List<Cell[]> rows,
+            List<ValueSource[]> rows,
             int[] targets,
             TableDefaults defaults,
             List<SqlType> parameterTypes) {
@@ -60,7 +60,7 @@ final class InsertRows implements DmlPlan {
         return rows.size();
     }
 
-    private @Nullable Object[] values(Cell[] row, StatementContext context) {
+    private @Nullable Object[] values(ValueSource[] row, StatementContext context) {
         @Nullable Object[] values = defaults.evaluate(ONE_ROW, context).valuesAt(0);
         for (int i = 0; i < row.length; i++) {
             values[targets[i]] = row[i].value(context);
@@ -74,14 +74,14 @@ final class InsertRows implements DmlPlan {
     }
 
     /** The source of one column value in an inserted row. Immutable and thread-safe. */
-    sealed interface Cell {
+    sealed interface ValueSource {
         /** Returns the value, converted to the column's type. */
         @Nullable
         Object value(StatementContext context);
 
-        static Cell of(Expr expr, int ordinal, RowAssembler assembler) {
+        static ValueSource of(Expr expr, int ordinal, RowAssembler assembler) {
             if (expr instanceof ParameterRef parameter) {
-                return new OfParameter(parameter.index(), ordinal, assembler);
+                return new ParameterValue(parameter.index(), ordinal, assembler);
             }
             if (expr instanceof Literal literal && assembler.isIndependentOfZone(ordinal, literal.type())) {
                 try {
@@ -95,7 +95,7 @@ final class InsertRows implements DmlPlan {
         }
 
         /** A value that was converted at planning time. */
-        record Constant(@Nullable Object constant) implements Cell {
+        record Constant(@Nullable Object constant) implements ValueSource {
             @Override
             public @Nullable Object value(StatementContext context) {
                 return constant;
@@ -103,7 +103,7 @@ final class InsertRows implements DmlPlan {
         }
 
         /** A parameter, converted directly from the type of its bound value. */
-        record OfParameter(int index, int ordinal, RowAssembler assembler) implements Cell {
+        record ParameterValue(int index, int ordinal, RowAssembler assembler) implements ValueSource {
             @Override
             public @Nullable Object value(StatementContext context) {
                 Parameters parameters = context.parameters();
@@ -120,7 +120,7 @@ final class InsertRows implements DmlPlan {
         }
 
         /** An expression that is evaluated on each execution. */
-        record Computed(CompiledExpr expression, int ordinal, RowAssembler assembler) implements Cell {
+        record Computed(CompiledExpr expression, int ordinal, RowAssembler assembler) implements ValueSource {
 
             @Override
             public @Nullable Object value(StatementContext context) {

@@ -1,6 +1,6 @@
 package org.tarndb.planner.analyzer;
 
-import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.math.BigDecimal;
 import java.util.Locale;
@@ -18,12 +18,12 @@ import org.tarndb.storage.type.SqlType;
  * Parser for interval literals, in the standard form (ISO/IEC 9075-2, subclause 5.3) or with named units, as in
  * {@code '1 day 2 hours'}.
  */
-public final class IntervalText {
+public final class IntervalParser {
     private static final Pattern NUMBERS = Pattern.compile("\\d+(?:\\.\\d*)?|\\.\\d+");
     private static final Pattern AMOUNT_AND_UNIT = Pattern.compile("([+-]?\\d+(?:\\.\\d+)?)\\s*([A-Za-z]+)");
     private static final long[] MICROS_PER_FIELD = {0, 0, 86_400_000_000L, 3_600_000_000L, 60_000_000L, 1_000_000L};
 
-    private IntervalText() {}
+    private IntervalParser() {}
 
     /**
      * Converts a literal to months (year-month intervals) or microseconds (day-time intervals).

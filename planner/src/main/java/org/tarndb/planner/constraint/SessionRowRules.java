@@ -16,12 +16,12 @@ import org.tarndb.txn.statement.RowEvaluator;
  * The evaluator of check constraints and column defaults for one session's transactions. Confined to the session's
  * thread.
  */
-public final class SessionRules implements RowEvaluator {
+public final class SessionRowRules implements RowEvaluator {
     private final TableChecks.Cache checks;
     private final Supplier<? extends EvaluationContext> context;
 
     /** @param context supplies the context in which defaults are evaluated */
-    public SessionRules(TableChecks.Cache checks, Supplier<? extends EvaluationContext> context) {
+    public SessionRowRules(TableChecks.Cache checks, Supplier<? extends EvaluationContext> context) {
         this.checks = checks;
         this.context = context;
     }

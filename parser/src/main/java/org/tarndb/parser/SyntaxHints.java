@@ -8,13 +8,13 @@ import java.util.Set;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.misc.IntervalSet;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.build.Source;
+import org.tarndb.parser.build.SourceText;
 import org.tarndb.parser.error.Suggestions;
 import org.tarndb.parser.grammar.Keywords;
 import org.tarndb.parser.grammar.TarnLexer;
 
 /** Heuristics that suggest a fix for a syntax error. */
-final class Hints {
+final class SyntaxHints {
 
     private static final Set<Integer> COMPARISONS = Set.of(
             TarnLexer.EQUAL,
@@ -36,7 +36,7 @@ final class Hints {
             TarnLexer.OR,
             TarnLexer.NOT);
 
-    private final Source source;
+    private final SourceText source;
     private final List<Token> tokens;
     private final ViablePrefix prefix;
     private final int index;
@@ -46,7 +46,7 @@ final class Hints {
      * @param tokens the tokens without comments and whitespace, ending with EOF
      * @param prefix the longest valid prefix of the tokens
      */
-    Hints(Source source, List<Token> tokens, ViablePrefix prefix) {
+    SyntaxHints(SourceText source, List<Token> tokens, ViablePrefix prefix) {
         this.source = source;
         this.tokens = tokens;
         this.prefix = prefix;
@@ -71,7 +71,7 @@ final class Hints {
     }
 
     @Nullable
-    String best() {
+    String suggest() {
         String hint = parenthesisHint();
         if (hint == null) {
             hint = operatorHint();
@@ -130,7 +130,7 @@ final class Hints {
 
     private @Nullable String extraCommaHint() {
         return previousType() == TarnLexer.COMMA
-                        && !Keywords.mayBeName(errorToken().getType())
+                        && !Keywords.canBeIdentifier(errorToken().getType())
                         && isBoundary()
                 ? "Remove the extra comma."
                 : null;
@@ -186,7 +186,7 @@ final class Hints {
         if (!Keywords.isReserved(type) || STRUCTURAL_KEYWORDS.contains(type) || !fitsAsName(tokenIndex)) {
             return null;
         }
-        String word = Objects.requireNonNull(Keywords.word(type));
+        String word = Objects.requireNonNull(Keywords.text(type));
         return word + " is a reserved word. To use it as an identifier, write \"" + word.toLowerCase(Locale.ROOT)
                 + "\".";
     }
@@ -194,7 +194,7 @@ final class Hints {
     private List<String> expectedWords() {
         return expected.toList().stream()
                 .filter(Keywords::isKeyword)
-                .map(Keywords::word)
+                .map(Keywords::text)
                 .filter(Objects::nonNull)
                 .toList();
     }

@@ -12,14 +12,14 @@ import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnLexer;
 
 /** The text being parsed. It maps tokens to positions and parameter indexes. */
-public final class Source {
+public final class SourceText {
 
     private final String text;
     private final boolean hasSurrogates;
     private final Map<Integer, Integer> parameterByToken = new HashMap<>();
 
     /** @param tokens all tokens of {@code text}; ANTLR counts their offsets in code points */
-    public Source(String text, List<Token> tokens) {
+    public SourceText(String text, List<Token> tokens) {
         this.text = text;
         this.hasSurrogates = text.chars().anyMatch(c -> Character.isSurrogate((char) c));
         for (Token token : tokens) {

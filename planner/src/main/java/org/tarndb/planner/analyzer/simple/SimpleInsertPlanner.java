@@ -17,7 +17,7 @@ import org.tarndb.planner.analyzer.ObjectNames;
 import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.SimpleBinder;
 import org.tarndb.planner.analyzer.StoreAssignment;
-import org.tarndb.planner.analyzer.simple.InsertRows.Cell;
+import org.tarndb.planner.analyzer.simple.InsertValuesPlan.ValueSource;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.exec.modify.TableDefaults;
 import org.tarndb.planner.exec.statement.StatementPlan;
@@ -31,13 +31,13 @@ import org.tarndb.storage.catalog.TableDef;
  * Planner for {@code INSERT ... VALUES} with constants, parameters, defaults and simple expressions. Methods return
  * null if the statement needs the Calcite planner.
  */
-final class SimpleInsert {
+final class SimpleInsertPlanner {
     private final TableDef table;
     private final ParameterTypes parameters;
     private final SimpleBinder binder;
     private final RowAssembler assembler;
 
-    private SimpleInsert(TableDef table, ParameterTypes parameters) {
+    private SimpleInsertPlanner(TableDef table, ParameterTypes parameters) {
         this.table = table;
         this.parameters = parameters;
         this.binder = new SimpleBinder(null, parameters);
@@ -48,7 +48,7 @@ final class SimpleInsert {
         TableDef table = ObjectNames.find(node.table(), schema, catalog);
         boolean plain =
                 node.onConflict() == null && node.returning().isEmpty() && node.overriding() == Overriding.UNSPECIFIED;
-        return table == null || !plain ? null : new SimpleInsert(table, parameters).plan(node);
+        return table == null || !plain ? null : new SimpleInsertPlanner(table, parameters).plan(node);
     }
 
     private @Nullable StatementPlan plan(Insert node) {
@@ -57,16 +57,16 @@ final class SimpleInsert {
         if (targets == null || rows == null) {
             return null;
         }
-        List<Cell[]> cells = new ArrayList<>();
+        List<ValueSource[]> cells = new ArrayList<>();
         for (RowConstructor row : rows) {
-            Cell[] bound = row(row.values(), targets);
+            ValueSource[] bound = row(row.values(), targets);
             if (bound == null) {
                 return null;
             }
             cells.add(bound);
         }
         TableDefaults defaults = defaults(targets);
-        return defaults == null ? null : new InsertRows(assembler, cells, targets, defaults, parameters.toList());
+        return defaults == null ? null : new InsertValuesPlan(assembler, cells, targets, defaults, parameters.toList());
     }
 
     /** Returns the rows to insert. DEFAULT VALUES is treated as one row without columns. */
@@ -94,11 +94,11 @@ final class SimpleInsert {
         return targets;
     }
 
-    private Cell @Nullable [] row(List<Expression> values, int[] targets) {
+    private ValueSource @Nullable [] row(List<Expression> values, int[] targets) {
         if (values.size() != targets.length) {
             return null;
         }
-        Cell[] cells = new Cell[targets.length];
+        ValueSource[] cells = new ValueSource[targets.length];
         for (int i = 0; i < cells.length; i++) {
             ColumnDef column = table.columns().get(targets[i]);
             Expr value = values.get(i) instanceof DefaultValue
@@ -107,7 +107,7 @@ final class SimpleInsert {
             if (value == null || !StoreAssignment.isAllowed(value, column.type())) {
                 return null;
             }
-            cells[i] = Cell.of(value, targets[i], assembler);
+            cells[i] = ValueSource.of(value, targets[i], assembler);
         }
         return cells;
     }
@@ -122,7 +122,7 @@ final class SimpleInsert {
                 return null;
             }
         }
-        return new TableDefaults(assembler, assigned, SimpleInsert::bindSimple);
+        return new TableDefaults(assembler, assigned, SimpleInsertPlanner::bindSimple);
     }
 
     private static Expr bindSimple(ColumnDef column) {

@@ -10,7 +10,7 @@ import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.TarnParser;
 
 /** A short description of the tokens that are valid at the position of a syntax error. */
-final class Expectation {
+final class ExpectedTokens {
 
     private static final int MAX_ALTERNATIVES = 5;
 
@@ -66,7 +66,7 @@ final class Expectation {
         TarnLexer.ORDER
     };
 
-    private Expectation() {}
+    private ExpectedTokens() {}
 
     private static IntervalSet firstTokens(int rule) {
         return TarnParser._ATN.nextTokens(TarnParser._ATN.ruleToStartState[rule]);
@@ -118,7 +118,7 @@ final class Expectation {
 
     private static IntervalSet removeNames(IntervalSet set) {
         IntervalSet rest = new IntervalSet(set);
-        set.toList().stream().filter(Keywords::mayBeName).forEach(rest::remove);
+        set.toList().stream().filter(Keywords::canBeIdentifier).forEach(rest::remove);
         return rest;
     }
 
@@ -140,7 +140,7 @@ final class Expectation {
     }
 
     private static @Nullable String displayText(int type) {
-        String word = Keywords.word(type);
+        String word = Keywords.text(type);
         return word == null || Keywords.isKeyword(type) ? word : '"' + word + '"';
     }
 

@@ -5,8 +5,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** Factories for errors that point to a position in the statement text. */
-public final class Unsupported {
-    private Unsupported() {}
+public final class StatementErrors {
+    private StatementErrors() {}
 
     /** Creates an error at the position of a syntax-tree node. */
     public static TarnException errorAt(Node node, ErrorCode code, String message) {
@@ -15,7 +15,7 @@ public final class Unsupported {
     }
 
     /** Creates the error for syntax that the parser accepts but the engine does not implement. */
-    public static TarnException feature(String feature, Node node) {
+    public static TarnException unsupported(String feature, Node node) {
         return errorAt(node, ErrorCode.FEATURE_NOT_SUPPORTED, feature + " is not supported");
     }
 }

@@ -1,6 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
-import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,7 +20,7 @@ import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.ObjectNames;
 import org.tarndb.planner.analyzer.TableScope;
-import org.tarndb.planner.constraint.RowBinder;
+import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexShape;
@@ -34,12 +34,12 @@ import org.tarndb.storage.error.TarnException;
  * <p>Expressions are compiled here so that compilation does not happen under the commit latch. The catalog stores them
  * as normalized SQL text, without column qualifiers or unnecessary quotes.
  */
-final class IndexShapes {
+final class IndexShapeBuilder {
     private static final Pattern PLAIN_IDENTIFIER = Pattern.compile("[a-z_][a-z0-9_]*");
 
     private final TableDef table;
 
-    IndexShapes(TableDef table) {
+    IndexShapeBuilder(TableDef table) {
         this.table = table;
     }
 
@@ -86,7 +86,7 @@ final class IndexShapes {
         if (key.expression() instanceof ColumnReference reference) {
             return new IndexColumn(ordinal(reference), key.descending(), nullsFirst);
         }
-        new RowBinder(table, "index expression").bind(key.expression());
+        new RowExpressionBinder(table, "index expression").bind(key.expression());
         return new IndexColumn(compile(key.expression()), key.descending(), nullsFirst);
     }
 
@@ -121,13 +121,13 @@ final class IndexShapes {
     }
 
     private String predicate(Expression node) {
-        new RowBinder(table, "index predicate").bindCondition(node);
+        new RowExpressionBinder(table, "index predicate").bindCondition(node);
         return compile(node);
     }
 
     /** Compiles an expression into the shared cache and returns its normalized text. */
     private String compile(Expression node) {
-        String sql = SqlPrinter.print(node, IndexShapes::normalizeQuoting);
+        String sql = SqlPrinter.print(node, IndexShapeBuilder::normalizeQuoting);
         new RowExpressionService().compile(table, sql);
         return sql;
     }

@@ -19,10 +19,10 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableSpec;
 
-class TableBuilderTest {
+class TableSpecBuilderTest {
     private static TableSpec build(String sql) {
         CreateTable node = (CreateTable) new SqlParser().parse(sql);
-        return new TableBuilder(new TableName("public", "t"), Catalog.empty(), "public").build(node);
+        return new TableSpecBuilder(new TableName("public", "t"), Catalog.empty(), "public").build(node);
     }
 
     @Test

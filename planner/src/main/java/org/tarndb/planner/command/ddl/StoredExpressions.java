@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.planner.constraint.RowBinder;
+import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -25,11 +25,11 @@ import org.tarndb.storage.type.SqlType;
  * The SQL expressions that the catalog stores for check constraints and indexes. They refer to columns by name, so
  * ALTER TABLE must inspect and rewrite them.
  */
-final class ColumnChecks {
-    private ColumnChecks() {}
+final class StoredExpressions {
+    private StoredExpressions() {}
 
     /** Returns the names of the check constraints that reference a column. */
-    static List<String> using(TableDef table, int ordinal) {
+    static List<String> checksReferencing(TableDef table, int ordinal) {
         String column = table.columns().get(ordinal).name();
         return table.checks().stream()
                 .filter(check -> columnsOf(check).contains(column))
@@ -47,13 +47,13 @@ final class ColumnChecks {
     }
 
     /** Returns the check constraints whose text changes when a column is renamed, with the new text. */
-    static List<CheckDef> withName(TableDef table, int ordinal, Identifier newName) {
+    static List<CheckDef> renameInChecks(TableDef table, int ordinal, Identifier newName) {
         String column = table.columns().get(ordinal).name();
         return rewriteChecks(table, name -> name.text().equals(column) ? newName : name);
     }
 
     /** Returns the check constraints that have qualified column references, with the qualifiers removed. */
-    static List<CheckDef> withoutQualifiers(TableDef table) {
+    static List<CheckDef> unqualifyChecks(TableDef table) {
         return rewriteChecks(table, UnaryOperator.identity());
     }
 
@@ -72,7 +72,7 @@ final class ColumnChecks {
         return SqlPrinter.print(new SqlParser().parseExpression(check.sql()), names);
     }
 
-    static TarnException dependent(TableDef table, int ordinal, List<String> checks, String hint) {
+    static TarnException dependentChecksError(TableDef table, int ordinal, List<String> checks, String hint) {
         return new TarnException(
                         ErrorCode.DEPENDENT_OBJECTS,
                         "cannot alter or drop column \""
@@ -125,7 +125,8 @@ final class ColumnChecks {
             }
             String predicate = index.shape().predicate();
             if (predicate != null) {
-                new RowBinder(changed, "index predicate").bindCondition(new SqlParser().parseExpression(predicate));
+                new RowExpressionBinder(changed, "index predicate")
+                        .bindCondition(new SqlParser().parseExpression(predicate));
                 new RowExpressionService().compile(changed, predicate);
             }
         } catch (TarnException e) {

@@ -7,22 +7,22 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** Binding and validation of the schedule and retention arguments of publications. */
-final class Schedules {
-    static final Duration DEFAULT = Duration.ofHours(1);
+final class ScheduleArguments {
+    static final Duration DEFAULT_INTERVAL = Duration.ofHours(1);
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
-    private Schedules() {}
+    private ScheduleArguments() {}
 
-    static @Nullable CommandValue every(@Nullable Expression node) {
-        return node == null ? null : CommandValue.interval("publication interval", node);
+    static @Nullable CommandArgument every(@Nullable Expression node) {
+        return node == null ? null : CommandArgument.interval("publication interval", node);
     }
 
-    static @Nullable CommandValue versions(@Nullable Expression node) {
-        return node == null ? null : CommandValue.number("number of versions to retain", node);
+    static @Nullable CommandArgument versions(@Nullable Expression node) {
+        return node == null ? null : CommandArgument.number("number of versions to retain", node);
     }
 
-    static @Nullable CommandValue age(@Nullable Expression node) {
-        return node == null ? null : CommandValue.interval("retention period", node);
+    static @Nullable CommandArgument age(@Nullable Expression node) {
+        return node == null ? null : CommandArgument.interval("retention period", node);
     }
 
     /**
@@ -39,7 +39,7 @@ final class Schedules {
         return every.toMillis();
     }
 
-    static int count(long number) {
+    static int clampToInt(long number) {
         return (int) Math.min(number, Integer.MAX_VALUE);
     }
 }

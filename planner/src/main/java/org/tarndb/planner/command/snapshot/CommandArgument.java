@@ -1,6 +1,6 @@
 package org.tarndb.planner.command.snapshot;
 
-import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.Parameter;
-import org.tarndb.planner.analyzer.IntervalText;
+import org.tarndb.planner.analyzer.IntervalParser;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -27,19 +27,19 @@ import org.tarndb.storage.type.TypeKind;
  * @param literal the literal value (microseconds for an interval), or null for a parameter
  * @param parameter the parameter index, or -1 for a literal
  */
-record CommandValue(
+record CommandArgument(
         String description, SqlType type, @Nullable Long literal, int parameter) {
     /**
      * Binds a positive integer argument.
      *
      * @throws TarnException INVALID_PARAMETER_VALUE unless the expression is a parameter or a valid literal
      */
-    static CommandValue number(String description, Expression node) {
+    static CommandArgument number(String description, Expression node) {
         if (node instanceof Parameter placeholder) {
-            return new CommandValue(description, SqlType.BIGINT, null, placeholder.index());
+            return new CommandArgument(description, SqlType.BIGINT, null, placeholder.index());
         }
         if (node instanceof Literal.ExactNumber number) {
-            return new CommandValue(
+            return new CommandArgument(
                     description,
                     SqlType.BIGINT,
                     requirePositive(description, toInteger(description, number.value())),
@@ -54,13 +54,13 @@ record CommandValue(
      * @throws TarnException INVALID_PARAMETER_VALUE or INVALID_DATETIME unless the expression is a parameter or a valid
      *     literal
      */
-    static CommandValue interval(String description, Expression node) {
+    static CommandArgument interval(String description, Expression node) {
         if (node instanceof Parameter placeholder) {
-            return new CommandValue(description, SqlType.INTERVAL_DAY_TIME, null, placeholder.index());
+            return new CommandArgument(description, SqlType.INTERVAL_DAY_TIME, null, placeholder.index());
         }
         if (node instanceof Literal.IntervalLiteral interval) {
-            org.tarndb.planner.expr.Literal value = IntervalText.bind(interval);
-            return new CommandValue(
+            org.tarndb.planner.expr.Literal value = IntervalParser.bind(interval);
+            return new CommandArgument(
                     description, SqlType.INTERVAL_DAY_TIME, micros(description, value.type(), value.value()), -1);
         }
         throw errorAt(node, ErrorCode.INVALID_PARAMETER_VALUE, description + " must be an interval or a parameter")
@@ -70,9 +70,9 @@ record CommandValue(
     /**
      * Returns a command's parameter types. The caller must pass all arguments in statement order; nulls are skipped.
      */
-    static List<SqlType> parameterTypes(@Nullable CommandValue... values) {
+    static List<SqlType> parameterTypes(@Nullable CommandArgument... values) {
         List<SqlType> types = new ArrayList<>();
-        for (CommandValue value : values) {
+        for (CommandArgument value : values) {
             if (value != null && value.parameter >= 0) {
                 types.add(value.parameter, value.type);
             }

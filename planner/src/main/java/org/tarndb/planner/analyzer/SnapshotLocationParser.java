@@ -19,8 +19,8 @@ import org.tarndb.txn.snapshot.SnapshotLocation;
  * <p>Options come from a WITH clause or from a percent-encoded query string, as in
  * {@code 's3://bucket/t?region=eu-west-1'}. The {@code snapshot()} table function supports only the query string.
  */
-public final class Locations {
-    private Locations() {}
+public final class SnapshotLocationParser {
+    private SnapshotLocationParser() {}
 
     /**
      * Parses a location. The query string is moved from the URI to the options.
@@ -72,7 +72,7 @@ public final class Locations {
 
     private static void addOption(Option option, Map<String, String> options) {
         String name = option.name().text();
-        String value = SettingText.of(name, option.value());
+        String value = SettingValues.of(name, option.value());
         if (value != null) { // DEFAULT omits the option.
             add(name, value, options);
         }

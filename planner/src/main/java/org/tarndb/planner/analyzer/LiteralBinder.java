@@ -17,14 +17,14 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /** Conversion of syntax-tree literals to typed constants. */
-public final class Literals {
+public final class LiteralBinder {
     /** The type of TIME literals. It has the maximum precision so that no digits are lost. */
     public static final SqlType TIME = new SqlType(TypeKind.TIME, SqlType.MAX_TIME_PRECISION, 0);
 
     private static final Pattern PLAIN_TIMESTAMP =
             Pattern.compile("\\d{4}-\\d{2}-\\d{2} \\d{2}:\\d{2}:\\d{2}(\\.\\d{1,6})?");
 
-    private Literals() {}
+    private LiteralBinder() {}
 
     /**
      * Returns the typed constant, or null if the Calcite planner must handle the literal. That applies to intervals,
@@ -56,7 +56,7 @@ public final class Literals {
     }
 
     /** Returns the negated constant, or null if the literal is not a number. */
-    static @Nullable Literal negated(org.tarndb.parser.ast.expression.Literal node) {
+    static @Nullable Literal bindNegated(org.tarndb.parser.ast.expression.Literal node) {
         if (node instanceof ExactNumber literal) {
             return exact(literal.value().negate());
         }

@@ -15,7 +15,7 @@ import org.tarndb.storage.error.TarnException;
  * The evaluation context for check constraints and index expressions, which may depend only on the row. Datetime
  * conversions use UTC so that all sessions compute the same result.
  */
-public enum RowOnly implements EvaluationContext {
+public enum RowEvaluationContext implements EvaluationContext {
     INSTANCE;
 
     private static final SessionInfo NO_SESSION =

@@ -1,6 +1,6 @@
 package org.tarndb.planner.command.snapshot;
 
-import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -27,8 +27,8 @@ import org.tarndb.parser.ast.statement.PublishTables;
 import org.tarndb.parser.ast.statement.Retention;
 import org.tarndb.parser.ast.statement.ShowSnapshots;
 import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.planner.analyzer.Locations;
 import org.tarndb.planner.analyzer.ObjectNames;
+import org.tarndb.planner.analyzer.SnapshotLocationParser;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.ResultColumn;
@@ -53,7 +53,7 @@ import org.tarndb.txn.snapshot.Snapshots;
 import org.tarndb.txn.snapshot.VersionChoice;
 
 /** Planner for the statements that manage table snapshots and publications. Stateless and thread-safe. */
-public final class SnapshotCommands {
+public final class SnapshotCommandPlanner {
     private static final List<ResultColumn> EXPIRE_SNAPSHOTS_COLUMNS = List.of(
             ListRows.number("versions"),
             ListRows.number("files"),
@@ -77,7 +77,7 @@ public final class SnapshotCommands {
             ListRows.number("rows"),
             ListRows.number("bytes"));
 
-    private SnapshotCommands() {}
+    private SnapshotCommandPlanner() {}
 
     /**
      * Plans a snapshot or publication statement without contacting any store.
@@ -117,7 +117,7 @@ public final class SnapshotCommands {
 
     /** Publishes the latest confirmed version of the tables and returns one row per table. */
     private static CommandPlan publish(PublishTables node, String schema) {
-        SnapshotLocation location = Locations.of(node.location(), node.options());
+        SnapshotLocation location = SnapshotLocationParser.of(node.location(), node.options());
         return Command.withResult("PUBLISH TABLE", PUBLISH_COLUMNS, session -> {
             session.requireWritable("PUBLISH TABLE");
             requireNoChanges(session);
@@ -156,7 +156,7 @@ public final class SnapshotCommands {
 
     /** Returns one row per published version, oldest first. */
     private static CommandPlan showSnapshots(ShowSnapshots node) {
-        SnapshotLocation location = Locations.of(node.location(), node.options());
+        SnapshotLocation location = SnapshotLocationParser.of(node.location(), node.options());
         return Command.withResult("SHOW SNAPSHOTS", SHOW_SNAPSHOTS_COLUMNS, session -> {
             ZoneId zone = session.context().session().zone();
             List<@Nullable Object[]> rows = new ArrayList<>();
@@ -184,9 +184,9 @@ public final class SnapshotCommands {
 
     /** Tags a published version, by default the latest. */
     private static CommandPlan createTag(CreateTag node) {
-        SnapshotLocation location = Locations.of(node.location(), node.options());
-        CommandValue version = node.version() == null ? null : CommandValue.number("tag version", node.version());
-        return Command.of("CREATE TAG", CommandValue.parameterTypes(version), session -> {
+        SnapshotLocation location = SnapshotLocationParser.of(node.location(), node.options());
+        CommandArgument version = node.version() == null ? null : CommandArgument.number("tag version", node.version());
+        return Command.of("CREATE TAG", CommandArgument.parameterTypes(version), session -> {
             session.requireWritable("CREATE TAG");
             VersionChoice choice = version == null
                     ? new VersionChoice.Latest()
@@ -198,7 +198,7 @@ public final class SnapshotCommands {
 
     /** Drops a tag. IF EXISTS covers only the tag; the published table must exist. */
     private static CommandPlan dropTag(DropTag node) {
-        SnapshotLocation location = Locations.of(node.location(), node.options());
+        SnapshotLocation location = SnapshotLocationParser.of(node.location(), node.options());
         return Command.of("DROP TAG", session -> {
             session.requireWritable("DROP TAG");
             Snapshots.provider()
@@ -212,18 +212,18 @@ public final class SnapshotCommands {
 
     /** Deletes versions outside the retention policy and old orphan files. Returns one summary row. */
     private static CommandPlan expireSnapshots(ExpireSnapshots node) {
-        Locations.rejectDuplicateOptions(node.options());
+        SnapshotLocationParser.rejectDuplicateOptions(node.options());
         List<Option> locationOptions = new ArrayList<>(node.options());
-        locationOptions.removeIf(SnapshotCommands::isOrphanAge);
-        SnapshotLocation location = Locations.of(node.location(), locationOptions);
+        locationOptions.removeIf(SnapshotCommandPlanner::isOrphanAge);
+        SnapshotLocation location = SnapshotLocationParser.of(node.location(), locationOptions);
         Retention retain = node.retain();
-        CommandValue versions = Schedules.versions(retain.versions());
-        CommandValue age = Schedules.age(retain.age());
-        CommandValue orphansOlderThan = orphanAge(node.options());
+        CommandArgument versions = ScheduleArguments.versions(retain.versions());
+        CommandArgument age = ScheduleArguments.age(retain.age());
+        CommandArgument orphansOlderThan = orphanAge(node.options());
         return new Command(
                 "EXPIRE SNAPSHOTS",
                 EXPIRE_SNAPSHOTS_COLUMNS,
-                CommandValue.parameterTypes(versions, age, orphansOlderThan),
+                CommandArgument.parameterTypes(versions, age, orphansOlderThan),
                 session -> {
                     session.requireWritable("EXPIRE SNAPSHOTS");
                     Parameters parameters = session.context().parameters();
@@ -247,35 +247,36 @@ public final class SnapshotCommands {
         return option.name().text().equalsIgnoreCase(ORPHANS_OLDER_THAN);
     }
 
-    private static @Nullable CommandValue orphanAge(List<Option> options) {
+    private static @Nullable CommandArgument orphanAge(List<Option> options) {
         for (Option option : options) {
             if (isOrphanAge(option) && !(option.value() instanceof DefaultValue)) {
-                return CommandValue.interval("option \"" + ORPHANS_OLDER_THAN + "\"", option.value());
+                return CommandArgument.interval("option \"" + ORPHANS_OLDER_THAN + "\"", option.value());
             }
         }
         return null;
     }
 
     private static RetentionPolicy retentionPolicy(
-            @Nullable CommandValue versions, @Nullable CommandValue age, Parameters parameters) {
+            @Nullable CommandArgument versions, @Nullable CommandArgument age, Parameters parameters) {
         long number = versions == null ? 1 : versions.number(parameters);
-        return new RetentionPolicy(Schedules.count(number), age == null ? null : age.interval(parameters));
+        return new RetentionPolicy(ScheduleArguments.clampToInt(number), age == null ? null : age.interval(parameters));
     }
 
     /** Creates a publication. Publishing starts when the transaction commits. */
     private static CommandPlan createPublication(CreatePublication node, String schema) {
         String name = node.name().text();
-        SnapshotLocation location = Locations.of(node.location(), node.options());
-        CommandValue every = Schedules.every(node.every());
+        SnapshotLocation location = SnapshotLocationParser.of(node.location(), node.options());
+        CommandArgument every = ScheduleArguments.every(node.every());
         Retention retain = node.retain();
-        CommandValue versions = retain == null ? null : Schedules.versions(retain.versions());
-        CommandValue age = retain == null ? null : Schedules.age(retain.age());
-        return Command.of("CREATE PUBLICATION", CommandValue.parameterTypes(every, versions, age), session -> {
+        CommandArgument versions = retain == null ? null : ScheduleArguments.versions(retain.versions());
+        CommandArgument age = retain == null ? null : ScheduleArguments.age(retain.age());
+        return Command.of("CREATE PUBLICATION", CommandArgument.parameterTypes(every, versions, age), session -> {
             // Load the provider now, so that a missing module fails the statement, not the background task.
             SnapshotProvider provider = Snapshots.provider();
             Parameters parameters = session.context().parameters();
-            long everyMillis = Schedules.everyMillis(every == null ? Schedules.DEFAULT : every.interval(parameters));
-            int keepVersions = versions == null ? 0 : Schedules.count(versions.number(parameters));
+            long everyMillis = ScheduleArguments.everyMillis(
+                    every == null ? ScheduleArguments.DEFAULT_INTERVAL : every.interval(parameters));
+            int keepVersions = versions == null ? 0 : ScheduleArguments.clampToInt(versions.number(parameters));
             Duration retainAge = age == null ? Duration.ZERO : age.interval(parameters);
             session.write(scope -> {
                 Catalog catalog = scope.view().catalog();

@@ -1,6 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
-import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,14 +28,14 @@ import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.ddl.TableAlteration;
 
 /** Executor of one ALTER TABLE action inside the session's transaction. */
-final class TableAlterer {
+final class AlterTableExecutor {
     private final StatementScope scope;
     private final StatementContext context;
     private final TableDef table;
     private final String schema;
 
     /** @param schema the schema for unqualified names of referenced tables */
-    TableAlterer(StatementScope scope, StatementContext context, TableDef table, String schema) {
+    AlterTableExecutor(StatementScope scope, StatementContext context, TableDef table, String schema) {
         this.scope = scope;
         this.context = context;
         this.table = table;
@@ -57,7 +57,7 @@ final class TableAlterer {
         } else if (action instanceof AlterTableAction.RenameTable rename) {
             TableName name =
                     new TableName(table.name().schema(), rename.newName().text());
-            scope.alterTable(table, new TableAlteration.Rename(name, ColumnChecks.withoutQualifiers(table)));
+            scope.alterTable(table, new TableAlteration.Rename(name, StoredExpressions.unqualifyChecks(table)));
         } else if (action instanceof AlterTableAction.SetDataType setType) {
             changeType(setType);
         } else {
@@ -78,7 +78,7 @@ final class TableAlterer {
             throw duplicate(node.name());
         }
         boolean isKey = node.constraints().stream().anyMatch(TableConstraint.PrimaryKey.class::isInstance);
-        ColumnDef column = TableBuilder.column(table.name(), node, isKey);
+        ColumnDef column = TableSpecBuilder.column(table.name(), node, isKey);
         TableDef altered = scope.alterTable(table, new TableAlteration.AddColumn(column, defaultValue(column)));
         addConstraints(altered, node.constraints());
     }
@@ -107,9 +107,9 @@ final class TableAlterer {
         }
         int ordinal = ObjectNames.requireColumn(table, drop.column());
         boolean cascade = drop.behavior() == DropBehavior.CASCADE;
-        List<String> checks = ColumnChecks.using(table, ordinal);
+        List<String> checks = StoredExpressions.checksReferencing(table, ordinal);
         if (!cascade && !checks.isEmpty()) {
-            throw ColumnChecks.dependent(
+            throw StoredExpressions.dependentChecksError(
                     table, ordinal, checks, "Drop the constraints first, or use DROP COLUMN ... CASCADE.");
         }
         scope.alterTable(table, new TableAlteration.DropColumn(ordinal, checks, cascade));
@@ -126,8 +126,8 @@ final class TableAlterer {
                 new TableAlteration.ChangeColumn(
                         ordinal,
                         table.columns().get(ordinal).withName(name.text()),
-                        ColumnChecks.withName(table, ordinal, name),
-                        ColumnChecks.renameInIndexes(table, ordinal, name)));
+                        StoredExpressions.renameInChecks(table, ordinal, name),
+                        StoredExpressions.renameInIndexes(table, ordinal, name)));
     }
 
     private void changeType(AlterTableAction.SetDataType setType) {
@@ -144,15 +144,15 @@ final class TableAlterer {
                     "column \"" + qualify(column.name()) + "\" cannot be cast automatically from type " + column.type()
                             + " to type " + type);
         }
-        List<String> checks = ColumnChecks.using(table, ordinal);
+        List<String> checks = StoredExpressions.checksReferencing(table, ordinal);
         if (!checks.isEmpty()) {
-            throw ColumnChecks.dependent(
+            throw StoredExpressions.dependentChecksError(
                     table, ordinal, checks, "Drop the constraints, alter the column, and add them again.");
         }
-        ColumnChecks.validateIndexes(table, ordinal, type);
+        StoredExpressions.validateIndexes(table, ordinal, type);
         String defaultSql = column.defaultSql();
         if (defaultSql != null) {
-            TableBuilder.validateDefault(new SqlParser().parseExpression(defaultSql), type, qualify(column.name()));
+            TableSpecBuilder.validateDefault(new SqlParser().parseExpression(defaultSql), type, qualify(column.name()));
         }
         scope.alterTable(
                 table,
@@ -184,7 +184,8 @@ final class TableAlterer {
 
     private ColumnDef applyAction(AlterTableAction action, ColumnDef column) {
         if (action instanceof AlterTableAction.SetDefault set) {
-            return column.withDefault(TableBuilder.validateDefault(set.value(), column.type(), qualify(column.name())));
+            return column.withDefault(
+                    TableSpecBuilder.validateDefault(set.value(), column.type(), qualify(column.name())));
         }
         if (action instanceof AlterTableAction.DropDefault) {
             return column.withDefault(null);

@@ -11,17 +11,17 @@ import org.tarndb.planner.expr.Exprs;
  * @param expr the expression, whose column references are indexes into {@code columns}
  * @param columns the table ordinals of the input columns
  */
-public record RowBound(Expr expr, List<Integer> columns) {
-    public RowBound {
+public record BoundRowExpression(Expr expr, List<Integer> columns) {
+    public BoundRowExpression {
         columns = List.copyOf(columns);
     }
 
-    public CompiledRow compile() {
-        return new CompiledRow(this, ExprCompiler.compile(expr));
+    public CompiledRowExpression compile() {
+        return new CompiledRowExpression(this, ExprCompiler.compile(expr));
     }
 
     /** Returns the expression with its column references expressed as table ordinals. */
-    public Expr overTable() {
+    public Expr withTableOrdinals() {
         return Exprs.shiftColumns(expr, columns::get);
     }
 }

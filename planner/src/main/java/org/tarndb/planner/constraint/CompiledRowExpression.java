@@ -17,13 +17,13 @@ import org.tarndb.storage.codec.RowReader;
 import org.tarndb.storage.type.SqlType;
 
 /** A compiled expression over one table row, evaluated as a batch of size one. Immutable and thread-safe. */
-public final class CompiledRow implements RowExpression {
-    private final RowBound bound;
+public final class CompiledRowExpression implements RowExpression {
+    private final BoundRowExpression bound;
     private final CompiledExpr compiled;
     private final int[] columns;
     private final boolean isColumn;
 
-    CompiledRow(RowBound bound, CompiledExpr compiled) {
+    CompiledRowExpression(BoundRowExpression bound, CompiledExpr compiled) {
         this.bound = bound;
         this.compiled = compiled;
         this.columns = bound.columns().stream().mapToInt(Integer::intValue).toArray();
@@ -32,12 +32,12 @@ public final class CompiledRow implements RowExpression {
 
     /** Returns the expression with its column references expressed as table ordinals. */
     public Expr expr() {
-        return bound.overTable();
+        return bound.withTableOrdinals();
     }
 
     /** Returns a copy that reads its input columns from other ordinals and shares the compiled code. */
-    CompiledRow at(List<Integer> ordinals) {
-        return new CompiledRow(new RowBound(bound.expr(), ordinals), compiled);
+    CompiledRowExpression withColumns(List<Integer> ordinals) {
+        return new CompiledRowExpression(new BoundRowExpression(bound.expr(), ordinals), compiled);
     }
 
     @Override
@@ -62,7 +62,8 @@ public final class CompiledRow implements RowExpression {
             fill(vector, reader, row, columns[i]);
             vectors[i] = vector;
         }
-        return compiled.evaluate(Batch.of(vectors, 1), RowOnly.INSTANCE).get(0);
+        return compiled.evaluate(Batch.of(vectors, 1), RowEvaluationContext.INSTANCE)
+                .get(0);
     }
 
     private static void fill(ColumnVector vector, RowReader reader, byte[] row, int column) {

@@ -21,11 +21,11 @@ import org.tarndb.parser.grammar.TarnParser.TableReferenceContext;
 import org.tarndb.parser.grammar.TarnParser.TimePointContext;
 
 /** Builder for FROM items and joins. */
-final class TableBuilder {
+final class TableReferenceBuilder {
 
     private final AstBuilder builders;
 
-    TableBuilder(AstBuilder builders) {
+    TableReferenceBuilder(AstBuilder builders) {
         this.builders = builders;
     }
 

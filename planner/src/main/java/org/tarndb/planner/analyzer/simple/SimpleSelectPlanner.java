@@ -34,7 +34,7 @@ import org.tarndb.storage.type.SqlType;
  * Planner for a single-table SELECT that is a unique key lookup, a primary key range scan or a full scan. Methods
  * return null if the query needs the Calcite planner.
  */
-final class SimpleSelect {
+final class SimpleSelectPlanner {
     // These estimates appear only in EXPLAIN output; the fast path does not choose between plans.
     private static final double FULL_SCAN_ESTIMATE = 1000;
     private static final double RANGE_SCAN_ESTIMATE = 100;
@@ -47,7 +47,7 @@ final class SimpleSelect {
     private final List<Expr> output = new ArrayList<>();
     private final List<ResultColumn> columns = new ArrayList<>();
 
-    private SimpleSelect(Select node, TableDef table, @Nullable Identifier alias, ParameterTypes parameters) {
+    private SimpleSelectPlanner(Select node, TableDef table, @Nullable Identifier alias, ParameterTypes parameters) {
         this.node = node;
         this.table = table;
         this.scope = new TableScope(table, alias);
@@ -65,7 +65,7 @@ final class SimpleSelect {
         }
         TableDef table = ObjectNames.find(from.name(), schema, catalog);
         Identifier alias = from.alias() == null ? null : from.alias().name();
-        return table == null ? null : new SimpleSelect(node, table, alias, parameters).plan();
+        return table == null ? null : new SimpleSelectPlanner(node, table, alias, parameters).plan();
     }
 
     private static boolean isPlain(Select node) {
@@ -91,8 +91,9 @@ final class SimpleSelect {
         }
         KeyCondition key = KeyCondition.of(node.where(), scope, binder);
         if (key != null) {
-            RowsPlan rows = rows(key.plan(scope.used()));
-            PointQuery point = key.isPrimaryKeyAlone() ? PointQuery.of(rows, table, key.values(), output, scope) : null;
+            RowsPlan rows = rows(key.plan(scope.usedColumns()));
+            PointQuery point =
+                    key.isPlainPrimaryKeyLookup() ? PointQuery.of(rows, table, key.values(), output, scope) : null;
             return point == null ? rows : point;
         }
         KeyBounds interval = KeyInterval.of(node.where(), scope, binder);
@@ -101,11 +102,16 @@ final class SimpleSelect {
 
     private Plan scan(KeyBounds bounds) {
         return TableScan.of(
-                table, scope.used(), bounds, false, null, bounds.isAll() ? FULL_SCAN_ESTIMATE : RANGE_SCAN_ESTIMATE);
+                table,
+                scope.usedColumns(),
+                bounds,
+                false,
+                null,
+                bounds.isAll() ? FULL_SCAN_ESTIMATE : RANGE_SCAN_ESTIMATE);
     }
 
     private RowsPlan rows(Plan input) {
-        boolean identityProjection = output.size() == scope.used().size();
+        boolean identityProjection = output.size() == scope.usedColumns().size();
         for (int i = 0; identityProjection && i < output.size(); i++) {
             identityProjection = output.get(i) instanceof ColumnRef column && column.index() == i;
         }
@@ -139,9 +145,9 @@ final class SimpleSelect {
      * @param node a query without DISTINCT, grouping or windows
      * @param table the only table in FROM
      */
-    static @Nullable RowsPlan planRows(
+    static @Nullable RowsPlan planLockingInput(
             Select node, TableDef table, @Nullable Identifier alias, ParameterTypes parameters) {
-        SimpleSelect select = new SimpleSelect(node, table, alias, parameters);
+        SimpleSelectPlanner select = new SimpleSelectPlanner(node, table, alias, parameters);
         for (SelectItem item : node.items()) {
             if (!select.add(item)) {
                 return null;
@@ -154,7 +160,7 @@ final class SimpleSelect {
         }
         KeyCondition key = KeyCondition.of(node.where(), select.scope, select.binder);
         if (key != null) {
-            return select.rows(key.plan(select.scope.used()));
+            return select.rows(key.plan(select.scope.usedColumns()));
         }
         KeyBounds interval = KeyInterval.of(node.where(), select.scope, select.binder);
         return interval == null ? null : select.rows(select.scan(interval));

@@ -8,7 +8,7 @@ import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.parser.ast.query.LockClause;
 import org.tarndb.parser.ast.query.LockClause.WaitPolicy;
-import org.tarndb.planner.analyzer.Unsupported;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -22,29 +22,29 @@ import org.tarndb.txn.lock.LockWait;
  * @param seconds the timeout if WAIT has a literal argument, otherwise null
  * @param parameter the parameter index if WAIT has a parameter argument, otherwise -1
  */
-public record RowWait(WaitPolicy policy, @Nullable BigDecimal seconds, int parameter) {
+public record RowWaitPolicy(WaitPolicy policy, @Nullable BigDecimal seconds, int parameter) {
     private static final double MAX_SECONDS = TimeUnit.DAYS.toSeconds(365);
     private static final double NANOS_PER_SECOND = 1e9;
 
-    static RowWait of(LockClause clause) {
+    static RowWaitPolicy of(LockClause clause) {
         Expression seconds = clause.waitSeconds();
         if (seconds == null) {
-            return new RowWait(clause.policy(), null, -1);
+            return new RowWaitPolicy(clause.policy(), null, -1);
         }
         if (seconds instanceof Parameter placeholder) {
-            return new RowWait(clause.policy(), null, placeholder.index());
+            return new RowWaitPolicy(clause.policy(), null, placeholder.index());
         }
         if (seconds instanceof Literal.ExactNumber number) {
-            return new RowWait(clause.policy(), number.value(), -1);
+            return new RowWaitPolicy(clause.policy(), number.value(), -1);
         }
-        throw Unsupported.feature("WAIT with an expression other than a number or a parameter", seconds);
+        throw StatementErrors.unsupported("WAIT with an expression other than a number or a parameter", seconds);
     }
 
     /**
      * Compares policies in the order NOWAIT, SKIP LOCKED, WAIT, unspecified. PostgreSQL also prefers NOWAIT to SKIP
      * LOCKED.
      */
-    boolean isShorterThan(RowWait other) {
+    boolean isStricterThan(RowWaitPolicy other) {
         return rank() < other.rank();
     }
 
@@ -62,7 +62,7 @@ public record RowWait(WaitPolicy policy, @Nullable BigDecimal seconds, int param
      *
      * @throws TarnException INVALID_PARAMETER_VALUE if the timeout is null or negative
      */
-    LockWait in(Parameters parameters) {
+    LockWait resolve(Parameters parameters) {
         return switch (policy) {
             case UNSPECIFIED -> LockWait.DEFAULT;
             case NOWAIT -> LockWait.NOWAIT;

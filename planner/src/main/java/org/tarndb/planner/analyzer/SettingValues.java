@@ -1,6 +1,6 @@
 package org.tarndb.planner.analyzer;
 
-import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.ColumnReference;
@@ -14,8 +14,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** Conversion of the value in a SET statement or an option list to a string. */
-public final class SettingText {
-    private SettingText() {}
+public final class SettingValues {
+    private SettingValues() {}
 
     /**
      * Returns the value as a string, or null for DEFAULT.

@@ -1,6 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
-import static org.tarndb.planner.analyzer.Unsupported.errorAt;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -22,11 +22,11 @@ import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.ObjectNames;
 import org.tarndb.planner.analyzer.ParameterTypes;
-import org.tarndb.planner.analyzer.SettingText;
+import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.analyzer.SimpleBinder;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.StoreAssignment;
 import org.tarndb.planner.analyzer.TypeNames;
-import org.tarndb.planner.analyzer.Unsupported;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.storage.catalog.Catalog;
@@ -43,7 +43,7 @@ import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableSpec;
 
 /** Converter from CREATE TABLE to a validated table specification. Each instance handles one statement. */
-final class TableBuilder {
+final class TableSpecBuilder {
     private final TableName name;
     private final ConstraintNames constraintNames;
     private final List<ColumnDef> columns = new ArrayList<>();
@@ -52,7 +52,7 @@ final class TableBuilder {
     private final ConstraintSpecs specs;
 
     /** @param schema the schema for unqualified names of referenced tables */
-    TableBuilder(TableName name, Catalog catalog, String schema) {
+    TableSpecBuilder(TableName name, Catalog catalog, String schema) {
         this.name = name;
         this.constraintNames = new ConstraintNames(name, catalog);
         this.specs = new ConstraintSpecs(name, columns, constraintNames, schema);
@@ -91,10 +91,10 @@ final class TableBuilder {
     /** Validates and converts a column definition. The table name is used only in error messages. */
     static ColumnDef column(TableName table, ColumnDefinition node, boolean inPrimaryKey) {
         if (node.identity() != null) {
-            throw Unsupported.feature("GENERATED AS IDENTITY", node.identity());
+            throw StatementErrors.unsupported("GENERATED AS IDENTITY", node.identity());
         }
         if (node.generatedAs() != null) {
-            throw Unsupported.feature("GENERATED ALWAYS AS (expression)", node.generatedAs());
+            throw StatementErrors.unsupported("GENERATED ALWAYS AS (expression)", node.generatedAs());
         }
         if (inPrimaryKey && node.nullability() == Nullability.NULLABLE) {
             throw errorAt(
@@ -154,7 +154,7 @@ final class TableBuilder {
         ParameterTypes parameters = new ParameterTypes(List.of());
         Expr value = new SimpleBinder(null, parameters).bind(node);
         if (value == null || !parameters.toList().isEmpty()) {
-            throw Unsupported.feature("this DEFAULT expression", node);
+            throw StatementErrors.unsupported("this DEFAULT expression", node);
         }
         if (!StoreAssignment.isAllowed(value, type)) {
             throw errorAt(
@@ -182,7 +182,7 @@ final class TableBuilder {
                 throw errorAt(
                         node, ErrorCode.INVALID_DEFINITION, "option \"" + node.name() + "\" specified more than once");
             }
-            options.put(option, SettingText.of(node.name().text(), node.value()));
+            options.put(option, SettingValues.of(node.name().text(), node.value()));
         }
         return options;
     }
