@@ -27,6 +27,8 @@
     <module>extensions/snapshots-dynamodb</module>
     <module>testing/interop</module>
     <module>extensions/snapshots-s3</module>
+    <module>cli</module>
+    <module>extensions/snapshots-demo</module>
     <module>examples</module>
     <module>testing/benchmarks</module>
   </modules>
@@ -42,10 +44,13 @@
     <commons-text.version>1.11.0</commons-text.version>
     <guava.version>33.4.8-jre</guava.version>
     <hadoop.version>3.4.1</hadoop.version>
+    <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <iceberg.version>1.10.1</iceberg.version>
+    <jackson-databind.version>2.19.2</jackson-databind.version>
     <jspecify.version>1.0.0</jspecify.version>
     <parquet.version>1.16.0</parquet.version>
+    <picocli.version>4.7.7</picocli.version>
     <tpch.version>1.2</tpch.version>
 
     <archunit.version>1.4.1</archunit.version>
@@ -66,6 +71,7 @@
     <slf4j.version>2.0.17</slf4j.version>
     <spotless.version>3.11.0</spotless.version>
     <sqlite.version>3.50.3.0</sqlite.version>
+    <xchart.version>3.8.8</xchart.version>
     <!-- Extra JVM flags for the forked test JVM of one module. -->
     <test.jvm.args/>
     <!-- JUnit tags that the default build excludes. Each has a profile of the same name. -->
@@ -119,6 +125,11 @@
       <dependency>
         <groupId>org.tarndb</groupId>
         <artifactId>tarn-jdbc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -227,6 +238,21 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-nop</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>info.picocli</groupId>
+        <artifactId>picocli</artifactId>
+        <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.hdrhistogram</groupId>
+        <artifactId>HdrHistogram</artifactId>
+        <version>${hdrhistogram.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.knowm.xchart</groupId>
+        <artifactId>xchart</artifactId>
+        <version>${xchart.version}</version>
       </dependency>
       <dependency>
         <groupId>io.trino.tpch</groupId>

@@ -1,20 +1,14 @@
 package org.tarndb.benchmarks;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Comparator;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -30,13 +24,16 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.tarndb.cli.support.TemporaryDirectory;
 
 /**
- * Committed single-row inserts through JDBC into a table on files: group commit at 1, 4 and 16 threads. Beside the
- * throughput it counts forces of the journal and commits; their quotient is the forces per commit. H2 does not force
- * for each commit: with its defaults a commit waits for nothing ({@code h2}), with {@code WRITE_DELAY=0} it is written, yet
- * a crash of the machine may take it ({@code h2-write}). The directory is given by {@code -Dtarn.bench.dir}, best on a
- * disk that is one.
+ * A benchmark of group commit: auto-commit inserts into a database on disk from 1, 4 and 16 threads. Dividing the
+ * {@code syncs} counter by {@code commits} gives the journal syncs per commit.
+ *
+ * <p>H2 does not sync on commit. By default it does not even wait for the write ({@code h2}); with
+ * {@code WRITE_DELAY=0} it does ({@code h2-write}). The files are created under {@code java.io.tmpdir}, which should be
+ * on a real disk.
  */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -44,27 +41,26 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 5, time = 3)
 @Fork(value = 2)
 public class CommitBenchmark {
-    /** A database on files. */
+    /** The database shared by all threads. */
     @State(Scope.Benchmark)
     public static class Database {
-        /** Whose, and with which durability. */
+        /** The database engine and its durability setting. */
         @Param({"tarn-sync", "tarn-interval", "tarn-off", "h2", "h2-write"})
         public String engine = "tarn-sync";
 
         private final AtomicLong nextId = new AtomicLong();
-        private Path directory;
+        private TemporaryDirectory directory;
         private String url;
-        private Connection keeper;
+        private Connection keepAlive;
 
         @Setup(Level.Trial)
         public void open() throws SQLException, IOException {
-            Path parent = Path.of(System.getProperty("tarn.bench.dir", System.getProperty("java.io.tmpdir", ".")));
-            directory = Files.createTempDirectory(parent, "commit-benchmark");
+            directory = TemporaryDirectory.create();
             url = engine.startsWith("tarn-")
-                    ? "jdbc:tarn:" + directory.resolve("db") + ";sync=" + engine.substring("tarn-".length())
-                    : "jdbc:h2:" + directory.resolve("db") + (engine.equals("h2-write") ? ";WRITE_DELAY=0" : "");
-            keeper = connect();
-            try (Statement statement = keeper.createStatement()) {
+                    ? "jdbc:tarn:" + directory.path().resolve("db") + ";sync=" + engine.substring("tarn-".length())
+                    : "jdbc:h2:" + directory.path().resolve("db") + (engine.equals("h2-write") ? ";WRITE_DELAY=0" : "");
+            keepAlive = connect();
+            try (Statement statement = keepAlive.createStatement()) {
                 statement.execute(
                         "CREATE TABLE item (id BIGINT PRIMARY KEY, name VARCHAR(40) NOT NULL, amount INTEGER)");
             }
@@ -74,8 +70,8 @@ public class CommitBenchmark {
             return DriverManager.getConnection(url);
         }
 
-        /** Forces of the journal so far; 0 for a peer, which does not tell. */
-        long forces(Connection connection) throws SQLException {
+        /** Returns the number of journal syncs so far, or 0 for H2, which does not report it. */
+        long syncs(Connection connection) throws SQLException {
             if (!engine.startsWith("tarn-")) {
                 return 0;
             }
@@ -89,42 +85,28 @@ public class CommitBenchmark {
 
         @TearDown(Level.Trial)
         public void close() throws SQLException, IOException {
-            try (Statement statement = keeper.createStatement()) {
-                statement.execute("SHUTDOWN"); // the threads' connections may close later than this one
+            try (Statement statement = keepAlive.createStatement()) {
+                statement.execute("SHUTDOWN"); // Other threads may still have open connections.
             }
-            keeper.close();
-            try (Stream<Path> paths = Files.walk(directory)) {
-                List<Path> deepestFirst =
-                        paths.sorted(Comparator.reverseOrder()).toList();
-                deepestFirst.forEach(CommitBenchmark::delete);
-            }
+            keepAlive.close();
+            directory.close();
         }
     }
 
-    private static void delete(Path path) {
-        try {
-            Files.delete(path);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** One thread's connection, and its share of the forces: JMH adds up what the threads count. */
+    /** Per-thread state. JMH sums the counters over all threads, so each thread reports its share of the syncs. */
     @State(Scope.Thread)
     @AuxCounters(AuxCounters.Type.EVENTS)
     public static class Session {
-        /** Rows inserted. */
         public long commits;
-        /** Forces of the journal. */
-        public double forces;
+        public double syncs;
 
         private Connection connection;
         private PreparedStatement insert;
-        private long forcesBefore;
+        private long syncsBefore;
         private int threads;
 
         @Setup(Level.Trial)
-        public void open(Database database, org.openjdk.jmh.infra.BenchmarkParams parameters) throws SQLException {
+        public void open(Database database, BenchmarkParams parameters) throws SQLException {
             connection = database.connect();
             insert = connection.prepareStatement("INSERT INTO item VALUES (?, ?, ?)");
             threads = parameters.getThreads();
@@ -133,13 +115,13 @@ public class CommitBenchmark {
         @Setup(Level.Iteration)
         public void begin(Database database) throws SQLException {
             commits = 0;
-            forces = 0;
-            forcesBefore = database.forces(connection);
+            syncs = 0;
+            syncsBefore = database.syncs(connection);
         }
 
         @TearDown(Level.Iteration)
         public void end(Database database) throws SQLException {
-            forces = (double) (database.forces(connection) - forcesBefore) / threads;
+            syncs = (double) (database.syncs(connection) - syncsBefore) / threads;
         }
 
         @TearDown(Level.Trial)

@@ -24,8 +24,8 @@ import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Eight threads that increment one row, in auto-commit mode at READ COMMITTED, in memory. The sum at the end must be the
- * number of statements that succeeded: no update is lost.
+ * A benchmark of lock contention: eight threads increment one in-memory row at READ COMMITTED. The run fails if an
+ * update is lost.
  */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -36,27 +36,26 @@ import org.openjdk.jmh.annotations.Warmup;
         value = 2,
         jvmArgsAppend = {"-Xms2g", "-Xmx2g"})
 public class HotRowBenchmark {
-    /** The database with its one row. */
+    /** The database that contains the counter row. */
     @State(Scope.Benchmark)
     public static class Counter {
-        private static final AtomicLong NAMES = new AtomicLong();
+        private static final AtomicLong DATABASE_COUNTER = new AtomicLong();
 
-        /** Whose database. */
         @Param({"tarn", "h2"})
         public String engine = "tarn";
 
-        private final AtomicLong incremented = new AtomicLong();
-        private Connection keeper;
+        private final AtomicLong incrementCount = new AtomicLong();
+        private Connection keepAlive;
         private String url = "";
 
         @Setup(Level.Trial)
         public void open() throws SQLException {
-            String name = "hot" + NAMES.incrementAndGet();
+            String name = "hot" + DATABASE_COUNTER.incrementAndGet();
             url = engine.equals("tarn")
                     ? "jdbc:tarn:mem:" + name
                     : "jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=60000";
-            keeper = DriverManager.getConnection(url);
-            try (Statement statement = keeper.createStatement()) {
+            keepAlive = DriverManager.getConnection(url);
+            try (Statement statement = keepAlive.createStatement()) {
                 statement.execute("CREATE TABLE hot (id BIGINT PRIMARY KEY, n BIGINT NOT NULL)");
                 statement.execute("INSERT INTO hot VALUES (1, 0)");
             }
@@ -64,21 +63,21 @@ public class HotRowBenchmark {
 
         @TearDown(Level.Trial)
         public void check() throws SQLException {
-            try (Statement statement = keeper.createStatement()) {
+            try (Statement statement = keepAlive.createStatement()) {
                 try (ResultSet rows = statement.executeQuery("SELECT n FROM hot WHERE id = 1")) {
                     rows.next();
-                    if (rows.getLong(1) != incremented.get()) {
+                    if (rows.getLong(1) != incrementCount.get()) {
                         throw new IllegalStateException(
-                                incremented + " statements have incremented the row to " + rows.getLong(1));
+                                "counter is " + rows.getLong(1) + ", expected " + incrementCount);
                     }
                 }
                 statement.execute("SHUTDOWN");
             }
-            keeper.close();
+            keepAlive.close();
         }
     }
 
-    /** One thread's statement, and how often it has succeeded. */
+    /** One thread's statement and its number of successful increments. */
     @State(Scope.Thread)
     public static class Session {
         private Connection connection;
@@ -94,7 +93,7 @@ public class HotRowBenchmark {
 
         @TearDown(Level.Iteration)
         public void report(Counter counter) {
-            counter.incremented.addAndGet(count);
+            counter.incrementCount.addAndGet(count);
             count = 0;
         }
 
@@ -104,7 +103,6 @@ public class HotRowBenchmark {
         }
     }
 
-    /** One increment. */
     @Benchmark
     public void increment(Session session) throws SQLException {
         if (session.increment.executeUpdate() != 1) {

@@ -22,9 +22,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * What SERIALIZABLE costs over a snapshot: transactions of which most look up ten rows and read a short range, and one in
- * twenty also updates a row. Each transaction is run until it commits. {@code failures} are those that were run again. Run
- * with {@code -t 1} and {@code -t 2}.
+ * A benchmark of SERIALIZABLE against REPEATABLE READ. Each transaction looks up ten rows and scans a short range; one
+ * in twenty also updates a row. Run with {@code -t 1} and {@code -t 2}.
  */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -38,18 +37,17 @@ public class IsolationBenchmark {
     private static final int RANGE = 20;
     private static final int TRANSACTIONS_PER_UPDATE = 20;
 
-    /** How often a transaction was run again. */
+    /** Additional counters for the JMH report. */
     @State(Scope.Thread)
     @AuxCounters(AuxCounters.Type.EVENTS)
     public static class Counters {
-        /** Transactions that failed with class 40. */
+        /** The number of transactions that were rolled back (SQLSTATE class 40) and retried. */
         public long failures;
     }
 
     /** One thread's connection and statements. */
     @State(Scope.Thread)
     public static class Session {
-        /** The JDBC level's name. */
         @Param({"REPEATABLE_READ", "SERIALIZABLE"})
         public String isolation = "SERIALIZABLE";
 
@@ -77,7 +75,7 @@ public class IsolationBenchmark {
             connection.close();
         }
 
-        private int transaction() throws SQLException {
+        private int runTransaction() throws SQLException {
             int sum = 0;
             for (int i = 0; i < LOOKUPS; i++) {
                 select.setLong(1, random.nextInt(JdbcState.ROWS));
@@ -107,12 +105,12 @@ public class IsolationBenchmark {
         }
     }
 
-    /** One transaction. */
+    /** Runs one transaction, retrying until it commits. */
     @Benchmark
     public int readMostly(Session session, Counters counters) throws SQLException {
         while (true) {
             try {
-                return session.transaction();
+                return session.runTransaction();
             } catch (SQLException e) {
                 session.connection.rollback();
                 if (!e.getSQLState().startsWith("40")) {

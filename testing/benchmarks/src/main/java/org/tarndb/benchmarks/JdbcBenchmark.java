@@ -20,8 +20,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Single-row statements through JDBC with a reused PreparedStatement, auto-commit, in memory. Run with {@code -t 1} and
- * {@code -t 2}, and with {@code -prof gc} for bytes per operation.
+ * A benchmark of single-row prepared statements on an in-memory database in auto-commit mode. Run with {@code -t 1} and
+ * {@code -t 2}; add {@code -prof gc} to measure allocation.
  */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)

@@ -13,31 +13,30 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** An in-memory database with a table of {@link #ROWS} rows, of Tarn or of a peer, reached through JDBC. */
+/** An in-memory Tarn or H2 database with a table of {@link #ROWS} rows. */
 @State(Scope.Benchmark)
 public class JdbcState {
     static final int ROWS = 100_000;
 
-    private static final AtomicLong NAMES = new AtomicLong();
+    private static final AtomicLong DATABASE_COUNTER = new AtomicLong();
 
-    /** Whose database. */
     @Param({"tarn", "h2"})
     public String engine = "tarn";
 
     final AtomicLong nextId = new AtomicLong(ROWS);
-    private Connection keeper;
+    private Connection keepAlive;
     private String url = "";
 
     @Setup(Level.Trial)
     public void open() throws SQLException {
-        String name = "bench" + NAMES.incrementAndGet();
+        String name = "bench" + DATABASE_COUNTER.incrementAndGet();
         url = engine.equals("tarn") ? "jdbc:tarn:mem:" + name : "jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1";
-        keeper = connect();
-        try (Statement statement = keeper.createStatement()) {
+        keepAlive = connect();
+        try (Statement statement = keepAlive.createStatement()) {
             statement.execute("CREATE TABLE item (id BIGINT PRIMARY KEY, name VARCHAR(40) NOT NULL, amount INTEGER)");
         }
-        keeper.setAutoCommit(false);
-        try (PreparedStatement insert = keeper.prepareStatement("INSERT INTO item VALUES (?, ?, ?)")) {
+        keepAlive.setAutoCommit(false);
+        try (PreparedStatement insert = keepAlive.prepareStatement("INSERT INTO item VALUES (?, ?, ?)")) {
             for (int i = 0; i < ROWS; i++) {
                 insert.setLong(1, i);
                 insert.setString(2, "item number " + i);
@@ -45,11 +44,11 @@ public class JdbcState {
                 insert.addBatch();
                 if (i % 1000 == 999) {
                     insert.executeBatch();
-                    keeper.commit();
+                    keepAlive.commit();
                 }
             }
         }
-        keeper.setAutoCommit(true);
+        keepAlive.setAutoCommit(true);
     }
 
     Connection connect() throws SQLException {
@@ -58,9 +57,9 @@ public class JdbcState {
 
     @TearDown(Level.Trial)
     public void close() throws SQLException {
-        try (Statement statement = keeper.createStatement()) {
+        try (Statement statement = keepAlive.createStatement()) {
             statement.execute("SHUTDOWN");
         }
-        keeper.close();
+        keepAlive.close();
     }
 }

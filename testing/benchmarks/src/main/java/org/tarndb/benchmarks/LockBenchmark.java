@@ -20,7 +20,7 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.lock.LockTable;
 
-/** What locking adds to a transaction that nobody stands in the way of, the new owner included. */
+/** A benchmark of uncontended locking, including the creation of the lock owner. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -33,7 +33,7 @@ public class LockBenchmark {
 
     private final LockTable locks = new LockTable(Clock.system(), Waits.parking(Clock.system()), LockKey::toString);
 
-    /** Each thread has rows of its own. */
+    /** A generator of row keys that no other thread uses. */
     @State(Scope.Thread)
     public static class Rows {
         private static final AtomicLong THREADS = new AtomicLong();
@@ -66,7 +66,7 @@ public class LockBenchmark {
         }
     }
 
-    /** One row, as the smallest part of the others. */
+    /** Locks and releases one row. */
     @Benchmark
     public void oneRow(Rows rows) {
         Owner owner = new Owner();
@@ -74,7 +74,7 @@ public class LockBenchmark {
         locks.releaseAll(owner);
     }
 
-    /** What a single-row insert into a table with a unique index locks; the table is shared by all threads. */
+    /** Takes the locks of a single-row insert into a table with a unique index. All threads share the table. */
     @Benchmark
     public void oneInsert(Rows rows) {
         Owner owner = new Owner();
@@ -85,7 +85,7 @@ public class LockBenchmark {
         locks.releaseAll(owner);
     }
 
-    /** A thousand rows in one transaction. */
+    /** Locks 1,000 rows in one transaction. */
     @Benchmark
     public void thousandRows(Rows rows) {
         Owner owner = new Owner();

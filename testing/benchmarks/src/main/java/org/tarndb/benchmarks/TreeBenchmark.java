@@ -30,8 +30,8 @@ import org.tarndb.storage.tree.TreeBuilder;
 import org.tarndb.storage.tree.TreeEditor;
 
 /**
- * The tree against the maps of the JDK, all with {@link Arrays#compareUnsigned(byte[], byte[])} and the same key
- * objects. Keys are looked up through equal copies, as a database does.
+ * A benchmark of the copy-on-write tree against the JDK's sorted maps. All structures store the same key objects and
+ * compare them as unsigned bytes. Lookups use copies of the keys, as they would in a database.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -45,13 +45,13 @@ public class TreeBenchmark {
     private static final int BLOCK = 1024;
     private static final int ENTRIES = 1 << 20;
 
-    /** What the keys are like. */
+    /** The key distribution. */
     public enum Keys {
         /** 8 random bytes. */
         RANDOM,
-        /** 8-byte ids, ascending. */
+        /** Ascending 8-byte IDs. */
         BIGINT,
-        /** A text out of a thousand and an 8-byte id, as in an index: 27 bytes. */
+        /** 27-byte secondary index keys: one of 1,000 strings followed by an 8-byte ID. */
         COMPOSITE;
 
         byte[] key(Random random, int index) {
@@ -88,7 +88,7 @@ public class TreeBenchmark {
     private final Object[] blockValues = new Object[BLOCK];
     private int probe;
 
-    /** All structures are filled key by key, in the order in which the keys come. */
+    /** Fills each structure by inserting one key at a time. */
     @Setup
     public void fill() {
         Random random = new Random(42);
@@ -130,14 +130,14 @@ public class TreeBenchmark {
         return skipList.get(nextProbe());
     }
 
-    /** One row replaced in a version that is then visible to all threads. */
+    /** Replaces one entry and makes the new tree visible to other threads. */
     @Benchmark
     public void replaceAndPublishTree() {
         byte[] replacement = (probe & ENTRIES) == 0 ? otherValue : value;
         published = published.put(nextProbe(), replacement);
     }
 
-    /** One row taken out and one put in; two versions. */
+    /** Removes and reinserts one entry, creating two tree versions. */
     @Benchmark
     @OperationsPerInvocation(2)
     public void removeInsertAndPublishTree() {
@@ -213,7 +213,7 @@ public class TreeBenchmark {
         return builder.build();
     }
 
-    /** A range of one row, as an index lookup opens it. */
+    /** Opens a cursor on a single key, as an index lookup does. */
     @Benchmark
     public boolean openCursorTree() {
         byte[] key = nextProbe();

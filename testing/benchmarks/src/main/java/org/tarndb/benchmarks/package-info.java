@@ -1,4 +1,4 @@
-/** JMH benchmarks. Each measures a peer in the same run, since ratios mean more than figures of one machine. */
+/** JMH benchmarks. Where possible, each measures another implementation in the same run as a baseline. */
 @NullMarked
 package org.tarndb.benchmarks;
 

@@ -1,0 +1,92 @@
+package org.tarndb.cli.demo;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.cli.support.BaseCommand;
+import org.tarndb.cli.support.Console;
+import org.tarndb.cli.workload.Ledger;
+import org.tarndb.cli.workload.OrderIndex;
+import org.tarndb.cli.workload.Orders;
+import org.tarndb.cli.workload.Report;
+import org.tarndb.cli.workload.RunResult;
+import org.tarndb.cli.workload.Target;
+import org.tarndb.cli.workload.Workload;
+import org.tarndb.cli.workload.WorkloadOptions;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The {@code tarn demo} command. */
+@Command(
+        name = "demo",
+        description = {
+            "Build four indexes online while other threads write to the table.",
+            "Reports write latency and verifies that no write was lost.%n"
+        },
+        footer = "%nSee also: tarn demo snapshots --help")
+public final class DemoCommand extends BaseCommand {
+    private static final String MEMORY_PREFIX = "jdbc:tarn:mem:";
+
+    @Mixin
+    WorkloadOptions options = new WorkloadOptions();
+
+    @Option(
+            names = "--sync-failures",
+            paramLabel = "N|P%",
+            converter = FaultInjector.Converter.class,
+            description = "Fail N journal syncs, or P percent of them, during each build.")
+    @Nullable
+    FaultInjector faults;
+
+    @Option(names = "--crash", description = "Kill the process during a build, then recover and verify the database.")
+    boolean crash;
+
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            description = "Database to use (default: a temporary one). Replaces the table tarn_demo.orders.")
+    @Nullable
+    String url;
+
+    @Override
+    public Integer call() throws SQLException, IOException, InterruptedException {
+        options.validate(this);
+        require(options.writers > 0, "--writers must be at least 1");
+        require(!crash || faults == null, "--crash cannot be combined with --sync-failures");
+        if (url != null) {
+            require(url.startsWith("jdbc:tarn:"), "--url must start with jdbc:tarn:");
+            require(!crash || !url.startsWith(MEMORY_PREFIX), "--crash requires a database on disk");
+            require(faults == null || url.startsWith(MEMORY_PREFIX), "--sync-failures requires an in-memory database");
+        }
+        Console console = console();
+        console.println("Generating TPC-H data at scale factor %s", options.scale);
+        Orders orders = new Orders(options.scale);
+        List<RunResult> results =
+                crash ? List.of(new CrashDemo(options, orders, console).run(url)) : buildIndexes(orders, console);
+        return Report.write(results, orders, options, console);
+    }
+
+    private List<RunResult> buildIndexes(Orders orders, Console console)
+            throws SQLException, IOException, InterruptedException {
+        Target target = Target.tarn(sharedUrl(url == null ? MEMORY_PREFIX : url));
+        if (faults != null) {
+            FaultyJournal.install(memoryName(target.url()), faults);
+        }
+        try (Workload workload = new Workload(target, options, new Ledger(orders), faults, console)) {
+            return workload.buildIndexes(List.of(OrderIndex.values()));
+        }
+    }
+
+    /** Adds a name to the URL of an unnamed in-memory database, which would be private to one connection. */
+    static String sharedUrl(String url) {
+        return url.startsWith(MEMORY_PREFIX) && memoryName(url).isEmpty()
+                ? MEMORY_PREFIX + "demo" + url.substring(MEMORY_PREFIX.length())
+                : url;
+    }
+
+    private static String memoryName(String url) {
+        return url.substring(MEMORY_PREFIX.length()).split(";", -1)[0];
+    }
+}

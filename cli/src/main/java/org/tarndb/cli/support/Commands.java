@@ -1,0 +1,83 @@
+package org.tarndb.cli.support;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.ParameterException;
+
+/** Factory methods for running a command in this JVM or in a child JVM. */
+public final class Commands {
+    private Commands() {}
+
+    /** Creates a parser that adds {@code --help} and {@code --version} and prints errors without a stack trace. */
+    public static CommandLine create(Object command) {
+        CommandLine commandLine = new CommandLine(command);
+        addStandardOptions(commandLine);
+        return commandLine
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setParameterExceptionHandler((error, args) -> reportUsageError(error))
+                .setExecutionExceptionHandler(
+                        (error, failedCommand, parseResult) -> reportFailure(error, failedCommand));
+    }
+
+    private static void addStandardOptions(CommandLine commandLine) {
+        commandLine
+                .getCommandSpec()
+                .mixinStandardHelpOptions(true)
+                .versionProvider(() -> new String[] {"tarn " + version()})
+                .usageMessage()
+                .sortOptions(false)
+                .abbreviateSynopsis(true);
+        commandLine.getSubcommands().values().forEach(Commands::addStandardOptions);
+    }
+
+    private static String version() throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:")) {
+            return connection.getMetaData().getDriverVersion();
+        }
+    }
+
+    private static int reportUsageError(ParameterException error) {
+        CommandLine command = error.getCommandLine();
+        String name = command.getCommandSpec().qualifiedName();
+        command.getErr().println(name + ": " + error.getMessage());
+        command.getErr().println("Try \"" + name + " --help\" for more information.");
+        return ExitCode.USAGE;
+    }
+
+    private static int reportFailure(Exception error, CommandLine command) {
+        command.getErr().println(command.getCommandSpec().qualifiedName() + ": " + describe(error));
+        return command.getCommandSpec().exitCodeOnExecutionException();
+    }
+
+    /** Formats an error for the user, including its SQLSTATE if it has one. */
+    public static String describe(Throwable error) {
+        if (error instanceof SQLException sqlError) {
+            return "SQLSTATE " + sqlError.getSQLState() + ": " + sqlError.getMessage();
+        }
+        // The message of an IOException is often just a file name, so include the exception type.
+        String message = error.getMessage();
+        return message == null || error instanceof IOException ? error.toString() : message;
+    }
+
+    /** Starts a child JVM that shares this JVM's class path, maximum heap size and standard error. */
+    public static Process startJvm(Class<?> mainClass, List<String> args) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1", // The child is short-lived, so favor startup time.
+                "-Xmx" + Runtime.getRuntime().maxMemory(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                mainClass.getName()));
+        command.addAll(args);
+        return new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+    }
+}

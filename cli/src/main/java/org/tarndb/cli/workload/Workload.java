@@ -1,0 +1,237 @@
+package org.tarndb.cli.workload;
+
+import java.io.IOException;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.cli.support.Commands;
+import org.tarndb.cli.support.Console;
+import org.tarndb.cli.workload.Latencies.Phase;
+import org.tarndb.cli.workload.OrderWriter.UniqueIndexState;
+import org.tarndb.jdbc.IndexBuildWatcher;
+
+/**
+ * A loaded orders table and its writers. Each measurement starts the writers, runs one operation, stops the writers and
+ * verifies the table. Not thread-safe.
+ */
+public final class Workload implements AutoCloseable {
+    /** An operation whose effect on the writers is measured. */
+    @FunctionalInterface
+    public interface Operation {
+        /** Runs the operation, optionally reporting its progress as a percentage. */
+        void run(IntConsumer progress) throws SQLException, InterruptedException;
+    }
+
+    private static final long WRITER_TIMEOUT_SECONDS = 60;
+
+    private final Target target;
+    private final WorkloadOptions options;
+    private final Ledger ledger;
+    private final @Nullable Faults faults;
+    private final Console console;
+    private final Connection connection;
+    private final List<OrderWriter> writers = new ArrayList<>();
+    private final List<OrderIndex> builtIndexes = new ArrayList<>();
+    private boolean warmedUp;
+
+    /** Connects to the target and loads the table. */
+    public Workload(Target target, WorkloadOptions options, Ledger ledger, @Nullable Faults faults, Console console)
+            throws SQLException {
+        this.target = target;
+        this.options = options;
+        this.ledger = ledger;
+        this.faults = faults;
+        this.console = console;
+        connection = target.connect();
+        try {
+            console.println("Loading %,d TPC-H orders into %s", ledger.orders().count(), target.name());
+            ledger.orders().load(target);
+            for (int id = 0; id < options.writers; id++) {
+                writers.add(new OrderWriter(id, options, target, ledger, faults != null || !target.isTarn()));
+            }
+        } catch (SQLException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** Measures a build of each index. With {@code --duplicates}, first runs a unique index build that must fail. */
+    public List<RunResult> buildIndexes(List<OrderIndex> indexes)
+            throws SQLException, IOException, InterruptedException {
+        console.println("Building indexes%s with %s", target.online() ? " online" : "", options.describeWriters());
+        List<RunResult> results = new ArrayList<>();
+        if (options.includesFailingBuild()) {
+            results.add(buildOverDuplicates());
+        }
+        for (OrderIndex index : indexes) {
+            results.add(measure(index.indexName(), progress -> createIndex(index, "", progress)));
+        }
+        return results;
+    }
+
+    private RunResult buildOverDuplicates() throws SQLException, IOException, InterruptedException {
+        setUniqueIndexState(UniqueIndexState.EXPECTED_TO_FAIL);
+        RunResult result = measure(
+                OrderIndex.UNIQUE.indexName(),
+                true,
+                progress -> executeWithRetry(OrderIndex.UNIQUE.createSql(target), progress));
+        setUniqueIndexState(UniqueIndexState.ABSENT);
+        for (OrderWriter writer : writers) {
+            writer.deleteCommittedDuplicates();
+        }
+        return result;
+    }
+
+    /** Builds an index and includes it in later verification. {@code withClause} may be empty. */
+    public void createIndex(OrderIndex index, String withClause, IntConsumer progress) throws SQLException {
+        if (index == OrderIndex.UNIQUE) {
+            setUniqueIndexState(UniqueIndexState.BUILDING);
+        }
+        executeWithRetry(index.createSql(target) + " " + withClause, progress);
+        builtIndexes.add(index);
+        if (index == OrderIndex.UNIQUE) {
+            setUniqueIndexState(UniqueIndexState.ACTIVE);
+        }
+    }
+
+    private void setUniqueIndexState(UniqueIndexState state) {
+        writers.forEach(writer -> writer.setUniqueIndexState(state));
+    }
+
+    private void executeWithRetry(String sql, IntConsumer progress) throws SQLException {
+        while (true) {
+            try (Statement statement = connection.createStatement()) {
+                if (target.isTarn()) {
+                    // The row count is zero until the scan starts.
+                    statement
+                            .unwrap(IndexBuildWatcher.class)
+                            .setIndexBuildListener(
+                                    build -> progress.accept(build.rowsTotal() == 0 ? 0 : build.percent()));
+                }
+                statement.execute(sql);
+                return;
+            } catch (SQLException e) {
+                if (!Target.isRollback(e)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Measures an operation. A failure of the operation or of a writer is reported in the result. */
+    public RunResult measure(String name, Operation operation) throws SQLException, InterruptedException {
+        return measure(name, false, operation);
+    }
+
+    private RunResult measure(String name, boolean expectFailure, Operation operation)
+            throws SQLException, InterruptedException {
+        WriteStatistics statistics = new WriteStatistics();
+        CountDownLatch stop = new CountDownLatch(1);
+        ExecutorService threads = Executors.newCachedThreadPool();
+        double phaseSeconds = expectFailure ? 0 : options.seconds;
+        Timing timing;
+        try {
+            Console.ProgressBar bar = console.startProgress(name);
+            writers.forEach(writer -> threads.execute(() -> writer.run(statistics, stop)));
+            runPhase(Phase.WARM_UP, warmedUp ? 0 : options.seconds, statistics);
+            warmedUp = true;
+            runPhase(Phase.BEFORE, phaseSeconds, statistics);
+            timing = runOperation(operation, expectFailure, bar, statistics);
+            runPhase(Phase.AFTER, phaseSeconds, statistics);
+        } finally {
+            stop.countDown();
+            threads.shutdown();
+        }
+        if (!threads.awaitTermination(WRITER_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            throw new IllegalStateException("writers did not stop within " + WRITER_TIMEOUT_SECONDS + " seconds");
+        }
+        return new RunResult(
+                target.name(),
+                name,
+                timing.millis(),
+                timing.gcMillis(),
+                expectFailure,
+                statistics,
+                timing.faults(),
+                Verifier.verify(target, ledger, builtIndexes));
+    }
+
+    /** Lets the writers run for the specified time, and longer if the phase has not recorded a write yet. */
+    private void runPhase(Phase phase, double seconds, WriteStatistics statistics) throws InterruptedException {
+        if (!writers.isEmpty()) {
+            Thread.sleep((long) (seconds * 1000));
+            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(WRITER_TIMEOUT_SECONDS);
+            while (statistics.latencies.histogram(phase).getTotalCount() == 0 && statistics.errors.isEmpty()) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw new IllegalStateException(
+                            "writers are too far behind schedule; lower --rate or use --rate 0");
+                }
+                Thread.sleep(1);
+            }
+        }
+        statistics.latencies.endPhase(phase, System.nanoTime());
+    }
+
+    private record Timing(double millis, long gcMillis, Faults.Counts faults) {}
+
+    private Timing runOperation(
+            Operation operation, boolean expectFailure, Console.ProgressBar bar, WriteStatistics statistics)
+            throws InterruptedException {
+        Faults activeFaults = expectFailure ? null : faults;
+        if (activeFaults != null) {
+            activeFaults.enable();
+        }
+        long gcMillisBefore = totalGcMillis();
+        long startNanos = System.nanoTime();
+        SQLException failure = null;
+        try {
+            operation.run(bar::update);
+        } catch (SQLException e) {
+            failure = e;
+        }
+        long endNanos = System.nanoTime();
+        statistics.latencies.endPhase(Phase.DURING, endNanos);
+        Timing timing = new Timing(
+                (endNanos - startNanos) / 1e6,
+                totalGcMillis() - gcMillisBefore,
+                activeFaults == null ? Faults.Counts.NONE : activeFaults.disable());
+
+        if (failure == null) {
+            bar.complete(timing.millis());
+            if (expectFailure) {
+                statistics.errors.add("unique index was built despite committed duplicates");
+            }
+        } else if (expectFailure && target.uniqueViolation().test(failure)) {
+            bar.finish("duplicate key (expected)");
+        } else {
+            bar.finish("failed");
+            statistics.errors.add(Commands.describe(failure));
+        }
+        return timing;
+    }
+
+    private static long totalGcMillis() {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(GarbageCollectorMXBean::getCollectionTime)
+                .sum();
+    }
+
+    @Override
+    public void close() throws SQLException {
+        try (connection) {
+            for (OrderWriter writer : writers) {
+                writer.close();
+            }
+        }
+    }
+}

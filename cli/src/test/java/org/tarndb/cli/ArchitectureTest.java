@@ -1,0 +1,33 @@
+package org.tarndb.cli;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import org.junit.jupiter.api.Test;
+
+class ArchitectureTest {
+    private static final JavaClasses CLASSES = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .importPackages("org.tarndb.cli");
+
+    @Test
+    void packagesHaveNoCycles() {
+        slices().matching("org.tarndb.(**)").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    @Test
+    void onlyFileCheckAndFaultInjectionUseEngineInternals() {
+        noClasses()
+                .that()
+                .haveNameNotMatching(".*\\.(CheckCommand|FaultyJournal)")
+                .should()
+                .dependOnClassesThat(resideInAPackage("org.tarndb..")
+                        .and(resideOutsideOfPackages("org.tarndb.cli..", "org.tarndb.jdbc")))
+                .check(CLASSES);
+    }
+}

@@ -1,0 +1,61 @@
+package org.tarndb.examples;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Tests of the links and commands in the Markdown files. */
+class DocumentationTest {
+    /** The repository root. Tests run in their module's directory. */
+    private static final Path ROOT = Path.of("..");
+
+    private static final Pattern RELATIVE_LINK = Pattern.compile("\\]\\(([^)#:\\s]+)(#[^)]*)?\\)");
+
+    /** Returns the README's fenced code blocks in one language. */
+    static List<String> readmeBlocks(String language) throws IOException {
+        return Pattern.compile("```" + language + "\\R(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(ROOT.resolve("README.md")))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+
+    @Test
+    void ciRunsReadmeTestCommand() throws IOException {
+        Path script = ROOT.resolve(".ci/run");
+        assertTrue(readmeBlocks("sh").stream()
+                .flatMap(String::lines)
+                .anyMatch(line -> line.matches("mvn verify( +#.*)?")));
+        assertTrue(Files.readAllLines(script).contains("mvn verify"));
+        assertTrue(Files.isExecutable(script));
+    }
+
+    @Test
+    void relativeLinksPointToExistingFiles() throws IOException {
+        List<String> brokenLinks = new ArrayList<>();
+        int linkCount = 0;
+        try (Stream<Path> topLevel = Files.list(ROOT);
+                Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
+            for (Path page : Stream.concat(topLevel, docs)
+                    .filter(file -> file.toString().endsWith(".md"))
+                    .toList()) {
+                for (Matcher link = RELATIVE_LINK.matcher(Files.readString(page)); link.find(); linkCount++) {
+                    if (!Files.exists(page.resolveSibling(link.group(1)))) {
+                        brokenLinks.add(page + " -> " + link.group(1));
+                    }
+                }
+            }
+        }
+        assertTrue(linkCount > 5);
+        assertEquals(List.of(), brokenLinks);
+    }
+}

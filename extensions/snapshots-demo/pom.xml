@@ -1,0 +1,37 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.tarndb</groupId>
+    <artifactId>tarn</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>tarn-snapshots-demo</artifactId>
+  <name>Tarn snapshots demo</name>
+  <description>The "tarn demo snapshots" command, kept separate so that tarn-cli does not need Iceberg</description>
+  <properties>
+    <module.name>org.tarndb.cli.snapshots</module.name>
+  </properties>
+  <dependencies>
+    <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-snapshots</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

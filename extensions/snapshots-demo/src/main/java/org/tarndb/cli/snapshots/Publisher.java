@@ -1,0 +1,61 @@
+package org.tarndb.cli.snapshots;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/** A connection to one copy of the database that applies batches and publishes both tables. Not thread-safe. */
+final class Publisher implements AutoCloseable {
+    enum Outcome {
+        /** This publisher created a new version. */
+        PUBLISHED,
+        /** The latest version already contains the same data. */
+        UNCHANGED,
+        /** The publication was rejected because the latest version contains newer data. */
+        OUTDATED
+    }
+
+    /** The result of a publication. The version is 0 if the publication was rejected. */
+    record Result(Outcome outcome, long version) {}
+
+    private static final int OUTDATED_VENDOR_CODE = 1611;
+    private static final int TIMEOUT_SECONDS = 90;
+
+    private final Connection connection;
+    private final String location;
+
+    Publisher(Path database, String location) throws SQLException {
+        this.connection = DriverManager.getConnection("jdbc:tarn:" + database);
+        this.location = location;
+    }
+
+    /** Applies any missing batches up to {@code lastBatch} and publishes the tables. */
+    Result publish(int lastBatch) throws SQLException {
+        Bank.applyBatches(connection, lastBatch);
+        try (Statement statement = connection.createStatement()) {
+            statement.setQueryTimeout(TIMEOUT_SECONDS);
+            try (ResultSet tables = statement.executeQuery("PUBLISH TABLE account, batch TO '" + location + "'")) {
+                tables.next();
+                long version = tables.getLong("version");
+                long filesWritten = tables.getLong("files");
+                tables.next();
+                SnapshotChecker.checkEqual("version of the second table", version, tables.getLong("version"));
+                filesWritten += tables.getLong("files");
+                return new Result(filesWritten == 0 ? Outcome.UNCHANGED : Outcome.PUBLISHED, version);
+            }
+        } catch (SQLException e) {
+            if (e.getErrorCode() == OUTDATED_VENDOR_CODE) {
+                return new Result(Outcome.OUTDATED, 0);
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() throws SQLException {
+        connection.close();
+    }
+}

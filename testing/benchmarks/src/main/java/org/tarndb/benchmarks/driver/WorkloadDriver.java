@@ -1,0 +1,133 @@
+package org.tarndb.benchmarks.driver;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.cli.support.BaseCommand;
+import org.tarndb.cli.support.Commands;
+import org.tarndb.cli.support.TemporaryDirectory;
+import org.tarndb.cli.workload.Ledger;
+import org.tarndb.cli.workload.OrderIndex;
+import org.tarndb.cli.workload.Orders;
+import org.tarndb.cli.workload.Report;
+import org.tarndb.cli.workload.RunResult;
+import org.tarndb.cli.workload.Target;
+import org.tarndb.cli.workload.Workload;
+import org.tarndb.cli.workload.WorkloadOptions;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The {@code tarn bench} command, which runs the demo's workload on several databases in turn. */
+@Command(
+        name = "tarn bench",
+        description = "Measure write latency during an index build, a checkpoint or a publication.%n")
+public final class WorkloadDriver extends BaseCommand {
+    enum Operation {
+        INDEX,
+        CHECKPOINT,
+        PUBLISH
+    }
+
+    @Option(
+            names = "--engine",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Any of ${COMPLETION-CANDIDATES} (default: TARN).")
+    List<Engine> engines = List.of(Engine.TARN);
+
+    @Option(
+            names = "--operation",
+            paramLabel = "NAME",
+            description = "One of ${COMPLETION-CANDIDATES} (default: INDEX).")
+    Operation operation = Operation.INDEX;
+
+    @Option(
+            names = "--index",
+            split = ",",
+            paramLabel = "KIND",
+            description = "Any of ${COMPLETION-CANDIDATES} (default: all that the engine supports).")
+    List<OrderIndex> indexes = List.of(OrderIndex.values());
+
+    @Option(names = "--on-disk", description = "Store the databases under java.io.tmpdir instead of in memory.")
+    boolean onDisk;
+
+    @Option(names = "--warmups", paramLabel = "N", description = "Unreported runs per engine (default: 1).")
+    int warmups = 1;
+
+    @Option(names = "--plot", paramLabel = "FILE", description = "Plot write latency over time as a PNG image.")
+    @Nullable
+    Path plot;
+
+    @Mixin
+    WorkloadOptions options = new WorkloadOptions();
+
+    public static void main(String[] args) {
+        System.exit(Commands.create(new WorkloadDriver()).execute(args));
+    }
+
+    @Override
+    public Integer call() throws SQLException, IOException, InterruptedException {
+        options.validate(this);
+        requireOutputFile("--plot", plot);
+        require(plot == null || options.writers > 0, "--plot requires at least one writer");
+        require(
+                operation == Operation.INDEX || engines.stream().allMatch(Engine::isTarn),
+                "only Tarn supports this --operation");
+        require(operation != Operation.CHECKPOINT || onDisk, "--operation checkpoint requires --on-disk");
+
+        Orders orders = new Orders(options.scale);
+        List<RunResult> results = new ArrayList<>();
+        for (Engine engine : engines) {
+            for (int i = 0; i < warmups; i++) {
+                console().println("Warm-up run %d of %d", i + 1, warmups);
+                // Discard warm-up results unless they reveal a problem.
+                run(engine, orders).stream()
+                        .filter(result -> !result.problems().isEmpty())
+                        .forEach(results::add);
+            }
+            results.addAll(run(engine, orders));
+        }
+        int exitCode = Report.write(results, orders, options, console());
+        if (plot != null) {
+            String statement = operation == Operation.INDEX ? "CREATE INDEX" : operation.name();
+            String title = String.format(
+                    Locale.ROOT,
+                    "Write latency during %s (%,d rows, %s)",
+                    statement,
+                    orders.count(),
+                    options.describeWriters());
+            LatencyPlot.write(title, results, plot);
+        }
+        return exitCode;
+    }
+
+    private List<RunResult> run(Engine engine, Orders orders) throws SQLException, IOException, InterruptedException {
+        try (TemporaryDirectory directory = TemporaryDirectory.create()) {
+            Target target = engine.createTarget(directory.path(), onDisk);
+            try (Workload workload = new Workload(target, options, new Ledger(orders), null, console())) {
+                // Collect now, so that the measurement does not include the GC work caused by loading the table.
+                System.gc();
+                String publish = "PUBLISH TABLE " + target.table() + " TO '"
+                        + directory.path().resolve("published") + "'";
+                return switch (operation) {
+                    case INDEX ->
+                        workload.buildIndexes(
+                                indexes.stream().filter(engine::supports).toList());
+                    case CHECKPOINT ->
+                        List.of(workload.measure("checkpoint", progress -> target.execute("CHECKPOINT")));
+                    case PUBLISH ->
+                        List.of(
+                                workload.measure("publish all", progress -> target.execute(publish)),
+                                workload.measure("publish changes", progress -> target.execute(publish)));
+                };
+            } finally {
+                engine.shutDown(target, onDisk);
+            }
+        }
+    }
+}
