@@ -18,10 +18,6 @@ public final class MemoryBudget {
         return new MemoryBudget(DEFAULT_BYTES);
     }
 
-    public long limitBytes() {
-        return limitBytes;
-    }
-
     public long usedBytes() {
         return usedBytes;
     }

@@ -3,7 +3,6 @@ package org.tarndb.planner.expr;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 
 /** Utilities for traversing and rewriting expressions. */
@@ -71,7 +70,7 @@ public final class Exprs {
     }
 
     /** Returns a copy of an expression with its column references renumbered. */
-    public static Expr shiftColumns(Expr expr, IntUnaryOperator newIndex) {
+    public static Expr shiftColumns(Expr expr, java.util.function.IntUnaryOperator newIndex) {
         if (expr instanceof ColumnRef column) {
             return new ColumnRef(newIndex.applyAsInt(column.index()), column.type(), column.nullable());
         }
@@ -84,12 +83,5 @@ public final class Exprs {
             destination.set(column.index());
         }
         children(expr).forEach(child -> collectColumns(child, destination));
-    }
-
-    /** Returns whether an expression has no column references. Parameters and correlation variables are allowed. */
-    public static boolean isRowIndependent(Expr expr) {
-        BitSet columns = new BitSet();
-        collectColumns(expr, columns);
-        return columns.isEmpty();
     }
 }

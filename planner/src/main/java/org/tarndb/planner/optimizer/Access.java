@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.optimizer.predicate.RexFields;
 import org.tarndb.planner.optimizer.predicate.Sargable;
 import org.tarndb.planner.optimizer.predicate.Scope;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
@@ -80,9 +79,5 @@ record Access(List<Condition> conditions) {
 
     List<RexNode> nodes() {
         return conditions.stream().map(Condition::rex).toList();
-    }
-
-    boolean dependsOnVariables() {
-        return conditions.stream().anyMatch(condition -> RexFields.usesVariables(condition.rex));
     }
 }

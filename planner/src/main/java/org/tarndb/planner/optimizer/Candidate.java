@@ -1,6 +1,5 @@
 package org.tarndb.planner.optimizer;
 
-import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Plan;
 
 /**
@@ -12,9 +11,5 @@ import org.tarndb.planner.exec.Plan;
 record Candidate(Plan plan, double cost, boolean ordered) {
     double rows() {
         return plan.estimatedRows();
-    }
-
-    static Candidate cheaper(@Nullable Candidate a, Candidate b) {
-        return a == null || b.cost < a.cost ? b : a;
     }
 }

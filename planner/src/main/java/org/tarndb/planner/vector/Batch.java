@@ -63,11 +63,6 @@ public final class Batch {
         return size;
     }
 
-    /** Returns an array whose first {@link #size()} entries are the selected positions, or null if all are selected. */
-    public int @Nullable [] selection() {
-        return selection;
-    }
-
     /** Returns the vector position of a selected row. */
     public int position(int row) {
         return selection == null ? row : selection[row];

@@ -37,10 +37,6 @@ public abstract sealed class ColumnVector permits BooleanVector, LongVector, Dou
         return vector;
     }
 
-    public final int capacity() {
-        return capacity;
-    }
-
     public abstract Representation representation();
 
     /** Returns false if the vector is known to contain no NULLs. */

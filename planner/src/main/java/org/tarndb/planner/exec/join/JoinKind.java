@@ -17,10 +17,6 @@ public enum JoinKind {
         return this == INNER || this == LEFT || this == RIGHT || this == FULL;
     }
 
-    boolean keepsLeft() {
-        return this == LEFT || this == FULL;
-    }
-
     boolean keepsRight() {
         return this == RIGHT || this == FULL;
     }
