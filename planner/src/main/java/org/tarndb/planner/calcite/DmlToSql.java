@@ -37,16 +37,16 @@ import org.tarndb.storage.error.ErrorCode;
 /** The translation of INSERT, UPDATE and DELETE to Calcite queries that select the affected rows and new values. */
 final class DmlToSql {
     private final QueryToSql queries;
-    private final Planning planning;
+    private final QueryCompilation planning;
     private final TableDef table;
 
-    private DmlToSql(TableDef table, Planning planning) {
+    private DmlToSql(TableDef table, QueryCompilation planning) {
         this.table = table;
         this.planning = planning;
         this.queries = new QueryToSql(planning);
     }
 
-    static SqlNode insert(Insert insert, Planning planning) {
+    static SqlNode insert(Insert insert, QueryCompilation planning) {
         rejectIfPresent("RETURNING", insert.returning());
         if (insert.onConflict() != null) {
             throw StatementErrors.unsupported("ON CONFLICT", insert.onConflict());
@@ -54,7 +54,7 @@ final class DmlToSql {
         TableDef table = planning.target(insert.table());
         List<ColumnDef> targets = new ArrayList<>();
         for (Identifier name : insert.columns()) {
-            targets.add(table.columns().get(Targets.column(table, name)));
+            targets.add(table.columns().get(TargetResolver.column(table, name)));
         }
         if (targets.isEmpty()) {
             targets.addAll(table.columns());
@@ -84,9 +84,9 @@ final class DmlToSql {
             for (int i = 0; i < row.values().size(); i++) {
                 cells.add(value(row.values().get(i), targets.get(i)));
             }
-            rows.add(SqlStdOperatorTable.ROW.createCall(SqlPositions.of(row), cells));
+            rows.add(SqlStdOperatorTable.ROW.createCall(SqlPositions.position(row), cells));
         }
-        return SqlStdOperatorTable.VALUES.createCall(SqlPositions.of(values), rows);
+        return SqlStdOperatorTable.VALUES.createCall(SqlPositions.position(values), rows);
     }
 
     private static void checkWidth(int values, int columns, Node node) {
@@ -125,13 +125,13 @@ final class DmlToSql {
 
     private void typeParameter(Expression value, ColumnDef target) {
         if (value instanceof Parameter parameter) {
-            planning.parameters().assignedTo(parameter.index(), ParameterTypes.widened(target.type()));
+            planning.parameters().declareIfAbsent(parameter.index(), ParameterInference.widen(target.type()));
         }
     }
 
     private SqlNode value(Expression value, ColumnDef target) {
         typeParameter(value, target);
-        return queries.expressions().expression(value instanceof DefaultValue ? defaultOf(target, value) : value);
+        return queries.expressions().translate(value instanceof DefaultValue ? defaultOf(target, value) : value);
     }
 
     private static Expression defaultOf(ColumnDef column, Expression keyword) {
@@ -140,14 +140,14 @@ final class DmlToSql {
                 : new SqlParser().parseExpression(column.defaultSql());
     }
 
-    static SqlNode update(Update update, Planning planning) {
+    static SqlNode update(Update update, QueryCompilation planning) {
         rejectIfPresent("RETURNING", update.returning());
         TableDef table = planning.target(update.table());
         return new DmlToSql(table, planning).translateUpdate(update);
     }
 
     private SqlNode translateUpdate(Update update) {
-        SqlParserPos pos = SqlPositions.of(update);
+        SqlParserPos pos = SqlPositions.position(update);
         Identifier name = update.alias() == null ? update.table().last() : update.alias();
         List<SqlNode> items = rowColumns(name, pos);
         for (Assignment assignment : update.assignments()) {
@@ -157,13 +157,13 @@ final class DmlToSql {
         for (TableReference other : update.from()) {
             from = TableToSql.commaJoin(from, queries.tables().table(other));
         }
-        return select(items, from, queries.expressions().orNull(update.where()), pos);
+        return select(items, from, queries.expressions().translateNullable(update.where()), pos);
     }
 
     private List<SqlNode> assignedValues(Assignment assignment) {
         List<ColumnDef> targets = new ArrayList<>();
         for (Identifier name : assignment.columns()) {
-            targets.add(table.columns().get(Targets.column(table, name)));
+            targets.add(table.columns().get(TargetResolver.column(table, name)));
         }
         if (targets.size() == 1) {
             Expression value = assignment.value() instanceof RowConstructor row
@@ -192,7 +192,7 @@ final class DmlToSql {
 
     /** Builds a scalar subquery for one column of a multicolumn subquery. The NUL prefix avoids name collisions. */
     private SqlNode columnOf(ScalarSubquery query, int column, int columns) {
-        SqlParserPos pos = SqlPositions.of(query);
+        SqlParserPos pos = SqlPositions.position(query);
         List<SqlNode> operands = new ArrayList<>();
         operands.add(queries.query(query.query()));
         operands.add(new SqlIdentifier("\u0000q", pos));
@@ -204,7 +204,7 @@ final class DmlToSql {
         return SqlStdOperatorTable.SCALAR_QUERY.createCall(pos, select(List.of(selectedColumn), from, null, pos));
     }
 
-    static SqlNode delete(Delete delete, Planning planning) {
+    static SqlNode delete(Delete delete, QueryCompilation planning) {
         rejectIfPresent("RETURNING", delete.returning());
         TableDef table = planning.target(delete.table());
         return new DmlToSql(table, planning).translateDelete(delete);
@@ -212,9 +212,9 @@ final class DmlToSql {
 
     /** Builds the query for DELETE. A USING clause becomes EXISTS, so each target row is selected at most once. */
     private SqlNode translateDelete(Delete delete) {
-        SqlParserPos pos = SqlPositions.of(delete);
+        SqlParserPos pos = SqlPositions.position(delete);
         Identifier name = delete.alias() == null ? delete.table().last() : delete.alias();
-        SqlNode where = queries.expressions().orNull(delete.where());
+        SqlNode where = queries.expressions().translateNullable(delete.where());
         SqlNode using = queries.from(delete.using());
         if (using != null) {
             SqlNode dummyColumn = org.apache.calcite.sql.SqlLiteral.createExactNumeric("1", pos);

@@ -61,18 +61,18 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
         this.queries = queries;
     }
 
-    SqlNode expression(Expression expression) {
+    SqlNode translate(Expression expression) {
         return expression.accept(this);
     }
 
     @Nullable
-    SqlNode orNull(@Nullable Expression expression) {
-        return expression == null ? null : expression(expression);
+    SqlNode translateNullable(@Nullable Expression expression) {
+        return expression == null ? null : translate(expression);
     }
 
-    List<SqlNode> all(List<? extends Expression> expressions) {
+    List<SqlNode> translateAll(List<? extends Expression> expressions) {
         List<SqlNode> nodes = new ArrayList<>();
-        expressions.forEach(expression -> nodes.add(expression(expression)));
+        expressions.forEach(expression -> nodes.add(translate(expression)));
         return nodes;
     }
 
@@ -85,7 +85,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
     }
 
     private SqlNode call(SqlOperator operator, Expression node, Expression... operands) {
-        return operator.createCall(SqlPositions.of(node), all(List.of(operands)));
+        return operator.createCall(SqlPositions.position(node), translateAll(List.of(operands)));
     }
 
     @Override
@@ -95,7 +95,10 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
 
     @Override
     public SqlNode visitAtTimeZone(AtTimeZone node) {
-        return functions.call(Operators.AT_TIME_ZONE, SqlPositions.of(node), all(List.of(node.operand(), node.zone())));
+        return functions.call(
+                Operators.AT_TIME_ZONE,
+                SqlPositions.position(node),
+                translateAll(List.of(node.operand(), node.zone())));
     }
 
     @Override
@@ -115,11 +118,11 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
             chain.add(binary);
             leftmost = binary.left();
         }
-        SqlNode result = expression(leftmost);
+        SqlNode result = translate(leftmost);
         for (int i = chain.size() - 1; i >= 0; i--) {
             BinaryExpression binary = chain.get(i);
-            result =
-                    operator(binary.operator()).createCall(SqlPositions.of(binary), result, expression(binary.right()));
+            result = operator(binary.operator())
+                    .createCall(SqlPositions.position(binary), result, translate(binary.right()));
         }
         return result;
     }
@@ -137,29 +140,33 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
 
     @Override
     public SqlNode visitCaseExpression(CaseExpression node) {
-        SqlParserPos pos = SqlPositions.of(node);
+        SqlParserPos pos = SqlPositions.position(node);
         List<SqlNode> whens = new ArrayList<>();
         List<SqlNode> thens = new ArrayList<>();
         for (WhenClause branch : node.branches()) {
-            whens.add(expression(branch.when()));
-            thens.add(expression(branch.then()));
+            whens.add(translate(branch.when()));
+            thens.add(translate(branch.then()));
         }
-        SqlNode otherwise = node.otherwise() == null ? SqlLiteral.createNull(pos) : expression(node.otherwise());
+        SqlNode otherwise = node.otherwise() == null ? SqlLiteral.createNull(pos) : translate(node.otherwise());
         return SqlCase.createSwitched(
-                pos, orNull(node.operand()), new SqlNodeList(whens, pos), new SqlNodeList(thens, pos), otherwise);
+                pos,
+                translateNullable(node.operand()),
+                new SqlNodeList(whens, pos),
+                new SqlNodeList(thens, pos),
+                otherwise);
     }
 
     @Override
     public SqlNode visitCast(Cast node) {
         return SqlStdOperatorTable.CAST.createCall(
-                SqlPositions.of(node), expression(node.operand()), SqlTypeNames.toSql(node.type()));
+                SqlPositions.position(node), translate(node.operand()), SqlTypeNames.typeSpec(node.type()));
     }
 
     @Override
     public SqlNode visitColumnReference(ColumnReference node) {
         SqlNode common =
                 node.name().isSimple() ? queries.commonColumn(node.name().last()) : null;
-        return common == null ? Names.qualified(node.name()) : common;
+        return common == null ? SqlNodes.identifier(node.name()) : common;
     }
 
     @Override
@@ -185,7 +192,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
 
     @Override
     public SqlNode visitExists(Exists node) {
-        return SqlStdOperatorTable.EXISTS.createCall(SqlPositions.of(node), queries.query(node.query()));
+        return SqlStdOperatorTable.EXISTS.createCall(SqlPositions.position(node), queries.query(node.query()));
     }
 
     @Override
@@ -200,7 +207,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
 
     @Override
     public SqlNode visitInList(InList node) {
-        SqlParserPos pos = SqlPositions.of(node);
+        SqlParserPos pos = SqlPositions.position(node);
         SqlNode result;
         if (node.operand() instanceof RowConstructor || node.values().size() == 1) {
             List<SqlNode> equalities = new ArrayList<>();
@@ -209,8 +216,8 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
             }
             result = balanced(SqlStdOperatorTable.OR, equalities, pos);
         } else {
-            List<SqlNode> operands = all(node.values());
-            operands.add(0, expression(node.operand()));
+            List<SqlNode> operands = translateAll(node.values());
+            operands.add(0, translate(node.operand()));
             result = InListOperator.INSTANCE.createCall(pos, operands);
         }
         return node.negated() ? SqlStdOperatorTable.NOT.createCall(pos, result) : result;
@@ -219,7 +226,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
     @Override
     public SqlNode visitInQuery(InQuery node) {
         SqlOperator operator = node.negated() ? SqlStdOperatorTable.NOT_IN : SqlStdOperatorTable.IN;
-        return operator.createCall(SqlPositions.of(node), expression(node.operand()), queries.query(node.query()));
+        return operator.createCall(SqlPositions.position(node), translate(node.operand()), queries.query(node.query()));
     }
 
     @Override
@@ -259,14 +266,14 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
 
     @Override
     public SqlNode visitLiteral(Literal node) {
-        return Literals.toSql(node);
+        return LiteralToSql.toSql(node);
     }
 
     @Override
     public SqlNode visitLogicalExpression(LogicalExpression node) {
         SqlOperator operator =
                 node.operator() == LogicalOperator.AND ? SqlStdOperatorTable.AND : SqlStdOperatorTable.OR;
-        return balanced(operator, all(node.operands()), SqlPositions.of(node));
+        return balanced(operator, translateAll(node.operands()), SqlPositions.position(node));
     }
 
     /** Combines operands into a balanced binary tree, which limits the depth of Calcite's recursive traversals. */
@@ -288,7 +295,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
 
     @Override
     public SqlNode visitParameter(Parameter node) {
-        return new SqlDynamicParam(node.index(), SqlPositions.of(node));
+        return new SqlDynamicParam(node.index(), SqlPositions.position(node));
     }
 
     @Override
@@ -302,17 +309,17 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
             case GREATER -> any ? SqlStdOperatorTable.SOME_GT : SqlStdOperatorTable.ALL_GT;
             case GREATER_OR_EQUAL -> any ? SqlStdOperatorTable.SOME_GE : SqlStdOperatorTable.ALL_GE;
         };
-        return operator.createCall(SqlPositions.of(node), expression(node.left()), queries.query(node.query()));
+        return operator.createCall(SqlPositions.position(node), translate(node.left()), queries.query(node.query()));
     }
 
     @Override
     public SqlNode visitRowConstructor(RowConstructor node) {
-        return SqlStdOperatorTable.ROW.createCall(SqlPositions.of(node), all(node.values()));
+        return SqlStdOperatorTable.ROW.createCall(SqlPositions.position(node), translateAll(node.values()));
     }
 
     @Override
     public SqlNode visitScalarSubquery(ScalarSubquery node) {
-        return SqlStdOperatorTable.SCALAR_QUERY.createCall(SqlPositions.of(node), queries.query(node.query()));
+        return SqlStdOperatorTable.SCALAR_QUERY.createCall(SqlPositions.position(node), queries.query(node.query()));
     }
 
     @Override

@@ -70,18 +70,20 @@ final class FunctionToSql {
     }
 
     SqlNode function(FunctionCall node) {
-        SqlParserPos pos = SqlPositions.of(node);
-        SqlNode call = operator(Names.qualified(node.name()))
+        SqlParserPos pos = SqlPositions.position(node);
+        SqlNode call = operator(SqlNodes.identifier(node.name()))
                 .createCall(
                         node.distinct() ? SqlSelectKeyword.DISTINCT.symbol(pos) : null,
                         pos,
-                        node.over() == null || node.filter() == null ? arguments(node, pos) : filtered(node, pos));
+                        node.over() == null || node.filter() == null
+                                ? arguments(node, pos)
+                                : filteredArguments(node, pos));
         List<SortItem> order = node.withinGroup().isEmpty() ? node.orderBy() : node.withinGroup();
         if (!order.isEmpty()) {
             call = SqlStdOperatorTable.WITHIN_GROUP.createCall(pos, call, sortKeys(order, pos));
         }
         if (node.filter() != null && node.over() == null) {
-            call = SqlStdOperatorTable.FILTER.createCall(pos, call, expressions.expression(node.filter()));
+            call = SqlStdOperatorTable.FILTER.createCall(pos, call, expressions.translate(node.filter()));
         }
         if (node.nullTreatment() != NullTreatment.UNSPECIFIED) {
             call = (node.nullTreatment() == NullTreatment.IGNORE
@@ -96,7 +98,7 @@ final class FunctionToSql {
      * Rewrites {@code agg(x) FILTER (WHERE c)} as {@code agg(CASE WHEN c THEN x END)}, because Calcite does not support
      * FILTER on window aggregates. The two are equivalent because aggregates ignore NULLs.
      */
-    private List<SqlNode> filtered(FunctionCall node, SqlParserPos pos) {
+    private List<SqlNode> filteredArguments(FunctionCall node, SqlParserPos pos) {
         if (WINDOW_ONLY.contains(node.name().last().text())) {
             throw ValidationErrors.error(
                     ErrorCode.SYNTAX_ERROR,
@@ -106,7 +108,7 @@ final class FunctionToSql {
         List<SqlNode> arguments = node.star() ? List.of(SqlLiteral.createExactNumeric("1", pos)) : arguments(node, pos);
         List<SqlNode> filtered = new ArrayList<>(arguments);
         if (!filtered.isEmpty()) {
-            SqlNode condition = expressions.expression(java.util.Objects.requireNonNull(node.filter()));
+            SqlNode condition = expressions.translate(java.util.Objects.requireNonNull(node.filter()));
             filtered.set(
                     0,
                     new SqlCase(
@@ -123,7 +125,7 @@ final class FunctionToSql {
         if (node.star()) {
             return List.of(SqlIdentifier.star(pos));
         }
-        List<SqlNode> arguments = expressions.all(node.arguments());
+        List<SqlNode> arguments = expressions.translateAll(node.arguments());
         if (!arguments.isEmpty()
                 && node.name().isSimple()
                 && FIELD_FIRST.contains(node.name().last().text())) {
@@ -134,22 +136,22 @@ final class FunctionToSql {
 
     private static SqlNode fieldName(Expression original, SqlNode translated) {
         return original instanceof ColumnReference word && word.name().isSimple()
-                ? field(word.name().last().text(), SqlPositions.of(word))
+                ? field(word.name().last().text(), SqlPositions.position(word))
                 : translated;
     }
 
     private static SqlNode field(String name, SqlParserPos pos) {
-        return new TypedLiteral(Literals.text(name.toUpperCase(Locale.ROOT))).toSql(pos);
+        return new TypedLiteral(LiteralToSql.text(name.toUpperCase(Locale.ROOT))).toSql(pos);
     }
 
     SqlNode extract(Extract node) {
-        SqlParserPos pos = SqlPositions.of(node);
+        SqlParserPos pos = SqlPositions.position(node);
         String field = node.field().toUpperCase(Locale.ROOT);
         boolean fractional = field.equals("SECOND") || field.equals("EPOCH");
         return call(
                 fractional ? Operators.EXTRACT_SECONDS : Operators.EXTRACT,
                 pos,
-                List.of(field(field, pos), expressions.expression(node.source())));
+                List.of(field(field, pos), expressions.translate(node.source())));
     }
 
     SqlNode trim(Trim node) {
@@ -159,11 +161,11 @@ final class FunctionToSql {
             case TRAILING -> "rtrim";
         };
         List<SqlNode> arguments = new ArrayList<>();
-        arguments.add(expressions.expression(node.source()));
+        arguments.add(expressions.translate(node.source()));
         if (node.characters() != null) {
-            arguments.add(expressions.expression(node.characters()));
+            arguments.add(expressions.translate(node.characters()));
         }
-        return call(name, SqlPositions.of(node), arguments);
+        return call(name, SqlPositions.position(node), arguments);
     }
 
     SqlNode specialValue(SpecialValue node) {
@@ -173,7 +175,7 @@ final class FunctionToSql {
         if (node.kind() == SpecialValue.Kind.CURRENT_ROLE) {
             name = "CURRENT_USER";
         }
-        return call(name, SqlPositions.of(node), List.of());
+        return call(name, SqlPositions.position(node), List.of());
     }
 
     private SqlNodeList sortKeys(List<SortItem> items, SqlParserPos pos) {
@@ -183,13 +185,13 @@ final class FunctionToSql {
 
     private SqlNode window(Window window) {
         return window instanceof WindowName name
-                ? Names.simple(name.name())
+                ? SqlNodes.identifier(name.name())
                 : window((WindowSpecification) window, null);
     }
 
     /** Translates a window specification. {@code name} is null unless it is defined in a WINDOW clause. */
     SqlWindow window(WindowSpecification window, @Nullable SqlIdentifier name) {
-        SqlParserPos pos = SqlPositions.of(window);
+        SqlParserPos pos = SqlPositions.position(window);
         WindowFrame frame = window.frame();
         SqlNode lower = frame == null ? null : bound(frame.start());
         SqlNode upper = frame == null || frame.end() == null ? null : bound(frame.end());
@@ -198,8 +200,8 @@ final class FunctionToSql {
         }
         return SqlWindow.create(
                 name,
-                window.base() == null ? null : Names.simple(window.base()),
-                new SqlNodeList(expressions.all(window.partitionBy()), pos),
+                window.base() == null ? null : SqlNodes.identifier(window.base()),
+                new SqlNodeList(expressions.translateAll(window.partitionBy()), pos),
                 sortKeys(window.orderBy(), pos),
                 SqlLiteral.createBoolean(frame != null && frame.unit() == WindowFrame.Unit.ROWS, pos),
                 lower,
@@ -222,7 +224,7 @@ final class FunctionToSql {
     }
 
     private SqlNode bound(FrameBound bound) {
-        SqlParserPos pos = SqlPositions.of(bound);
+        SqlParserPos pos = SqlPositions.position(bound);
         return switch (bound.kind()) {
             case UNBOUNDED_PRECEDING -> SqlWindow.createUnboundedPreceding(pos);
             case UNBOUNDED_FOLLOWING -> SqlWindow.createUnboundedFollowing(pos);
@@ -237,6 +239,6 @@ final class FunctionToSql {
         if (offset == null) {
             throw StatementErrors.unsupported("a frame bound without an offset", bound);
         }
-        return expressions.expression(offset);
+        return expressions.translate(offset);
     }
 }

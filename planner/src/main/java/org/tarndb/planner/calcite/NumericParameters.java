@@ -8,7 +8,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.calcite.operator.Returns;
+import org.tarndb.planner.calcite.operator.ReturnTypeRules;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -16,15 +16,15 @@ import org.tarndb.storage.type.SqlType;
  * arithmetic with no typed operand, such as {@code ? + ?}.
  */
 final class NumericParameters extends SqlBasicVisitor<Void> {
-    private final ParameterTypes parameters;
+    private final ParameterInference parameters;
 
-    NumericParameters(ParameterTypes parameters) {
+    NumericParameters(ParameterInference parameters) {
         this.parameters = parameters;
     }
 
     @Override
     public @Nullable Void visit(SqlDynamicParam parameter) {
-        parameters.seen(parameter.getIndex());
+        parameters.register(parameter.getIndex());
         return null;
     }
 
@@ -42,7 +42,7 @@ final class NumericParameters extends SqlBasicVisitor<Void> {
 
     private void assignRowCountType(@Nullable SqlNode rows) {
         if (rows instanceof SqlDynamicParam parameter) {
-            parameters.assignedTo(parameter.getIndex(), SqlType.BIGINT);
+            parameters.declareIfAbsent(parameter.getIndex(), SqlType.BIGINT);
         }
     }
 
@@ -63,7 +63,7 @@ final class NumericParameters extends SqlBasicVisitor<Void> {
 
     private void assign(SqlNode node) {
         if (node instanceof SqlDynamicParam parameter) {
-            parameters.assignedTo(parameter.getIndex(), Returns.ANY_NUMBER);
+            parameters.declareIfAbsent(parameter.getIndex(), ReturnTypeRules.ANY_NUMBER);
         } else {
             operands(node).forEach(this::assign);
         }

@@ -2,8 +2,8 @@ package org.tarndb.planner.calcite;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.exec.Versions;
-import org.tarndb.planner.optimizer.AccessChoice;
+import org.tarndb.planner.exec.VersionResolver;
+import org.tarndb.planner.optimizer.AccessPaths;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
@@ -17,9 +17,13 @@ import org.tarndb.txn.view.ReadView;
  * @param versions the resolver for AS OF clauses and table snapshots
  */
 public record PlanContext(
-        ReadView view, String schema, List<@Nullable SqlType> parameterTypes, AccessChoice access, Versions versions) {
+        ReadView view,
+        String schema,
+        List<@Nullable SqlType> parameterTypes,
+        AccessPaths access,
+        VersionResolver versions) {
     /** Creates a context with no known parameter types and all access paths enabled. */
     public static PlanContext of(ReadView view, String schema) {
-        return new PlanContext(view, schema, List.of(), AccessChoice.ALL, Versions.CURRENT);
+        return new PlanContext(view, schema, List.of(), AccessPaths.ALL, VersionResolver.CURRENT);
     }
 }

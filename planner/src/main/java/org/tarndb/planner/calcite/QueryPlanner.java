@@ -25,7 +25,7 @@ import org.tarndb.txn.Database;
  */
 public final class QueryPlanner {
     private final InformationSchema informationSchema;
-    private final IndexExpressions indexes;
+    private final IndexExpressionCache indexes;
 
     /** The schema for the most recently used catalog. Races are harmless because readers check the catalog. */
     private volatile @Nullable CatalogSchema lastSchema;
@@ -33,16 +33,16 @@ public final class QueryPlanner {
     /** Creates a planner. {@code database} supplies live data for the system views and may be null. */
     public QueryPlanner(@Nullable Database database) {
         this.informationSchema = new InformationSchema(database);
-        this.indexes = new IndexExpressions(informationSchema);
+        this.indexes = new IndexExpressionCache(informationSchema);
     }
 
     public PlannedQuery planQuery(Query query, PlanContext context) {
-        return planning(context).plan(planning -> new QueryToSql(planning).query(query));
+        return newCompilation(context).plan(planning -> new QueryToSql(planning).query(query));
     }
 
     /** Plans the source of an INSERT. It outputs one value per target column, not yet cast to the column type. */
     public PlannedQuery planInsert(Insert insert, PlanContext context) {
-        return planning(context).plan(planning -> DmlToSql.insert(insert, planning));
+        return newCompilation(context).plan(planning -> DmlToSql.insert(insert, planning));
     }
 
     /**
@@ -50,12 +50,12 @@ public final class QueryPlanner {
      * order, not yet cast to the column types. With a FROM clause, a row appears once per join match.
      */
     public PlannedQuery planUpdate(Update update, PlanContext context) {
-        return planning(context).plan(planning -> DmlToSql.update(update, planning));
+        return newCompilation(context).plan(planning -> DmlToSql.update(update, planning));
     }
 
     /** Plans the source of a DELETE. It outputs the encoded key and the encoded row, once for each row to delete. */
     public PlannedQuery planDelete(Delete delete, PlanContext context) {
-        return planning(context).plan(planning -> DmlToSql.delete(delete, planning));
+        return newCompilation(context).plan(planning -> DmlToSql.delete(delete, planning));
     }
 
     /**
@@ -65,9 +65,9 @@ public final class QueryPlanner {
     public PlannedQuery planLocking(QueryExpression query, List<LockedTable> tables, PlanContext context) {
         PlannedQuery planned;
         try {
-            planned = planning(context)
+            planned = newCompilation(context)
                     .plan(planning -> new QueryToSql(planning)
-                            .query(new LockedQuery(query, tables, planning::columnNames).rewritten()));
+                            .query(new LockingQueryRewriter(query, tables, planning::columnNames).rewrite()));
         } catch (TarnException e) {
             if (e.code() == ErrorCode.GROUPING_ERROR) {
                 throw LockClauses.unsupportedWith(query, "aggregate functions");
@@ -86,8 +86,8 @@ public final class QueryPlanner {
                 || (plan.inputs().size() == 1 && hasWindow(plan.inputs().get(0)));
     }
 
-    private Planning planning(PlanContext context) {
-        return new Planning(schema(context), context, indexes::of);
+    private QueryCompilation newCompilation(PlanContext context) {
+        return new QueryCompilation(schema(context), context, indexes::of);
     }
 
     private CatalogSchema schema(PlanContext context) {
@@ -102,6 +102,6 @@ public final class QueryPlanner {
 
     /** A function that produces the Calcite syntax tree of a statement. */
     interface Translation {
-        SqlNode translate(Planning planning);
+        SqlNode translate(QueryCompilation planning);
     }
 }

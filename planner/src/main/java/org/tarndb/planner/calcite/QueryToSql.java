@@ -47,15 +47,15 @@ import org.tarndb.planner.analyzer.StatementErrors;
 final class QueryToSql implements QueryVisitor<SqlNode> {
     private final ExpressionToSql expressions = new ExpressionToSql(this);
     private final TableToSql tables = new TableToSql(this, expressions);
-    private final Planning planning;
-    private final Deque<CommonColumns> joinScopes = new ArrayDeque<>();
+    private final QueryCompilation compilation;
+    private final Deque<JoinUsingColumns> joinScopes = new ArrayDeque<>();
 
-    QueryToSql(Planning planning) {
-        this.planning = planning;
+    QueryToSql(QueryCompilation compilation) {
+        this.compilation = compilation;
     }
 
-    Planning planning() {
-        return planning;
+    QueryCompilation compilation() {
+        return compilation;
     }
 
     ExpressionToSql expressions() {
@@ -72,7 +72,8 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
 
     @Override
     public SqlNode visitExplicitTable(ExplicitTable node) {
-        return SqlStdOperatorTable.EXPLICIT_TABLE.createCall(SqlPositions.of(node), Names.qualified(node.name()));
+        return SqlStdOperatorTable.EXPLICIT_TABLE.createCall(
+                SqlPositions.position(node), SqlNodes.identifier(node.name()));
     }
 
     @Override
@@ -81,7 +82,7 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
             throw StatementErrors.unsupported(
                     "FOR " + node.locks().get(0).strength(), node.locks().get(0));
         }
-        SqlParserPos pos = SqlPositions.of(node);
+        SqlParserPos pos = SqlPositions.position(node);
         SqlNode body = query(node.body());
         if (node.with() != null) {
             body = new SqlWith(pos, commonTables(node.with()), body);
@@ -107,7 +108,7 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
                 || count instanceof Parameter
                 || count instanceof Literal.ExactNumber
                 || count instanceof Literal.NullLiteral) {
-            return expressions.orNull(count);
+            return expressions.translateNullable(count);
         }
         throw StatementErrors.unsupported("LIMIT or OFFSET with anything but a numeric literal or a parameter", count);
     }
@@ -115,20 +116,20 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
     private SqlNodeList commonTables(With with) {
         List<SqlNode> items = new ArrayList<>();
         for (CommonTable table : with.tables()) {
-            SqlParserPos pos = SqlPositions.of(table);
+            SqlParserPos pos = SqlPositions.position(table);
             items.add(new SqlWithItem(
                     pos,
-                    Names.simple(table.name()),
-                    table.columns().isEmpty() ? null : Names.list(table.columns(), pos),
+                    SqlNodes.identifier(table.name()),
+                    table.columns().isEmpty() ? null : SqlNodes.identifiers(table.columns(), pos),
                     query(table.query()),
                     SqlLiteral.createBoolean(with.recursive(), pos)));
         }
-        return new SqlNodeList(items, SqlPositions.of(with));
+        return new SqlNodeList(items, SqlPositions.position(with));
     }
 
     SqlNode sortKey(SortItem item) {
-        SqlParserPos pos = SqlPositions.of(item);
-        SqlNode key = expressions.expression(item.expression());
+        SqlParserPos pos = SqlPositions.position(item);
+        SqlNode key = expressions.translate(item.expression());
         if (item.descending()) {
             key = SqlStdOperatorTable.DESC.createCall(pos, key);
         }
@@ -143,13 +144,13 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
     /** Returns the expression for a column merged by USING or NATURAL, or null for any other name. */
     @Nullable
     SqlNode commonColumn(Identifier name) {
-        CommonColumns innermost = joinScopes.peek();
+        JoinUsingColumns innermost = joinScopes.peek();
         return innermost == null ? null : innermost.reference(name);
     }
 
     @Override
     public SqlNode visitSelect(Select node) {
-        joinScopes.push(CommonColumns.of(node.from(), planning::columnNames));
+        joinScopes.push(JoinUsingColumns.of(node.from(), compilation::columnNames));
         try {
             return select(node);
         } finally {
@@ -158,17 +159,17 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
     }
 
     private SqlNode select(Select node) {
-        SqlParserPos pos = SqlPositions.of(node);
+        SqlParserPos pos = SqlPositions.position(node);
         return new SqlSelect(
                 pos,
                 node.distinct() ? SqlNodeList.of(SqlSelectKeyword.DISTINCT.symbol(pos)) : SqlNodeList.EMPTY.clone(pos),
                 new SqlNodeList(node.items().stream().map(this::selectItem).toList(), pos),
                 from(node.from()),
-                expressions.orNull(node.where()),
+                expressions.translateNullable(node.where()),
                 groupBy(node.groupBy()),
-                expressions.orNull(node.having()),
+                expressions.translateNullable(node.having()),
                 new SqlNodeList(node.windows().stream().map(this::namedWindow).toList(), pos),
-                expressions.orNull(node.qualify()),
+                expressions.translateNullable(node.qualify()),
                 null,
                 null,
                 null,
@@ -176,18 +177,18 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
     }
 
     private SqlNode namedWindow(NamedWindow window) {
-        return expressions.functions().window(window.specification(), Names.simple(window.name()));
+        return expressions.functions().window(window.specification(), SqlNodes.identifier(window.name()));
     }
 
     SqlNode selectItem(SelectItem item) {
-        SqlParserPos pos = SqlPositions.of(item);
+        SqlParserPos pos = SqlPositions.position(item);
         if (item instanceof SelectItem.AllColumns all) {
             return all.qualifier() == null
                     ? SqlIdentifier.star(pos)
-                    : Names.qualified(all.qualifier()).plusStar();
+                    : SqlNodes.identifier(all.qualifier()).plusStar();
         }
         SelectItem.SelectExpression selected = (SelectItem.SelectExpression) item;
-        SqlNode expression = expressions.expression(selected.expression());
+        SqlNode expression = expressions.translate(selected.expression());
         if (selected.alias() != null) {
             return as(expression, selected.alias());
         }
@@ -202,7 +203,7 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
     }
 
     static SqlNode as(SqlNode node, Identifier alias) {
-        return SqlStdOperatorTable.AS.createCall(node.getParserPosition(), node, Names.simple(alias));
+        return SqlStdOperatorTable.AS.createCall(node.getParserPosition(), node, SqlNodes.identifier(alias));
     }
 
     /** Translates a FROM list to a cross join. Returns null for an empty list. */
@@ -220,7 +221,7 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
         if (groupBy == null) {
             return null;
         }
-        SqlParserPos pos = SqlPositions.of(groupBy);
+        SqlParserPos pos = SqlPositions.position(groupBy);
         List<SqlNode> elements = new ArrayList<>();
         for (GroupingElement element : groupBy.elements()) {
             elements.add(grouping(element));
@@ -232,7 +233,7 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
     }
 
     private SqlNode grouping(GroupingElement element) {
-        SqlParserPos pos = SqlPositions.of(element);
+        SqlParserPos pos = SqlPositions.position(element);
         if (element instanceof GroupingElement.GroupingSet set) {
             return groupingSet(set);
         }
@@ -252,8 +253,8 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
     }
 
     private SqlNode groupingSet(GroupingElement.GroupingSet set) {
-        List<SqlNode> columns = expressions.all(set.expressions());
-        SqlParserPos pos = SqlPositions.of(set);
+        List<SqlNode> columns = expressions.translateAll(set.expressions());
+        SqlParserPos pos = SqlPositions.position(set);
         return switch (columns.size()) {
             case 0 -> new SqlNodeList(pos);
             case 1 -> columns.get(0);
@@ -268,15 +269,16 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
             case INTERSECT -> node.all() ? SqlStdOperatorTable.INTERSECT_ALL : SqlStdOperatorTable.INTERSECT;
             case EXCEPT -> node.all() ? SqlStdOperatorTable.EXCEPT_ALL : SqlStdOperatorTable.EXCEPT;
         };
-        return operator.createCall(SqlPositions.of(node), query(node.left()), query(node.right()));
+        return operator.createCall(SqlPositions.position(node), query(node.left()), query(node.right()));
     }
 
     @Override
     public SqlNode visitValues(Values node) {
         List<SqlNode> rows = new ArrayList<>();
         for (RowConstructor row : node.rows()) {
-            rows.add(SqlStdOperatorTable.ROW.createCall(SqlPositions.of(row), expressions.all(row.values())));
+            rows.add(SqlStdOperatorTable.ROW.createCall(
+                    SqlPositions.position(row), expressions.translateAll(row.values())));
         }
-        return SqlStdOperatorTable.VALUES.createCall(SqlPositions.of(node), rows);
+        return SqlStdOperatorTable.VALUES.createCall(SqlPositions.position(node), rows);
     }
 }

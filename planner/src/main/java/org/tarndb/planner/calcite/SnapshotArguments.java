@@ -87,7 +87,7 @@ final class SnapshotArguments {
     }
 
     private static SnapshotSource timestamp(SnapshotLocation location, Literal.DateTimeLiteral literal) {
-        org.tarndb.planner.expr.Literal time = Literals.typed(literal);
+        org.tarndb.planner.expr.Literal time = LiteralToSql.bind(literal);
         if (time.value() instanceof OffsetDateTime timestamp) {
             return SnapshotSource.of(location, new VersionChoice.At(timestamp.toInstant()));
         }

@@ -7,7 +7,7 @@ import org.tarndb.parser.ast.Position;
 final class SqlPositions {
     private SqlPositions() {}
 
-    static SqlParserPos of(Node node) {
+    static SqlParserPos position(Node node) {
         Position position = node.position();
         return position.line() == 0 ? SqlParserPos.ZERO : new SqlParserPos(position.line(), position.column());
     }

@@ -37,7 +37,7 @@ final class SqlToRel {
     private final TarnValidator validator;
     private final SqlToRelConverter converter;
 
-    SqlToRel(CatalogSchema schema, String defaultSchema, ParameterTypes parameters) {
+    SqlToRel(CatalogSchema schema, String defaultSchema, ParameterInference parameters) {
         RelDataTypeFactory factory = new SqlTypeFactoryImpl(new TarnTypeSystem());
         CalciteCatalogReader catalog = new CalciteCatalogReader(schema.root(), List.of(defaultSchema), factory, CONFIG);
         this.validator = new TarnValidator(catalog, factory, parameters);

@@ -17,16 +17,16 @@ import org.tarndb.storage.type.SqlType;
 final class SqlTypeNames {
     private SqlTypeNames() {}
 
-    static SqlNode toSql(TypeName name) {
-        SqlParserPos pos = SqlPositions.of(name);
-        return new SqlDataTypeSpec(new Resolved(TypeNames.toSqlType(name), pos), pos);
+    static SqlNode typeSpec(TypeName name) {
+        SqlParserPos pos = SqlPositions.position(name);
+        return new SqlDataTypeSpec(new ResolvedTypeName(TypeNames.toSqlType(name), pos), pos);
     }
 
     /** A type name that Tarn has already resolved, so that Calcite does not interpret it. */
-    private static final class Resolved extends SqlTypeNameSpec {
+    private static final class ResolvedTypeName extends SqlTypeNameSpec {
         private final SqlType type;
 
-        Resolved(SqlType type, SqlParserPos pos) {
+        ResolvedTypeName(SqlType type, SqlParserPos pos) {
             super(new SqlIdentifier(type.toString(), pos), pos);
             this.type = type;
         }
@@ -43,7 +43,7 @@ final class SqlTypeNames {
 
         @Override
         public boolean equalsDeep(SqlTypeNameSpec other, Litmus litmus) {
-            return other instanceof Resolved that && type.equals(that.type)
+            return other instanceof ResolvedTypeName that && type.equals(that.type)
                     ? litmus.succeed()
                     : litmus.fail("{} is not {}", this, other);
         }

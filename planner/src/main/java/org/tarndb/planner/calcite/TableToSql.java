@@ -52,8 +52,8 @@ final class TableToSql implements TableReferenceVisitor<SqlNode> {
     public SqlNode visitNamedTable(NamedTable node) {
         AsOf asOf = node.asOf();
         SqlIdentifier table = asOf == null
-                ? Names.qualified(node.name())
-                : new SqlIdentifier(queries.planning().path(node.name(), asOf), SqlPositions.of(node.name()));
+                ? SqlNodes.identifier(node.name())
+                : new SqlIdentifier(queries.compilation().path(node.name(), asOf), SqlPositions.position(node.name()));
         return withAlias(table, node.alias());
     }
 
@@ -61,7 +61,7 @@ final class TableToSql implements TableReferenceVisitor<SqlNode> {
     public SqlNode visitDerivedTable(DerivedTable node) {
         SqlNode query = queries.query(node.query());
         if (node.lateral()) {
-            query = SqlStdOperatorTable.LATERAL.createCall(SqlPositions.of(node), query);
+            query = SqlStdOperatorTable.LATERAL.createCall(SqlPositions.position(node), query);
         }
         return withAlias(query, node.alias());
     }
@@ -71,7 +71,7 @@ final class TableToSql implements TableReferenceVisitor<SqlNode> {
         if (!SnapshotArguments.isSnapshot(node)) {
             throw StatementErrors.unsupported("table function \"" + node.name() + "\"", node);
         }
-        SqlIdentifier table = new SqlIdentifier(queries.planning().path(node), SqlPositions.of(node));
+        SqlIdentifier table = new SqlIdentifier(queries.compilation().path(node), SqlPositions.position(node));
         TableAlias named =
                 node.alias() != null ? node.alias() : new TableAlias(node.name().last(), List.of(), node.position());
         return withAlias(table, named);
@@ -79,15 +79,15 @@ final class TableToSql implements TableReferenceVisitor<SqlNode> {
 
     @Override
     public SqlNode visitJoin(Join node) {
-        SqlParserPos pos = SqlPositions.of(node);
+        SqlParserPos pos = SqlPositions.position(node);
         JoinConditionType conditionType = JoinConditionType.NONE;
         SqlNode condition = null;
         if (node.on() != null) {
             conditionType = JoinConditionType.ON;
-            condition = expressions.expression(node.on());
+            condition = expressions.translate(node.on());
         } else if (!node.using().isEmpty()) {
             conditionType = JoinConditionType.USING;
-            condition = Names.list(node.using(), pos);
+            condition = SqlNodes.identifiers(node.using(), pos);
         }
         return new SqlJoin(
                 pos,
@@ -115,9 +115,9 @@ final class TableToSql implements TableReferenceVisitor<SqlNode> {
         }
         List<SqlNode> operands = new ArrayList<>();
         operands.add(table);
-        operands.add(Names.simple(alias.name()));
+        operands.add(SqlNodes.identifier(alias.name()));
         for (Identifier column : alias.columns()) {
-            operands.add(Names.simple(column));
+            operands.add(SqlNodes.identifier(column));
         }
         return SqlStdOperatorTable.AS.createCall(table.getParserPosition(), operands);
     }

@@ -16,9 +16,9 @@ import org.tarndb.storage.type.SqlType;
 
 /** Calcite's validator, extended to apply declared parameter types and to record inferred ones. */
 final class TarnValidator extends SqlValidatorImpl {
-    private final ParameterTypes parameters;
+    private final ParameterInference parameters;
 
-    TarnValidator(SqlValidatorCatalogReader catalog, RelDataTypeFactory factory, ParameterTypes parameters) {
+    TarnValidator(SqlValidatorCatalogReader catalog, RelDataTypeFactory factory, ParameterInference parameters) {
         super(
                 Operators.table(),
                 catalog,
@@ -26,7 +26,7 @@ final class TarnValidator extends SqlValidatorImpl {
                 SqlValidator.Config.DEFAULT
                         .withConformance(TarnConformance.INSTANCE)
                         .withDefaultNullCollation(NullCollation.HIGH)
-                        .withTypeCoercionFactory(Coercion::new)
+                        .withTypeCoercionFactory(TarnTypeCoercion::new)
                         .withIdentifierExpansion(true));
         this.parameters = parameters;
     }
@@ -57,14 +57,15 @@ final class TarnValidator extends SqlValidatorImpl {
         if (inferred.equals(getUnknownType())) {
             return TypeMapping.toCalcite(getTypeFactory(), SqlType.VARCHAR, true);
         }
-        return TypeMapping.toCalcite(getTypeFactory(), ParameterTypes.widened(TypeMapping.fromCalcite(inferred)), true);
+        return TypeMapping.toCalcite(
+                getTypeFactory(), ParameterInference.widen(TypeMapping.fromCalcite(inferred)), true);
     }
 
     private @Nullable RelDataType declaredType(SqlNode node) {
         if (!(node instanceof SqlDynamicParam parameter)) {
             return null;
         }
-        SqlType type = parameters.known(parameter.getIndex());
+        SqlType type = parameters.declaredType(parameter.getIndex());
         return type == null ? null : TypeMapping.toCalcite(getTypeFactory(), type, true);
     }
 }

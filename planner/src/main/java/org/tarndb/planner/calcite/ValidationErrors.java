@@ -175,7 +175,7 @@ final class ValidationErrors {
                             ErrorCode.UNDEFINED_COLUMN,
                             "column \"" + cleanUp(column.group(1)) + "\" does not exist",
                             error)
-                    .withHint(Hints.nearest(name, columnNames()));
+                    .withHint(SpellingHints.suggest(name, columnNames()));
         }
         Matcher function = FUNCTION.matcher(text);
         if (function.matches()) {
@@ -184,7 +184,7 @@ final class ValidationErrors {
                             "function " + function.group(1) + "("
                                     + cleanUp(function.group(2)).replaceAll("[<>]", "") + ") does not exist",
                             error)
-                    .withHint(Hints.nearest(
+                    .withHint(SpellingHints.suggest(
                             function.group(1), org.tarndb.planner.calcite.operator.Operators.functionNames()));
         }
         return new TarnException(ErrorCode.INVALID_QUERY, "invalid query: " + cleanUp(text), error);
@@ -216,14 +216,14 @@ final class ValidationErrors {
     private TarnException undefinedObject(String name) {
         if (isQualifier(name) || fromNames().stream().noneMatch(from -> from.contains(lastPart(name)))) {
             return new TarnException(ErrorCode.UNDEFINED_TABLE, "missing FROM-clause entry for table \"" + name + "\"")
-                    .withHint(Hints.nearest(name, tableNames()));
+                    .withHint(SpellingHints.suggest(name, tableNames()));
         }
         return isSchema(name) ? undefinedSchema(name, catalog) : undefinedTable(lastPart(name), catalog, schema);
     }
 
     static TarnException undefinedSchema(String name, Catalog catalog) {
         return new TarnException(ErrorCode.UNDEFINED_SCHEMA, "schema \"" + name + "\" does not exist")
-                .withHint(Hints.nearest(name, catalog.schemas()));
+                .withHint(SpellingHints.suggest(name, catalog.schemas()));
     }
 
     static TarnException undefinedTable(String name, Catalog catalog, String schema) {
@@ -233,7 +233,7 @@ final class ValidationErrors {
                 .map(TableName::name)
                 .toList();
         return new TarnException(ErrorCode.UNDEFINED_TABLE, "table \"" + name + "\" does not exist")
-                .withHint(Hints.nearest(name, names));
+                .withHint(SpellingHints.suggest(name, names));
     }
 
     private boolean isQualifier(String name) {

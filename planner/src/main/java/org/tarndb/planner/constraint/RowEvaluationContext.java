@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.SessionInfo;
-import org.tarndb.planner.function.TransactionQueries;
+import org.tarndb.planner.function.TransactionInfo;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.TarnException;
@@ -19,7 +19,7 @@ public enum RowEvaluationContext implements EvaluationContext {
     INSTANCE;
 
     private static final SessionInfo NO_SESSION =
-            new SessionInfo("", Catalog.DEFAULT_SCHEMA, Catalog.SQL_NAME, ZoneOffset.UTC, TransactionQueries.NONE);
+            new SessionInfo("", Catalog.DEFAULT_SCHEMA, Catalog.SQL_NAME, ZoneOffset.UTC, TransactionInfo.NONE);
 
     @Override
     public Parameters parameters() {

@@ -173,7 +173,7 @@ public final class RowExpressionBinder {
     }
 
     private void requireDeterministic(Expr expr, Expression node) {
-        if (expr instanceof Call call && call.function().stability() != Function.Stability.FOREVER) {
+        if (expr instanceof Call call && call.function().volatility() != Function.Volatility.IMMUTABLE) {
             throw invalid("is not deterministic", node, null)
                     .withDetail("Function " + call.function() + " can return different results for the same row.");
         }

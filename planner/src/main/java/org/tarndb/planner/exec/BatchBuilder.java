@@ -42,7 +42,7 @@ public final class BatchBuilder {
     }
 
     /** Copies a row of another batch into the current row, starting at {@code firstColumn}. */
-    public void addPart(int firstColumn, Batch batch, int position) {
+    public void copyColumns(int firstColumn, Batch batch, int position) {
         for (int i = 0; i < batch.columnCount(); i++) {
             columns[firstColumn + i].copy(size, batch.column(i), position);
         }
@@ -58,7 +58,7 @@ public final class BatchBuilder {
     }
 
     /** Returns the rows added so far and resets the builder. */
-    public Batch take() {
+    public Batch build() {
         Batch batch = Batch.of(columns, size);
         columns = newColumns();
         size = 0;

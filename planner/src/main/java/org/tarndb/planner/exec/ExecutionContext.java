@@ -25,7 +25,7 @@ public final class ExecutionContext implements EvaluationContext {
     private final MemoryBudget memory;
     private final SessionInfo session;
     private final Entropy entropy;
-    private final Versions versions;
+    private final VersionResolver versions;
     private final Bindings bindings;
 
     /** Mutable state shared by all operators of the execution, including those that read an earlier version. */
@@ -46,7 +46,7 @@ public final class ExecutionContext implements EvaluationContext {
             MemoryBudget memory,
             SessionInfo session,
             Entropy entropy,
-            Versions versions) {
+            VersionResolver versions) {
         this.view = view;
         this.parameters = parameters;
         this.cancellation = cancellation;
@@ -75,9 +75,9 @@ public final class ExecutionContext implements EvaluationContext {
         return new ExecutionContext(this, versions.at(point, view));
     }
 
-    /** Opens a table snapshot. See {@link Versions#published}. */
-    public SnapshotTable published(SnapshotSource source) {
-        return versions.published(source);
+    /** Opens a table snapshot. See {@link VersionResolver#tableSnapshot}. */
+    public SnapshotTable tableSnapshot(SnapshotSource source) {
+        return versions.tableSnapshot(source);
     }
 
     public ReadView view() {

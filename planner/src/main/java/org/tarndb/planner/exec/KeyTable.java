@@ -1,7 +1,7 @@
 package org.tarndb.planner.exec;
 
 import java.util.List;
-import org.tarndb.planner.function.CommonForm;
+import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.Representation;
@@ -26,15 +26,15 @@ public abstract sealed class KeyTable implements AutoCloseable permits LongKeyTa
      *
      * @param operatorName the operator name to report if the memory budget is exceeded
      */
-    public static KeyTable of(List<CommonForm> commonTypes, MemoryBudget memory, String operatorName) {
+    public static KeyTable of(List<ComparisonType> commonTypes, MemoryBudget memory, String operatorName) {
         return commonTypes.size() == 1 && commonTypes.get(0).representation() == Representation.LONG
                 ? new LongKeyTable(memory, operatorName)
                 : new ObjectKeyTable(commonTypes, memory, operatorName);
     }
 
     /** Returns the comparison types for keys that are compared only with keys of the same SQL types. */
-    public static List<CommonForm> formsOf(List<SqlType> types) {
-        return types.stream().map(type -> CommonForm.of(type, type)).toList();
+    public static List<ComparisonType> comparisonTypes(List<SqlType> types) {
+        return types.stream().map(type -> ComparisonType.of(type, type)).toList();
     }
 
     /** Adds the key at a vector position if it is absent, and returns its number. */

@@ -5,14 +5,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.function.CommonForm;
+import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.vector.ColumnVector;
 
 /** A table for keys of any type and column count, backed by a HashMap. */
 final class ObjectKeyTable extends KeyTable {
     private static final int ENTRY_BYTES = 64;
 
-    private final CommonForm[] commonTypes;
+    private final ComparisonType[] commonTypes;
     private final Map<@Nullable Object, Integer> numbers = new HashMap<>();
 
     /** A multicolumn key with a cached hash code. */
@@ -28,9 +28,9 @@ final class ObjectKeyTable extends KeyTable {
         }
     }
 
-    ObjectKeyTable(List<CommonForm> commonTypes, MemoryBudget memory, String operatorName) {
+    ObjectKeyTable(List<ComparisonType> commonTypes, MemoryBudget memory, String operatorName) {
         super(memory, operatorName);
-        this.commonTypes = commonTypes.toArray(new CommonForm[0]);
+        this.commonTypes = commonTypes.toArray(new ComparisonType[0]);
     }
 
     @Override
@@ -40,7 +40,7 @@ final class ObjectKeyTable extends KeyTable {
         if (existing != null) {
             return existing;
         }
-        reserve(ENTRY_BYTES + Footprint.of(key instanceof Composite composite ? composite.values : key));
+        reserve(ENTRY_BYTES + HeapSize.of(key instanceof Composite composite ? composite.values : key));
         int number = numbers.size();
         numbers.put(key, number);
         return number;
@@ -70,6 +70,6 @@ final class ObjectKeyTable extends KeyTable {
 
     private @Nullable Object hashable(int column, ColumnVector[] keys, int position) {
         Object value = keys[column].get(position);
-        return value == null ? null : commonTypes[column].hashable(value);
+        return value == null ? null : commonTypes[column].hashKey(value);
     }
 }

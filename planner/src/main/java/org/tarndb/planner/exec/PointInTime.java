@@ -33,7 +33,7 @@ public record PointInTime(Plan value, PointInTime.Kind kind, List<Integer> param
     }
 
     /** Returns whether all parameters that the value depends on are set. */
-    public boolean isGiven(Parameters values) {
+    public boolean hasAllParameters(Parameters values) {
         return parameters.stream().allMatch(index -> index < values.count() && values.type(index) != null);
     }
 

@@ -58,7 +58,7 @@ public final class RowBuffer implements AutoCloseable {
         for (int i = 0; i < chunk.length; i++) {
             chunk[i].copy(size & CHUNK_MASK, batch.column(i), position);
             if (representations[i] == Representation.OBJECT) {
-                objectBytes += Footprint.of(chunk[i].get(size & CHUNK_MASK));
+                objectBytes += HeapSize.of(chunk[i].get(size & CHUNK_MASK));
             }
         }
         reserve(objectBytes);

@@ -24,7 +24,7 @@ final class Arithmetic {
             return ExprCompiler.compile(Literal.ofNull(type));
         }
         if (!left.kind().isNumeric() || !right.kind().isNumeric()) {
-            return new ScalarCall(call, TemporalArithmetic.find(call.function(), left, right, type));
+            return new FunctionEvaluator(call, TemporalArithmetic.find(call.function(), left, right, type));
         }
         if (left.kind().isApproximate()
                 || right.kind().isApproximate()
@@ -35,10 +35,10 @@ final class Arithmetic {
             return new LongArithmetic(call);
         }
         if (type.kind() == TypeKind.DECIMAL) {
-            return new ScalarCall(call, decimal(call.function(), type));
+            return new FunctionEvaluator(call, decimal(call.function(), type));
         }
         return resultAs(call, SqlType.decimal(SqlType.MAX_DECIMAL_PRECISION, 20), wide -> {
-            return new ScalarCall(wide, decimal(wide.function(), wide.type()));
+            return new FunctionEvaluator(wide, decimal(wide.function(), wide.type()));
         });
     }
 
@@ -49,7 +49,7 @@ final class Arithmetic {
             return compiler.apply(call);
         }
         Call computed = new Call(call.function(), call.arguments(), type, call.nullable());
-        return new CastEvaluation(new CastExpr(computed, call.type()), compiler.apply(computed));
+        return new CastEvaluator(new CastExpr(computed, call.type()), compiler.apply(computed));
     }
 
     private static ScalarFunction decimal(Function function, SqlType type) {

@@ -16,9 +16,9 @@ public record Call(Function function, List<Expr> arguments, SqlType type, boolea
 
     /** Creates a call, deriving its nullability from the function and the arguments. */
     public static Call of(Function function, SqlType type, List<Expr> arguments) {
-        boolean nullable = switch (function.nullness()) {
-            case NEVER -> false;
-            case ALWAYS -> true;
+        boolean nullable = switch (function.nullPolicy()) {
+            case NEVER_NULL -> false;
+            case NULLABLE -> true;
             case STRICT -> arguments.stream().anyMatch(Expr::nullable);
         };
         return new Call(function, arguments, type, nullable);

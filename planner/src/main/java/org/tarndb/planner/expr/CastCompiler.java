@@ -9,7 +9,9 @@ final class CastCompiler {
     static CompiledExpr compile(CastExpr cast) {
         SqlType from = cast.operand().type();
         CompiledExpr operand = ExprCompiler.compile(cast.operand());
-        return isIdentity(from, cast.type()) ? new RetypedExpr(cast, operand) : new CastEvaluation(cast, operand);
+        return isIdentity(from, cast.type())
+                ? new IdentityCastEvaluator(cast, operand)
+                : new CastEvaluator(cast, operand);
     }
 
     /** Returns whether a cast leaves the internal representation of every value unchanged. */

@@ -1,6 +1,6 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.planner.function.CommonForm;
+import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function;
 import org.tarndb.planner.function.NumberFunctions;
@@ -11,7 +11,7 @@ import org.tarndb.storage.type.SqlType;
 
 /** Floating-point arithmetic. Overflow and division by zero are errors. */
 final class DoubleArithmetic extends CompiledExpr {
-    private static final CommonForm FORM = new CommonForm(CommonForm.Kind.DOUBLE, SqlType.DOUBLE);
+    private static final ComparisonType FORM = new ComparisonType(ComparisonType.Kind.DOUBLE, SqlType.DOUBLE);
 
     private final Function function;
     private final CompiledExpr left;
@@ -20,8 +20,8 @@ final class DoubleArithmetic extends CompiledExpr {
     DoubleArithmetic(Call call) {
         super(call);
         this.function = call.function();
-        this.left = FormExpr.of(call.arguments().get(0), FORM);
-        this.right = FormExpr.of(call.arguments().get(1), FORM);
+        this.left = CoercionEvaluator.of(call.arguments().get(0), FORM);
+        this.right = CoercionEvaluator.of(call.arguments().get(1), FORM);
     }
 
     @Override
@@ -29,7 +29,7 @@ final class DoubleArithmetic extends CompiledExpr {
         DoubleVector a = (DoubleVector) left.evaluate(input, context);
         DoubleVector b = (DoubleVector) right.evaluate(input, context);
         DoubleVector result = new DoubleVector(input.positions());
-        Nulls.union(input, a, b, result);
+        Nulls.unionNulls(input, a, b, result);
         int size = input.size();
         for (int row = 0; row < size; row++) {
             int i = input.position(row);

@@ -1,9 +1,9 @@
 package org.tarndb.planner.expr;
 
 import java.util.List;
-import org.tarndb.planner.function.CommonForm;
+import org.tarndb.planner.function.ComparisonType;
+import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.Function;
-import org.tarndb.planner.function.NoContext;
 import org.tarndb.planner.function.ScalarFunctions;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
@@ -31,8 +31,8 @@ public final class ExprCompiler {
     }
 
     /** Compiles an expression and converts its result to a comparison type. */
-    public static CompiledExpr compileInForm(Expr expr, CommonForm commonType) {
-        return FormExpr.of(expr, commonType);
+    public static CompiledExpr compileForComparison(Expr expr, ComparisonType commonType) {
+        return CoercionEvaluator.of(expr, commonType);
     }
 
     /** Compiles an expression, adding a cast if it does not have the specified type. */
@@ -46,44 +46,44 @@ public final class ExprCompiler {
      * @param node the evaluator for {@code expr}, possibly including a conversion of its result
      */
     static CompiledExpr hoist(Expr expr, CompiledExpr node) {
-        if (RowDependence.ofColumns(expr) || node.isConstant()) {
+        if (RowDependence.variesByRow(expr) || node.isConstant()) {
             return node;
         }
-        if (RowDependence.onExecution(expr)) {
-            return new OncePerBatch(node);
+        if (RowDependence.variesByExecution(expr)) {
+            return new PerBatchEvaluator(node);
         }
         try {
-            Object value = node.evaluate(ONE_ROW, NoContext.INSTANCE).get(0);
-            return new ConstantExpr(expr, node.representation(), value);
+            Object value = node.evaluate(ONE_ROW, ConstantContext.INSTANCE).get(0);
+            return new ConstantEvaluator(expr, node.representation(), value);
         } catch (TarnException e) {
-            return new OncePerBatch(node);
+            return new PerBatchEvaluator(node);
         }
     }
 
     private static CompiledExpr compileNode(Expr expr) {
         if (expr instanceof Literal literal) {
-            return new ConstantExpr(literal, literal.type().representation(), literal.value());
+            return new ConstantEvaluator(literal, literal.type().representation(), literal.value());
         }
         if (expr instanceof ColumnRef column) {
-            return new ColumnExpr(column);
+            return new ColumnEvaluator(column);
         }
         if (expr instanceof ParameterRef parameter) {
-            return new ParameterExpr(parameter);
+            return new ParameterEvaluator(parameter);
         }
         if (expr instanceof CorrelationRef variable) {
-            return new CorrelationExpr(variable);
+            return new CorrelationEvaluator(variable);
         }
         if (expr instanceof CastExpr cast) {
             return CastCompiler.compile(cast);
         }
         if (expr instanceof Logical logical) {
-            return new LogicalExpr(logical);
+            return new LogicalEvaluator(logical);
         }
         if (expr instanceof Case caseExpr) {
-            return new CaseExpr(caseExpr);
+            return new CaseEvaluator(caseExpr);
         }
         if (expr instanceof Coalesce coalesce) {
-            return new CoalesceExpr(coalesce);
+            return new CoalesceEvaluator(coalesce);
         }
         if (expr instanceof InSet in) {
             return InSetCompiler.compile(in);
@@ -93,13 +93,14 @@ public final class ExprCompiler {
 
     private static CompiledExpr compileCall(Call call) {
         return switch (call.function()) {
-            case NOT, IS_NULL, IS_NOT_NULL, IS_TRUE, IS_NOT_TRUE, IS_FALSE, IS_NOT_FALSE -> new TruthExpr(call);
-            case EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL -> ComparisonExpr.of(call);
-            case IS_DISTINCT_FROM, IS_NOT_DISTINCT_FROM -> DistinctExpr.of(call);
-            case LIKE, ILIKE, SIMILAR_TO, REGEXP_LIKE, REGEXP_REPLACE, REGEXP_SUBSTR -> new PatternExpr(call);
+            case NOT, IS_NULL, IS_NOT_NULL, IS_TRUE, IS_NOT_TRUE, IS_FALSE, IS_NOT_FALSE ->
+                new BooleanTestEvaluator(call);
+            case EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL -> ComparisonEvaluator.of(call);
+            case IS_DISTINCT_FROM, IS_NOT_DISTINCT_FROM -> DistinctEvaluator.of(call);
+            case LIKE, ILIKE, SIMILAR_TO, REGEXP_LIKE, REGEXP_REPLACE, REGEXP_SUBSTR -> new PatternEvaluator(call);
             case ADD, SUBTRACT, MULTIPLY, DIVIDE, MODULO -> Arithmetic.compile(call);
             default ->
-                new ScalarCall(
+                new FunctionEvaluator(
                         call,
                         ScalarFunctions.resolve(
                                 call.function(),
@@ -110,22 +111,22 @@ public final class ExprCompiler {
 
     /** Checks for whether an expression varies between rows or between executions. */
     private static final class RowDependence {
-        static boolean ofColumns(Expr expr) {
+        static boolean variesByRow(Expr expr) {
             return expr instanceof ColumnRef
-                    || volatility(expr) == Function.Stability.VOLATILE
-                    || Exprs.children(expr).stream().anyMatch(RowDependence::ofColumns);
+                    || volatility(expr) == Function.Volatility.VOLATILE
+                    || Exprs.children(expr).stream().anyMatch(RowDependence::variesByRow);
         }
 
-        static boolean onExecution(Expr expr) {
+        static boolean variesByExecution(Expr expr) {
             return expr instanceof ParameterRef
                     || expr instanceof CorrelationRef
-                    || volatility(expr) != Function.Stability.FOREVER
+                    || volatility(expr) != Function.Volatility.IMMUTABLE
                     || usesZone(expr)
-                    || Exprs.children(expr).stream().anyMatch(RowDependence::onExecution);
+                    || Exprs.children(expr).stream().anyMatch(RowDependence::variesByExecution);
         }
 
-        private static Function.Stability volatility(Expr expr) {
-            return expr instanceof Call call ? call.function().stability() : Function.Stability.FOREVER;
+        private static Function.Volatility volatility(Expr expr) {
+            return expr instanceof Call call ? call.function().volatility() : Function.Volatility.IMMUTABLE;
         }
 
         /** Returns whether the expression may convert a timestamp using the session time zone. */

@@ -1,7 +1,7 @@
 package org.tarndb.planner.expr;
 
 import java.util.List;
-import org.tarndb.planner.function.CommonForm;
+import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.Function;
 import org.tarndb.storage.type.SqlType;
 
@@ -11,16 +11,16 @@ final class InSetCompiler {
     /** Compiles to a hash lookup if all items are literals or parameters of one comparison type, otherwise to OR. */
     static CompiledExpr compile(InSet in) {
         SqlType type = in.operand().type();
-        CommonForm commonType = CommonForm.of(type, in.items().get(0).type());
+        ComparisonType commonType = ComparisonType.of(type, in.items().get(0).type());
         for (Expr item : in.items()) {
             boolean constant = item instanceof Literal || item instanceof ParameterRef;
             boolean sameType = item.type().equals(SqlType.NULL)
-                    || CommonForm.of(type, item.type()).equals(commonType);
-            if (!constant || !sameType || commonType.kind() == CommonForm.Kind.NULL) {
+                    || ComparisonType.of(type, item.type()).equals(commonType);
+            if (!constant || !sameType || commonType.kind() == ComparisonType.Kind.NULL) {
                 return ExprCompiler.compile(toDisjunction(in));
             }
         }
-        return new InSetExpr(in, commonType);
+        return new InSetEvaluator(in, commonType);
     }
 
     private static Expr toDisjunction(InSet in) {

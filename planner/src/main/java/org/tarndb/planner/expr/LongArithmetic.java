@@ -27,7 +27,7 @@ final class LongArithmetic extends CompiledExpr {
         LongVector a = (LongVector) left.evaluate(input, context);
         LongVector b = (LongVector) right.evaluate(input, context);
         LongVector result = new LongVector(input.positions());
-        Nulls.union(input, a, b, result);
+        Nulls.unionNulls(input, a, b, result);
         try {
             compute(input, a.values(), b.values(), result);
         } catch (ArithmeticException e) {

@@ -6,8 +6,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.Function;
-import org.tarndb.planner.function.NoContext;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -99,11 +99,11 @@ public final class NormalForm {
         if (cast.operand().type().equals(cast.type())) {
             return cast.operand();
         }
-        if (!(cast.operand() instanceof Literal) || SessionUse.isPossible(cast)) {
+        if (!(cast.operand() instanceof Literal) || SessionUse.dependsOnSession(cast)) {
             return cast;
         }
         try {
-            return new Literal(cast.type(), ExprCompiler.compile(cast).value(NoContext.INSTANCE));
+            return new Literal(cast.type(), ExprCompiler.compile(cast).value(ConstantContext.INSTANCE));
         } catch (TarnException e) {
             return cast; // Defer the error until the cast is executed.
         }

@@ -7,7 +7,7 @@ final class Nulls {
     private Nulls() {}
 
     /** Sets each selected row of {@code to} to NULL if it is NULL in {@code from}. */
-    static void copy(Batch input, ColumnVector from, ColumnVector to) {
+    static void copyNulls(Batch input, ColumnVector from, ColumnVector to) {
         if (!from.mayHaveNulls()) {
             return;
         }
@@ -20,8 +20,8 @@ final class Nulls {
     }
 
     /** Sets each selected row of {@code to} to NULL if either operand is NULL. */
-    static void union(Batch input, ColumnVector a, ColumnVector b, ColumnVector to) {
-        copy(input, a, to);
-        copy(input, b, to);
+    static void unionNulls(Batch input, ColumnVector a, ColumnVector b, ColumnVector to) {
+        copyNulls(input, a, to);
+        copyNulls(input, b, to);
     }
 }

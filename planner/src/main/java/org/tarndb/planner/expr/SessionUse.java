@@ -11,8 +11,8 @@ public final class SessionUse {
      * Returns whether an expression may depend on anything other than its input row, such as a parameter, the clock or
      * the session time zone. The check is conservative: false guarantees that it does not.
      */
-    public static boolean isPossible(Expr expr) {
-        return nodeDependsOnSession(expr) || Exprs.children(expr).stream().anyMatch(SessionUse::isPossible);
+    public static boolean dependsOnSession(Expr expr) {
+        return nodeDependsOnSession(expr) || Exprs.children(expr).stream().anyMatch(SessionUse::dependsOnSession);
     }
 
     private static boolean nodeDependsOnSession(Expr expr) {
@@ -23,7 +23,7 @@ public final class SessionUse {
             return isZoned(cast) != isZoned(cast.operand());
         }
         if (expr instanceof Call call) {
-            return call.function().stability() != Function.Stability.FOREVER || mixesZoned(valueArguments(call));
+            return call.function().volatility() != Function.Volatility.IMMUTABLE || mixesZoned(valueArguments(call));
         }
         if (expr instanceof Case || expr instanceof Coalesce) {
             return Exprs.children(expr).stream()

@@ -163,7 +163,7 @@ final class DateTimeFields {
 
     static Object add(String field, long count, Object dateTime, SqlType from, SqlType type) {
         long months = months(name(field));
-        return TemporalArithmetic.exact(() -> months > 0
+        return TemporalArithmetic.checkOverflow(() -> months > 0
                 ? TemporalArithmetic.plusMonths(dateTime, from, Math.multiplyExact(count, months))
                 : TemporalArithmetic.plusMicros(dateTime, from, Math.multiplyExact(count, micros(field, from)), type));
     }

@@ -1,8 +1,8 @@
 package org.tarndb.planner.function;
 
-import static org.tarndb.planner.function.Function.Nullness.ALWAYS;
-import static org.tarndb.planner.function.Function.Nullness.NEVER;
-import static org.tarndb.planner.function.Function.Nullness.STRICT;
+import static org.tarndb.planner.function.Function.NullPolicy.NEVER_NULL;
+import static org.tarndb.planner.function.Function.NullPolicy.NULLABLE;
+import static org.tarndb.planner.function.Function.NullPolicy.STRICT;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,18 +30,18 @@ public enum Function {
     LESS_OR_EQUAL("<="),
     GREATER(">"),
     GREATER_OR_EQUAL(">="),
-    IS_DISTINCT_FROM("IS DISTINCT FROM", NEVER),
-    IS_NOT_DISTINCT_FROM("IS NOT DISTINCT FROM", NEVER),
+    IS_DISTINCT_FROM("IS DISTINCT FROM", NEVER_NULL),
+    IS_NOT_DISTINCT_FROM("IS NOT DISTINCT FROM", NEVER_NULL),
 
     // Logic
     NOT(1, 1),
-    IS_NULL(1, 1, NEVER),
-    IS_NOT_NULL(1, 1, NEVER),
-    IS_TRUE(1, 1, NEVER),
-    IS_NOT_TRUE(1, 1, NEVER),
-    IS_FALSE(1, 1, NEVER),
-    IS_NOT_FALSE(1, 1, NEVER),
-    NULLIF(2, 2, ALWAYS),
+    IS_NULL(1, 1, NEVER_NULL),
+    IS_NOT_NULL(1, 1, NEVER_NULL),
+    IS_TRUE(1, 1, NEVER_NULL),
+    IS_NOT_TRUE(1, 1, NEVER_NULL),
+    IS_FALSE(1, 1, NEVER_NULL),
+    IS_NOT_FALSE(1, 1, NEVER_NULL),
+    NULLIF(2, 2, NULLABLE),
     /** Returns NULL if any argument is NULL (ISO/IEC 9075-2:2023, subclause 6.35). */
     GREATEST(1, Integer.MAX_VALUE),
     LEAST(1, Integer.MAX_VALUE),
@@ -54,14 +54,14 @@ public enum Function {
     REGEXP_LIKE(2, 3),
     REGEXP_REPLACE(3, 4),
     /** Returns NULL if there is no match. */
-    REGEXP_SUBSTR(2, 3, ALWAYS),
+    REGEXP_SUBSTR(2, 3, NULLABLE),
 
     // Strings. Positions and lengths are measured in code points.
     CONCAT("||"),
     /** {@code CONCAT(value, ...)}: ignores NULL arguments, unlike the {@code ||} operator. */
-    CONCAT_SKIPPING_NULLS(0, Integer.MAX_VALUE, NEVER),
+    CONCAT_SKIPPING_NULLS(0, Integer.MAX_VALUE, NEVER_NULL),
     /** {@code CONCAT_WS(separator, value, ...)}: ignores NULL values. */
-    CONCAT_WS(1, Integer.MAX_VALUE, ALWAYS),
+    CONCAT_WS(1, Integer.MAX_VALUE, NULLABLE),
     UPPER(1, 1),
     LOWER(1, 1),
     INITCAP(1, 1),
@@ -132,14 +132,14 @@ public enum Function {
     BIT_NOT(1, 1),
     SHIFT_LEFT(2, 2),
     SHIFT_RIGHT(2, 2),
-    RANDOM(0, 0, NEVER, Stability.VOLATILE),
+    RANDOM(0, 0, NEVER_NULL, Volatility.VOLATILE),
 
     // Dates and times
-    CURRENT_DATE(0, 0, NEVER, Stability.STATEMENT),
-    LOCALTIME(0, 0, NEVER, Stability.STATEMENT),
-    LOCALTIMESTAMP(0, 0, NEVER, Stability.STATEMENT),
+    CURRENT_DATE(0, 0, NEVER_NULL, Volatility.STABLE),
+    LOCALTIME(0, 0, NEVER_NULL, Volatility.STABLE),
+    LOCALTIMESTAMP(0, 0, NEVER_NULL, Volatility.STABLE),
     /** TIMESTAMP WITH TIME ZONE in the session's zone. */
-    CURRENT_TIMESTAMP(0, 0, NEVER, Stability.STATEMENT),
+    CURRENT_TIMESTAMP(0, 0, NEVER_NULL, Volatility.STABLE),
     EXTRACT(2, 2),
     DATE_TRUNC(2, 2),
     /** {@code TIMESTAMPADD(field, count, datetime)}. */
@@ -154,48 +154,48 @@ public enum Function {
     MAKE_TIMESTAMP(6, 6),
 
     // Session information and miscellaneous functions
-    CURRENT_USER(0, 0, NEVER, Stability.STATEMENT),
-    CURRENT_SCHEMA(0, 0, NEVER, Stability.STATEMENT),
-    CURRENT_CATALOG(0, 0, NEVER, Stability.STATEMENT),
-    RANDOM_UUID(0, 0, NEVER, Stability.VOLATILE),
+    CURRENT_USER(0, 0, NEVER_NULL, Volatility.STABLE),
+    CURRENT_SCHEMA(0, 0, NEVER_NULL, Volatility.STABLE),
+    CURRENT_CATALOG(0, 0, NEVER_NULL, Volatility.STABLE),
+    RANDOM_UUID(0, 0, NEVER_NULL, Volatility.VOLATILE),
     /** Returns the ID of the current transaction, or NULL outside a transaction. */
-    TARN_TRANSACTION_ID(0, 0, ALWAYS, Stability.STATEMENT),
+    TARN_TRANSACTION_ID(0, 0, NULLABLE, Volatility.STABLE),
     /** {@code TARN_TRANSACTION_STATUS(id)}: returns the outcome of a transaction. */
-    TARN_TRANSACTION_STATUS(1, 1, STRICT, Stability.VOLATILE);
+    TARN_TRANSACTION_STATUS(1, 1, STRICT, Volatility.VOLATILE);
 
     /** The conditions under which a function returns NULL. */
-    public enum Nullness {
+    public enum NullPolicy {
         /** Returns NULL if and only if an argument is NULL. */
         STRICT,
-        NEVER,
+        NEVER_NULL,
         /** May return NULL for any arguments. The implementation handles NULL arguments itself. */
-        ALWAYS
+        NULLABLE
     }
 
     /** The function volatility categories, as in PostgreSQL. */
-    public enum Stability {
-        FOREVER,
+    public enum Volatility {
+        IMMUTABLE,
         /** Returns the same result for the same arguments within one statement. */
-        STATEMENT,
+        STABLE,
         /** May return a different result on each call. */
         VOLATILE
     }
 
     private final int minArguments;
     private final int maxArguments;
-    private final Nullness nullness;
-    private final Stability stability;
+    private final NullPolicy nullPolicy;
+    private final Volatility volatility;
     private final @Nullable String symbol;
 
     Function(String symbol) {
         this(symbol, STRICT);
     }
 
-    Function(String symbol, Nullness nullness) {
+    Function(String symbol, NullPolicy nullPolicy) {
         this.minArguments = 2;
         this.maxArguments = 2;
-        this.nullness = nullness;
-        this.stability = Stability.FOREVER;
+        this.nullPolicy = nullPolicy;
+        this.volatility = Volatility.IMMUTABLE;
         this.symbol = symbol;
     }
 
@@ -203,15 +203,15 @@ public enum Function {
         this(minArguments, maxArguments, STRICT);
     }
 
-    Function(int minArguments, int maxArguments, Nullness nullness) {
-        this(minArguments, maxArguments, nullness, Stability.FOREVER);
+    Function(int minArguments, int maxArguments, NullPolicy nullPolicy) {
+        this(minArguments, maxArguments, nullPolicy, Volatility.IMMUTABLE);
     }
 
-    Function(int minArguments, int maxArguments, Nullness nullness, Stability stability) {
+    Function(int minArguments, int maxArguments, NullPolicy nullPolicy, Volatility volatility) {
         this.minArguments = minArguments;
         this.maxArguments = maxArguments;
-        this.nullness = nullness;
-        this.stability = stability;
+        this.nullPolicy = nullPolicy;
+        this.volatility = volatility;
         this.symbol = null;
     }
 
@@ -223,12 +223,12 @@ public enum Function {
         return maxArguments;
     }
 
-    public Nullness nullness() {
-        return nullness;
+    public NullPolicy nullPolicy() {
+        return nullPolicy;
     }
 
-    public Stability stability() {
-        return stability;
+    public Volatility volatility() {
+        return volatility;
     }
 
     /** Returns the symbol of an infix operator, or null for other functions. */

@@ -34,9 +34,9 @@ public final class ScalarFunctions {
         ScalarFunction found = TextFunctions.find(function, types);
         found = found != null ? found : TextShaping.find(function);
         found = found != null ? found : NumberFunctions.find(function, types, type);
-        found = found != null ? found : RealFunctions.find(function);
+        found = found != null ? found : MathFunctions.find(function);
         found = found != null ? found : DateTimeFunctions.find(function, types, type);
-        return found != null ? found : OtherFunctions.find(function, types, type);
+        return found != null ? found : MiscFunctions.find(function, types, type);
     }
 
     private static ScalarFunction withIntegerResult(ScalarFunction function, SqlType type) {

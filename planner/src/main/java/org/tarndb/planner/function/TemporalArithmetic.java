@@ -24,7 +24,7 @@ public final class TemporalArithmetic {
         return switch (function) {
             case ADD -> {
                 if (leftInterval && rightInterval) {
-                    yield ScalarFunction.of((a, b) -> exact(() -> Math.addExact((Long) a, (Long) b)));
+                    yield ScalarFunction.of((a, b) -> checkOverflow(() -> Math.addExact((Long) a, (Long) b)));
                 }
                 yield leftInterval || left.kind().isInteger()
                         ? ScalarFunction.of((a, b) -> plus(b, right, a, left, 1, type))
@@ -32,7 +32,7 @@ public final class TemporalArithmetic {
             }
             case SUBTRACT -> {
                 if (leftInterval && rightInterval) {
-                    yield ScalarFunction.of((a, b) -> exact(() -> Math.subtractExact((Long) a, (Long) b)));
+                    yield ScalarFunction.of((a, b) -> checkOverflow(() -> Math.subtractExact((Long) a, (Long) b)));
                 }
                 yield rightInterval || right.kind().isInteger()
                         ? ScalarFunction.of((a, b) -> plus(a, left, b, right, -1, type))
@@ -53,7 +53,7 @@ public final class TemporalArithmetic {
 
     private static Object plus(
             Object dateTime, SqlType dateTimeType, Object step, SqlType stepType, int sign, SqlType type) {
-        return exact(() -> {
+        return checkOverflow(() -> {
             long count = Math.multiplyExact((Long) step, sign);
             return switch (stepType.kind()) {
                 case INTERVAL_YEAR_MONTH -> plusMonths(dateTime, dateTimeType, count);
@@ -119,10 +119,10 @@ public final class TemporalArithmetic {
     }
 
     private static Object scale(BigDecimal interval) {
-        return exact(() -> interval.setScale(0, RoundingMode.HALF_UP).longValueExact());
+        return checkOverflow(() -> interval.setScale(0, RoundingMode.HALF_UP).longValueExact());
     }
 
-    static Object exact(Supplier<Object> computation) {
+    static Object checkOverflow(Supplier<Object> computation) {
         try {
             return computation.get();
         } catch (ArithmeticException | DateTimeException e) {

@@ -13,9 +13,9 @@ import org.tarndb.storage.error.TarnException;
 final class AggregateCalls {
     private AggregateCalls() {}
 
-    static AggregateCall of(org.apache.calcite.rel.core.AggregateCall call) {
+    static AggregateCall convertCall(org.apache.calcite.rel.core.AggregateCall call) {
         return new AggregateCall(
-                function(call.getAggregation(), call.getArgList().size()),
+                convertFunction(call.getAggregation(), call.getArgList().size()),
                 call.getArgList(),
                 call.isDistinct(),
                 call.filterArg < 0 ? AggregateCall.NO_FILTER : call.filterArg,
@@ -38,7 +38,7 @@ final class AggregateCalls {
         return new SortKey(collation.getFieldIndex(), descending, nullsFirst);
     }
 
-    static AggregateFunction function(SqlAggFunction function, int arguments) {
+    static AggregateFunction convertFunction(SqlAggFunction function, int arguments) {
         return switch (function.getKind()) {
             case COUNT -> arguments == 0 ? AggregateFunction.COUNT_STAR : AggregateFunction.COUNT;
             case SUM -> AggregateFunction.SUM;

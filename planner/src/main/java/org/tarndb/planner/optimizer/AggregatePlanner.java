@@ -21,7 +21,7 @@ import org.tarndb.planner.calcite.schema.CatalogTable;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.CountRows;
 import org.tarndb.planner.exec.sort.Limit;
-import org.tarndb.planner.optimizer.predicate.Scope;
+import org.tarndb.planner.optimizer.predicate.CorrelationScope;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 
 /**
@@ -35,13 +35,13 @@ final class AggregatePlanner {
         this.planner = planner;
     }
 
-    Candidate plan(Aggregate aggregate, Wanted required, Scope scope) {
+    Candidate plan(Aggregate aggregate, RequiredProperties required, CorrelationScope scope) {
         boolean ordered = !required.hasOrder() || isUngrouped(aggregate);
         Candidate count = countRows(aggregate);
         if (count != null) {
             return count;
         }
-        Candidate input = planner.plan(aggregate.getInput(), Wanted.NOTHING, scope);
+        Candidate input = planner.plan(aggregate.getInput(), RequiredProperties.NONE, scope);
         Candidate allRows = hashAggregate(aggregate, input, ordered);
         Candidate minMaxByIndex = minMaxByIndex(aggregate, scope);
         return minMaxByIndex != null && minMaxByIndex.cost() < allRows.cost() ? minMaxByIndex : allRows;
@@ -57,7 +57,9 @@ final class AggregatePlanner {
                 input.plan(),
                 aggregate.getGroupSet().asList(),
                 groupingSets(aggregate),
-                aggregate.getAggCallList().stream().map(AggregateCalls::of).toList(),
+                aggregate.getAggCallList().stream()
+                        .map(AggregateCalls::convertCall)
+                        .toList(),
                 rows);
         double perRow =
                 Cost.HASH_PROBE + Cost.EVALUATE * aggregate.getAggCallList().size();
@@ -94,7 +96,7 @@ final class AggregatePlanner {
     }
 
     /** Plans MIN or MAX as {@code ORDER BY x LIMIT 1} over non-NULL values. Returns null if that would need a sort. */
-    private @Nullable Candidate minMaxByIndex(Aggregate aggregate, Scope scope) {
+    private @Nullable Candidate minMaxByIndex(Aggregate aggregate, CorrelationScope scope) {
         if (!isUngrouped(aggregate) || aggregate.getAggCallList().size() != 1) {
             return null;
         }
@@ -118,7 +120,7 @@ final class AggregatePlanner {
                 order,
                 null,
                 rex.makeExactLiteral(BigDecimal.ONE));
-        Candidate candidate = planner.plan(first, Wanted.NOTHING, scope);
+        Candidate candidate = planner.plan(first, RequiredProperties.NONE, scope);
         return candidate.plan() instanceof Limit ? hashAggregate(aggregate, candidate, true) : null;
     }
 }

@@ -17,9 +17,9 @@ import org.tarndb.planner.exec.join.JoinKind;
  * A join condition split into hash keys and a residual.
  *
  * @param keys the equalities between a left and a right column
- * @param rest the remaining conjuncts
+ * @param residual the remaining conjuncts
  */
-record JoinCondition(JoinKind kind, List<HashJoin.Key> keys, List<RexNode> rest) {
+record JoinCondition(JoinKind kind, List<HashJoin.Key> keys, List<RexNode> residual) {
     static JoinCondition of(Join join) {
         int leftFields = join.getLeft().getRowType().getFieldCount();
         List<RexNode> conjuncts = RelOptUtil.conjunctions(join.getCondition());

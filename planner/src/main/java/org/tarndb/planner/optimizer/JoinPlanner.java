@@ -22,9 +22,9 @@ import org.tarndb.planner.exec.join.JoinKind;
 import org.tarndb.planner.exec.join.NestedLoopJoin;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.optimizer.predicate.CorrelationScope;
 import org.tarndb.planner.optimizer.predicate.RexToExpr;
-import org.tarndb.planner.optimizer.predicate.Scope;
-import org.tarndb.planner.optimizer.rewrite.Decorrelation;
+import org.tarndb.planner.optimizer.rewrite.Decorrelator;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 
 /**
@@ -39,7 +39,8 @@ final class JoinPlanner {
     }
 
     /** The inputs shared by all candidate plans for one join. */
-    private record Task(Join join, JoinCondition condition, Wanted required, Scope scope, double rows) {
+    private record Request(
+            Join join, JoinCondition condition, RequiredProperties required, CorrelationScope scope, double rows) {
         int leftFields() {
             return join.getLeft().getRowType().getFieldCount();
         }
@@ -49,13 +50,13 @@ final class JoinPlanner {
         }
 
         /** Returns the fraction of the result that the parent is expected to read. */
-        double share() {
+        double fractionRead() {
             return rows <= 0 ? 1 : Math.min(1, required.rows() / rows);
         }
     }
 
-    Candidate join(Join join, Wanted required, Scope scope) {
-        Task task = new Task(
+    Candidate planJoin(Join join, RequiredProperties required, CorrelationScope scope) {
+        Request task = new Request(
                 join,
                 JoinCondition.of(join),
                 required,
@@ -63,7 +64,7 @@ final class JoinPlanner {
                 planner.estimator().rows(join));
         List<Candidate> candidates = new ArrayList<>();
         JoinKind kind = task.condition.kind();
-        JoinKind swapped = swapped(kind);
+        JoinKind swapped = swapSides(kind);
         if (task.condition.keys().isEmpty()) {
             candidates.add(nestedLoop(task));
         } else {
@@ -81,15 +82,18 @@ final class JoinPlanner {
         return cheapest(candidates, required);
     }
 
-    static Candidate cheapest(List<Candidate> candidates, Wanted required) {
+    static Candidate cheapest(List<Candidate> candidates, RequiredProperties required) {
         Candidate best = candidates.get(0);
         for (Candidate candidate : candidates) {
-            best = PipePlanner.total(candidate, required) < PipePlanner.total(best, required) ? candidate : best;
+            best = ProjectFilterPlanner.costWithSort(candidate, required)
+                            < ProjectFilterPlanner.costWithSort(best, required)
+                    ? candidate
+                    : best;
         }
         return best;
     }
 
-    private static @Nullable JoinKind swapped(JoinKind kind) {
+    private static @Nullable JoinKind swapSides(JoinKind kind) {
         return switch (kind) {
             case INNER -> JoinKind.INNER;
             case LEFT -> JoinKind.RIGHT;
@@ -112,44 +116,45 @@ final class JoinPlanner {
     }
 
     /** Plans a hash join that builds on the right input, or on the left input if {@code swap} is true. */
-    private Candidate hash(Task task, boolean swap, JoinKind kind) {
+    private Candidate hash(Request task, boolean swap, JoinKind kind) {
         Candidate outer = planOuter(task, swap, preservesOrder(kind));
-        Candidate inner = planner.plan(side(task, !swap), Wanted.NOTHING, task.scope);
+        Candidate inner = planner.plan(side(task, !swap), RequiredProperties.NONE, task.scope);
         List<HashJoin.Key> keys = swap ? task.condition.swappedKeys() : task.condition.keys();
         Plan plan = HashJoin.of(outer.plan(), inner.plan(), kind, keys, residual(task, swap), rows(task, outer, kind));
-        double probes = outer.rows() * task.share();
+        double probes = outer.rows() * task.fractionRead();
         double cost = outer.cost()
                 + inner.cost()
                 + inner.rows() * Cost.HASH_INSERT
                 + probes * Cost.HASH_PROBE
-                + plan.estimatedRows() * task.share() * Cost.EVALUATE;
+                + plan.estimatedRows() * task.fractionRead() * Cost.EVALUATE;
         return finish(task, swap, plan, cost, outer.ordered());
     }
 
-    private Candidate nestedLoop(Task task) {
+    private Candidate nestedLoop(Request task) {
         JoinKind kind = task.condition.kind();
         Candidate outer = planOuter(task, false, preservesOrder(kind));
-        Candidate inner = planner.plan(side(task, true), Wanted.NOTHING, task.scope);
+        Candidate inner = planner.plan(side(task, true), RequiredProperties.NONE, task.scope);
         Plan plan = NestedLoopJoin.of(outer.plan(), inner.plan(), kind, residual(task, false), rows(task, outer, kind));
         double cost = outer.cost()
                 + inner.cost()
                 + inner.rows()
-                + outer.rows() * task.share() * Math.max(1, inner.rows()) * Cost.PAIR;
+                + outer.rows() * task.fractionRead() * Math.max(1, inner.rows()) * Cost.PAIR;
         return finish(task, false, plan, cost, outer.ordered());
     }
 
-    private static double rows(Task task, Candidate outer, JoinKind kind) {
-        return kind.givesRight() ? task.rows : Math.min(task.rows, Math.max(outer.rows(), 1));
+    private static double rows(Request task, Candidate outer, JoinKind kind) {
+        return kind.outputsRight() ? task.rows : Math.min(task.rows, Math.max(outer.rows(), 1));
     }
 
-    private static RelNode side(Task task, boolean right) {
+    private static RelNode side(Request task, boolean right) {
         return right ? task.join.getRight() : task.join.getLeft();
     }
 
     /** Plans the streamed input, passing down the required order if it involves only that input's columns. */
-    private Candidate planOuter(Task task, boolean swap, boolean preservesOrder) {
+    private Candidate planOuter(Request task, boolean swap, boolean preservesOrder) {
         RelNode side = side(task, swap);
-        Wanted required = new Wanted(List.of(), planner.estimator().rows(side) * task.share());
+        RequiredProperties required =
+                new RequiredProperties(List.of(), planner.estimator().rows(side) * task.fractionRead());
         boolean orderLost = false;
         if (task.required.hasOrder()) {
             int offset = swap ? task.leftFields() : 0;
@@ -163,30 +168,30 @@ final class JoinPlanner {
                                 key.column() - offset, key.descending(), key.nullsFirst()))
                         .toList());
             } else {
-                required = Wanted.NOTHING;
+                required = RequiredProperties.NONE;
                 orderLost = true;
             }
         }
         Candidate outer = planner.plan(side, required, task.scope);
         if (!outer.ordered() && required.rows() < outer.rows()) {
-            outer = planner.plan(side, Wanted.NOTHING, task.scope);
+            outer = planner.plan(side, RequiredProperties.NONE, task.scope);
             orderLost = true;
         }
         return orderLost ? new Candidate(outer.plan(), outer.cost(), false) : outer;
     }
 
-    private static @Nullable Expr residual(Task task, boolean swap) {
-        if (task.condition.rest().isEmpty()) {
+    private static @Nullable Expr residual(Request task, boolean swap) {
+        if (task.condition.residual().isEmpty()) {
             return null;
         }
         IntUnaryOperator columns = swap
                 ? field -> field < task.leftFields() ? field + task.rightFields() : field - task.leftFields()
                 : IntUnaryOperator.identity();
-        return Logical.and(new RexToExpr(task.scope, columns).all(task.condition.rest()));
+        return Logical.and(new RexToExpr(task.scope, columns).convertAll(task.condition.residual()));
     }
 
     /** Creates the candidate, restoring the original column order if the inputs were swapped. */
-    private static Candidate finish(Task task, boolean swap, Plan plan, double cost, boolean ordered) {
+    private static Candidate finish(Request task, boolean swap, Plan plan, double cost, boolean ordered) {
         boolean inOrder = ordered || !task.required.hasOrder();
         if (!swap) {
             return new Candidate(plan, cost, inOrder);
@@ -196,12 +201,12 @@ final class JoinPlanner {
                         IntStream.range(0, task.rightFields()))
                 .boxed()
                 .toList();
-        Plan reordered = PipePlanner.columns(plan, columns);
-        return new Candidate(reordered, cost + plan.estimatedRows() * task.share() * Cost.EVALUATE, inOrder);
+        Plan reordered = ProjectFilterPlanner.selectColumns(plan, columns);
+        return new Candidate(reordered, cost + plan.estimatedRows() * task.fractionRead() * Cost.EVALUATE, inOrder);
     }
 
     /** Adds an index nested loop join, which searches the inner table once for each outer row. */
-    private void addLookup(Task task, boolean swap, JoinKind kind, List<Candidate> candidates) {
+    private void addLookup(Request task, boolean swap, JoinKind kind, List<Candidate> candidates) {
         RelNode inner = side(task, !swap);
         if (!isSearchable(inner) || task.join.getCondition().isAlwaysTrue()) {
             return;
@@ -211,12 +216,12 @@ final class JoinPlanner {
         for (RexNode conjunct : RelOptUtil.conjunctions(task.join.getCondition())) {
             conditions.add(toInnerFilter(task, conjunct, swap, variable));
         }
-        Scope scope = task.scope.bind(variable);
-        Candidate matches = planner.plan(Rels.filter(inner, conditions), Wanted.NOTHING, scope);
+        CorrelationScope scope = task.scope.bind(variable);
+        Candidate matches = planner.plan(Rels.filter(inner, conditions), RequiredProperties.NONE, scope);
         Candidate outer = planOuter(task, swap, true);
         Plan plan = new org.tarndb.planner.exec.join.Correlate(
-                outer.plan(), matches.plan(), kind, scope.number(), rows(task, outer, kind));
-        double cost = outer.cost() + outer.rows() * task.share() * (Cost.REOPEN + matches.cost());
+                outer.plan(), matches.plan(), kind, scope.id(), rows(task, outer, kind));
+        double cost = outer.cost() + outer.rows() * task.fractionRead() * (Cost.REOPEN + matches.cost());
         candidates.add(finish(task, swap, plan, cost, outer.ordered()));
     }
 
@@ -229,7 +234,7 @@ final class JoinPlanner {
     }
 
     /** Rewrites a join condition as a filter on the inner input that reads the outer row from a variable. */
-    private static RexNode toInnerFilter(Task task, RexNode conjunct, boolean swap, CorrelationId variable) {
+    private static RexNode toInnerFilter(Request task, RexNode conjunct, boolean swap, CorrelationId variable) {
         int leftFields = task.leftFields();
         return conjunct.accept(new org.apache.calcite.rex.RexShuttle() {
             @Override
@@ -237,31 +242,32 @@ final class JoinPlanner {
                 boolean right = input.getIndex() >= leftFields;
                 int index = right ? input.getIndex() - leftFields : input.getIndex();
                 RexNode field = new org.apache.calcite.rex.RexInputRef(index, input.getType());
-                return right == swap ? Rels.asOuter(field, side(task, swap), variable) : field;
+                return right == swap ? Rels.toCorrelated(field, side(task, swap), variable) : field;
             }
         });
     }
 
-    Candidate correlate(Correlate correlate, Wanted required, Scope scope) {
+    Candidate planCorrelate(Correlate correlate, RequiredProperties required, CorrelationScope scope) {
         List<Candidate> candidates = new ArrayList<>();
         candidates.add(asCorrelate(correlate, required, scope));
-        RelNode join = Decorrelation.of(correlate);
+        RelNode join = Decorrelator.decorrelate(correlate);
         if (join != null) {
             candidates.add(planner.plan(join, required, scope));
         }
         return cheapest(candidates, required);
     }
 
-    private Candidate asCorrelate(Correlate correlate, Wanted required, Scope scope) {
+    private Candidate asCorrelate(Correlate correlate, RequiredProperties required, CorrelationScope scope) {
         int leftFields = correlate.getLeft().getRowType().getFieldCount();
         boolean canPushOrder = required.order().stream().allMatch(key -> key.column() < leftFields);
         double rows = planner.estimator().rows(correlate);
-        Candidate left = planner.plan(correlate.getLeft(), canPushOrder ? required.allRows() : Wanted.NOTHING, scope);
-        Scope inner = scope.bind(correlate.getCorrelationId());
-        Candidate right = planner.plan(correlate.getRight(), Wanted.NOTHING, inner);
+        Candidate left = planner.plan(
+                correlate.getLeft(), canPushOrder ? required.withoutRowLimit() : RequiredProperties.NONE, scope);
+        CorrelationScope inner = scope.bind(correlate.getCorrelationId());
+        Candidate right = planner.plan(correlate.getRight(), RequiredProperties.NONE, inner);
         double fraction = rows <= 0 ? 1 : Math.min(1, required.rows() / rows);
         Plan plan = new org.tarndb.planner.exec.join.Correlate(
-                left.plan(), right.plan(), kindOf(correlate.getJoinType()), inner.number(), rows);
+                left.plan(), right.plan(), kindOf(correlate.getJoinType()), inner.id(), rows);
         double cost = left.cost() + left.rows() * fraction * (Cost.REOPEN + right.cost());
         return new Candidate(plan, cost, canPushOrder && left.ordered());
     }

@@ -19,12 +19,12 @@ import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.core.Values;
 import org.tarndb.planner.calcite.schema.TypeMapping;
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.exec.scan.ValuesRows;
+import org.tarndb.planner.exec.scan.ValuesScan;
 import org.tarndb.planner.exec.setop.SetKind;
 import org.tarndb.planner.exec.setop.SetOperation;
 import org.tarndb.planner.exec.setop.UnionAll;
+import org.tarndb.planner.optimizer.predicate.CorrelationScope;
 import org.tarndb.planner.optimizer.predicate.RexToExpr;
-import org.tarndb.planner.optimizer.predicate.Scope;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.planner.optimizer.statistics.TableStatistics;
 import org.tarndb.storage.error.ErrorCode;
@@ -42,14 +42,14 @@ public final class PhysicalPlanner {
     private final RowEstimator estimator;
     private final ScanPlanner scans;
     private final SnapshotPlanner snapshots;
-    private final PipePlanner projections;
+    private final ProjectFilterPlanner projections;
     private final JoinPlanner joins;
     private final AggregatePlanner aggregates;
     private final SortPlanner sorts;
     private final RecursionPlanner recursion;
     private final Map<Request, Candidate> memo = new HashMap<>();
 
-    private record Request(RelNode rel, Wanted required, Scope scope) {
+    private record Request(RelNode rel, RequiredProperties required, CorrelationScope scope) {
         @Override
         public boolean equals(@org.jspecify.annotations.Nullable Object other) {
             return other instanceof Request that
@@ -64,11 +64,11 @@ public final class PhysicalPlanner {
         }
     }
 
-    public PhysicalPlanner(TableStatistics statistics, RowEstimator estimator, AccessChoice choice) {
+    public PhysicalPlanner(TableStatistics statistics, RowEstimator estimator, AccessPaths choice) {
         this.estimator = estimator;
         this.scans = new ScanPlanner(statistics, estimator, choice);
         this.snapshots = new SnapshotPlanner(estimator);
-        this.projections = new PipePlanner(this);
+        this.projections = new ProjectFilterPlanner(this);
         this.joins = new JoinPlanner(this);
         this.aggregates = new AggregatePlanner(this);
         this.sorts = new SortPlanner(this);
@@ -77,7 +77,7 @@ public final class PhysicalPlanner {
 
     /** Returns the cheapest plan for a complete query. */
     public Plan plan(RelNode rel) {
-        return plan(rel, Wanted.NOTHING, Scope.root()).plan();
+        return plan(rel, RequiredProperties.NONE, CorrelationScope.root()).plan();
     }
 
     RowEstimator estimator() {
@@ -99,7 +99,7 @@ public final class PhysicalPlanner {
     /**
      * Returns the cheapest plan. If {@link Candidate#ordered} is false, the caller must add a sort to get the order.
      */
-    Candidate plan(RelNode rel, Wanted required, Scope scope) {
+    Candidate plan(RelNode rel, RequiredProperties required, CorrelationScope scope) {
         Request request = new Request(rel, required, scope);
         Candidate candidate = memo.get(request);
         if (candidate == null) {
@@ -109,15 +109,15 @@ public final class PhysicalPlanner {
         return candidate;
     }
 
-    private Candidate choose(RelNode rel, Wanted required, Scope scope) {
+    private Candidate choose(RelNode rel, RequiredProperties required, CorrelationScope scope) {
         if (rel instanceof Project || rel instanceof org.apache.calcite.rel.core.Filter || rel instanceof TableScan) {
             return projections.plan(rel, required, scope);
         }
         if (rel instanceof Join join) {
-            return joins.join(join, required, scope);
+            return joins.planJoin(join, required, scope);
         }
         if (rel instanceof Correlate correlate) {
-            return joins.correlate(correlate, required, scope);
+            return joins.planCorrelate(correlate, required, scope);
         }
         if (rel instanceof org.apache.calcite.rel.core.Aggregate aggregate) {
             return aggregates.plan(aggregate, required, scope);
@@ -141,8 +141,8 @@ public final class PhysicalPlanner {
     }
 
     private static Plan values(Values values) {
-        RexToExpr toExpr = new RexToExpr(Scope.root());
-        return ValuesRows.of(values.tuples.stream().map(toExpr::all).toList(), types(values));
+        RexToExpr toExpr = new RexToExpr(CorrelationScope.root());
+        return ValuesScan.of(values.tuples.stream().map(toExpr::convertAll).toList(), types(values));
     }
 
     static List<SqlType> types(RelNode rel) {
@@ -151,16 +151,16 @@ public final class PhysicalPlanner {
                 .toList();
     }
 
-    private Candidate setOperation(SetOp setOp, Wanted required, Scope scope) {
+    private Candidate setOperation(SetOp setOp, RequiredProperties required, CorrelationScope scope) {
         List<Plan> inputs = new ArrayList<>();
         List<SqlType> types = types(setOp);
         double cost = 0;
         double rows = 0;
         boolean all = setOp.all && setOp instanceof Union;
-        Wanted inputProperties = all ? required.withOrder(List.of()) : Wanted.NOTHING;
+        RequiredProperties inputProperties = all ? required.withOrder(List.of()) : RequiredProperties.NONE;
         for (RelNode input : setOp.getInputs()) {
             Candidate candidate = plan(input, inputProperties, scope);
-            inputs.add(PipePlanner.cast(candidate.plan(), types));
+            inputs.add(ProjectFilterPlanner.cast(candidate.plan(), types));
             cost += candidate.cost();
             rows += candidate.rows();
         }
@@ -181,13 +181,13 @@ public final class PhysicalPlanner {
 
     /** Plans UNION ALL, merging the inputs if they are all VALUES lists. */
     private static Plan unionAll(List<Plan> inputs) {
-        boolean constants = inputs.stream().allMatch(input -> input instanceof ValuesRows);
+        boolean constants = inputs.stream().allMatch(input -> input instanceof ValuesScan);
         if (!constants) {
             return inputs.size() == 1 ? inputs.get(0) : new UnionAll(inputs);
         }
-        return new ValuesRows(
+        return new ValuesScan(
                 inputs.stream()
-                        .flatMap(input -> ((ValuesRows) input).rows().stream())
+                        .flatMap(input -> ((ValuesScan) input).rows().stream())
                         .toList(),
                 inputs.get(0).outputTypes());
     }

@@ -10,7 +10,7 @@ import org.apache.calcite.rel.core.TableSpool;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.setop.RecursiveUnion;
 import org.tarndb.planner.exec.setop.WorkTableScan;
-import org.tarndb.planner.optimizer.predicate.Scope;
+import org.tarndb.planner.optimizer.predicate.CorrelationScope;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -26,7 +26,7 @@ final class RecursionPlanner {
         this.planner = planner;
     }
 
-    Candidate plan(RelNode rel, Wanted required, Scope scope) {
+    Candidate plan(RelNode rel, RequiredProperties required, CorrelationScope scope) {
         if (rel instanceof TableSpool spool) {
             return planner.plan(spool.getInput(), required, scope);
         }
@@ -37,11 +37,11 @@ final class RecursionPlanner {
         int id = workTables.size();
         workTables.put(union.getTransientTable().getQualifiedName(), id);
         List<SqlType> types = PhysicalPlanner.types(union);
-        Candidate seed = planner.plan(union.getSeedRel(), Wanted.NOTHING, scope);
-        Candidate step = planner.plan(union.getIterativeRel(), Wanted.NOTHING, scope);
+        Candidate seed = planner.plan(union.getSeedRel(), RequiredProperties.NONE, scope);
+        Candidate step = planner.plan(union.getIterativeRel(), RequiredProperties.NONE, scope);
         Plan plan = new RecursiveUnion(
-                PipePlanner.cast(seed.plan(), types),
-                PipePlanner.cast(step.plan(), types),
+                ProjectFilterPlanner.cast(seed.plan(), types),
+                ProjectFilterPlanner.cast(step.plan(), types),
                 id,
                 !union.all,
                 seed.rows() + step.rows() * ESTIMATED_ITERATIONS);

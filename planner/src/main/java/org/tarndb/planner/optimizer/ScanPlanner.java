@@ -21,13 +21,13 @@ import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Logical;
-import org.tarndb.planner.optimizer.predicate.Implication;
+import org.tarndb.planner.optimizer.predicate.CorrelationScope;
+import org.tarndb.planner.optimizer.predicate.ImplicationProver;
 import org.tarndb.planner.optimizer.predicate.RexFields;
 import org.tarndb.planner.optimizer.predicate.RexToExpr;
 import org.tarndb.planner.optimizer.predicate.Sargable;
-import org.tarndb.planner.optimizer.predicate.Scope;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
-import org.tarndb.planner.optimizer.statistics.KeyEstimate;
+import org.tarndb.planner.optimizer.statistics.KeyRangeEstimator;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.planner.optimizer.statistics.TableStatistics;
 import org.tarndb.storage.catalog.IndexDef;
@@ -42,13 +42,13 @@ import org.tarndb.storage.catalog.TableDef;
  */
 final class ScanPlanner {
     private final TableStatistics statistics;
-    private final KeyEstimate keys;
+    private final KeyRangeEstimator keys;
     private final RowEstimator estimator;
-    private final AccessChoice choice;
+    private final AccessPaths choice;
 
-    ScanPlanner(TableStatistics statistics, RowEstimator estimator, AccessChoice choice) {
+    ScanPlanner(TableStatistics statistics, RowEstimator estimator, AccessPaths choice) {
         this.statistics = statistics;
-        this.keys = new KeyEstimate(statistics);
+        this.keys = new KeyRangeEstimator(statistics);
         this.estimator = estimator;
         this.choice = choice;
     }
@@ -63,18 +63,18 @@ final class ScanPlanner {
             CatalogTable source,
             TableDef table,
             TableTerms terms,
-            Implication implication,
-            Access access,
+            ImplicationProver implication,
+            ScanConditions access,
             List<Integer> fields,
             ImmutableBitSet used,
             List<Integer> columns,
             RexToExpr toExpr,
             List<SortKey> order,
-            double wantedRows,
+            double requiredRows,
             double resultRows) {
         /** Returns the scan columns, with UNUSED in place of those that neither the filter nor the parent reads. */
         List<Integer> columnsUsed(List<RexNode> filter) {
-            ImmutableBitSet needed = used.union(RexFields.used(filter));
+            ImmutableBitSet needed = used.union(RexFields.inputFields(filter));
             return IntStream.range(0, columns.size())
                     .map(i -> needed.get(fields.get(i)) ? columns.get(i) : TableColumns.UNUSED)
                     .boxed()
@@ -98,10 +98,10 @@ final class ScanPlanner {
             List<RexNode> conjuncts,
             List<Integer> fields,
             ImmutableBitSet used,
-            Wanted required,
-            Scope scope) {
+            RequiredProperties required,
+            CorrelationScope scope) {
         TableTerms terms = statistics.terms(table.table());
-        Access access = Access.of(conjuncts, scope, terms);
+        ScanConditions access = ScanConditions.of(conjuncts, scope, terms);
         double resultRows = statistics.rows(table.table());
         for (RexNode conjunct : conjuncts) {
             resultRows *= estimator.selectivity(scan, conjunct);
@@ -110,7 +110,7 @@ final class ScanPlanner {
                 table,
                 table.table(),
                 terms,
-                new Implication(scope, terms),
+                new ImplicationProver(scope, terms),
                 access,
                 fields,
                 used,
@@ -137,14 +137,16 @@ final class ScanPlanner {
     private void addPath(Request request, @Nullable IndexDef index, List<Path> paths) {
         List<RexNode> predicate = index == null ? List.of() : request.terms.predicate(index);
         if (predicate == null
-                || !(predicate.isEmpty() || request.implication.implies(request.access.nodes(), predicate))) {
+                || !(predicate.isEmpty() || request.implication.implies(request.access.conjuncts(), predicate))) {
             return;
         }
         List<Sargable> bounds = new ArrayList<>();
-        List<Access.Condition> covered = new ArrayList<>();
-        for (int part = 0; part < TableStatistics.columns(request.table, index).size(); part++) {
+        List<ScanConditions.Condition> covered = new ArrayList<>();
+        for (int part = 0;
+                part < TableStatistics.keyColumns(request.table, index).size();
+                part++) {
             int term = index == null ? request.table.primaryKey().get(part) : request.terms.term(index, part);
-            Access.Bound bound = term == TableTerms.NONE ? null : request.access.on(term);
+            ScanConditions.Bound bound = term == TableTerms.NONE ? null : request.access.bestBound(term);
             if (bound == null) {
                 break;
             }
@@ -158,15 +160,15 @@ final class ScanPlanner {
             paths.add(new Path(lookup(request, bounds, covered), Integer.MAX_VALUE));
             return;
         }
-        KeyOrder order = KeyOrder.of(request.table, index, bounds, request.order, request.terms);
-        if (index == null || !bounds.isEmpty() || order != KeyOrder.NONE || !predicate.isEmpty()) {
+        ScanDirection order = ScanDirection.of(request.table, index, bounds, request.order, request.terms);
+        if (index == null || !bounds.isEmpty() || order != ScanDirection.NONE || !predicate.isEmpty()) {
             covered.addAll(impliedBy(predicate, request));
             paths.add(new Path(scan(request, index, bounds, covered, order), bounds.size()));
         }
     }
 
     /** Returns the conditions that a partial index predicate implies, which need not be checked again. */
-    private static List<Access.Condition> impliedBy(List<RexNode> predicate, Request request) {
+    private static List<ScanConditions.Condition> impliedBy(List<RexNode> predicate, Request request) {
         return predicate.isEmpty()
                 ? List.of()
                 : request.access.conditions().stream()
@@ -182,7 +184,7 @@ final class ScanPlanner {
                                 bound.isPoint() && !bound.points().get(0).matchesNull());
     }
 
-    private Candidate lookup(Request request, List<Sargable> bounds, List<Access.Condition> covered) {
+    private Candidate lookup(Request request, List<Sargable> bounds, List<ScanConditions.Condition> covered) {
         List<Expr> key =
                 bounds.stream().map(bound -> bound.points().get(0).value()).toList();
         Plan plan = request.source.applyAsOf(KeyLookup.of(request.table, key, request.columns));
@@ -193,34 +195,34 @@ final class ScanPlanner {
         return new Candidate(plan, Cost.SEEK, true);
     }
 
-    private static @Nullable Expr filter(Request request, List<Access.Condition> covered) {
-        List<RexNode> residual = request.access.without(covered);
-        return residual.isEmpty() ? null : Logical.and(request.toExpr.all(residual));
+    private static @Nullable Expr filter(Request request, List<ScanConditions.Condition> covered) {
+        List<RexNode> residual = request.access.remaining(covered);
+        return residual.isEmpty() ? null : Logical.and(request.toExpr.convertAll(residual));
     }
 
     private Candidate scan(
             Request request,
             @Nullable IndexDef index,
             List<Sargable> bounds,
-            List<Access.Condition> covered,
-            KeyOrder order) {
+            List<ScanConditions.Condition> covered,
+            ScanDirection order) {
         double scanned = Math.max(keys.rows(request.table, index, bounds), 0);
         double result = Math.min(request.resultRows, scanned);
-        boolean ordered = request.order.isEmpty() || order != KeyOrder.NONE;
+        boolean ordered = request.order.isEmpty() || order != ScanDirection.NONE;
         Expr filter = filter(request, covered);
         double read = scanned;
-        if (ordered && request.wantedRows < result) {
-            read = scanned * request.wantedRows / result;
+        if (ordered && request.requiredRows < result) {
+            read = scanned * request.requiredRows / result;
         }
         KeyBounds keyBounds = Sargable.keyBounds(bounds);
-        boolean descending = order == KeyOrder.BACKWARD;
+        boolean descending = order == ScanDirection.BACKWARD;
         boolean fetches = false;
         Plan plan;
         if (index == null) {
             plan = org.tarndb.planner.exec.scan.TableScan.of(
                     request.table, request.columns, keyBounds, descending, filter, result);
         } else {
-            List<Integer> used = request.columnsUsed(request.access.without(covered));
+            List<Integer> used = request.columnsUsed(request.access.remaining(covered));
             fetches = !covers(request.table, index, used);
             plan = fetches
                     ? IndexScan.of(request.table, index, request.columns, keyBounds, descending, filter, result)
@@ -234,7 +236,7 @@ final class ScanPlanner {
     /** Returns whether an index covers all of the columns. */
     private static boolean covers(TableDef table, IndexDef index, List<Integer> columns) {
         return columns.stream()
-                .allMatch(column -> column == TableColumns.UNUSED || EntryColumns.contain(table, index, column));
+                .allMatch(column -> column == TableColumns.UNUSED || EntryColumns.covers(table, index, column));
     }
 
     private static double seeks(List<Sargable> bounds) {

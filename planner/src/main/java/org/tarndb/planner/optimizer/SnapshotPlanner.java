@@ -11,9 +11,9 @@ import org.tarndb.planner.exec.scan.SnapshotScan;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.optimizer.predicate.CorrelationScope;
 import org.tarndb.planner.optimizer.predicate.RexToExpr;
 import org.tarndb.planner.optimizer.predicate.Sargable;
-import org.tarndb.planner.optimizer.predicate.Scope;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 
@@ -38,8 +38,8 @@ final class SnapshotPlanner {
             SnapshotRelation table,
             List<RexNode> conjuncts,
             List<Integer> fields,
-            Wanted required,
-            Scope scope) {
+            RequiredProperties required,
+            CorrelationScope scope) {
         Plan plan = table.scan(fields, bounds(table, conjuncts, scope));
         double perRow = 1;
         if (!conjuncts.isEmpty()) {
@@ -47,7 +47,7 @@ final class SnapshotPlanner {
             for (RexNode conjunct : conjuncts) {
                 rows *= estimator.selectivity(scan, conjunct);
             }
-            Expr condition = Logical.and(new RexToExpr(scope, fields::indexOf).all(conjuncts));
+            Expr condition = Logical.and(new RexToExpr(scope, fields::indexOf).convertAll(conjuncts));
             plan = new Filter(plan, ExprCompiler.compile(condition), rows);
             perRow += Cost.EVALUATE;
         }
@@ -55,12 +55,12 @@ final class SnapshotPlanner {
     }
 
     private static List<SnapshotScan.ColumnBounds> bounds(
-            SnapshotRelation table, List<RexNode> conjuncts, Scope scope) {
+            SnapshotRelation table, List<RexNode> conjuncts, CorrelationScope scope) {
         TableTerms terms = TableTerms.ofColumns(table.columnTypes());
-        Access access = Access.of(conjuncts, scope, terms);
+        ScanConditions access = ScanConditions.of(conjuncts, scope, terms);
         List<SnapshotScan.ColumnBounds> bounds = new ArrayList<>();
         for (int column = 0; column < table.columnTypes().size(); column++) {
-            Access.Bound bound = access.on(column);
+            ScanConditions.Bound bound = access.bestBound(column);
             if (bound != null) {
                 bounds.add(new SnapshotScan.ColumnBounds(column, Sargable.keyBounds(List.of(bound.sargable()))));
             }

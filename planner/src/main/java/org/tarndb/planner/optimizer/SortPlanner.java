@@ -10,8 +10,8 @@ import org.tarndb.planner.exec.sort.Limit;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.exec.sort.TopN;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.optimizer.predicate.CorrelationScope;
 import org.tarndb.planner.optimizer.predicate.RexToExpr;
-import org.tarndb.planner.optimizer.predicate.Scope;
 
 /** The planner for ORDER BY, OFFSET and FETCH. It omits the sort for ordered input and uses top-N for a limit. */
 final class SortPlanner {
@@ -24,18 +24,18 @@ final class SortPlanner {
         this.planner = planner;
     }
 
-    Candidate plan(Sort sort, Wanted required, Scope scope) {
+    Candidate plan(Sort sort, RequiredProperties required, CorrelationScope scope) {
         List<SortKey> keys = AggregateCalls.sortKeys(sort.getCollation().getFieldCollations());
         double offset = estimateCount(sort.offset, 0);
         double fetch = estimateCount(sort.fetch, Double.POSITIVE_INFINITY);
         boolean limited = sort.offset != null || sort.fetch != null;
         List<SortKey> order = keys.isEmpty() && !limited ? required.order() : keys;
         double needed = Math.min(fetch, required.rows()) + offset;
-        Candidate input = planner.plan(sort.getInput(), new Wanted(order, needed), scope);
+        Candidate input = planner.plan(sort.getInput(), new RequiredProperties(order, needed), scope);
         double rows = Math.min(Math.max(input.rows() - offset, 0), fetch);
         RexToExpr toExpr = new RexToExpr(scope);
-        Expr offsetExpr = sort.offset == null ? null : toExpr.expr(sort.offset);
-        Expr fetchExpr = sort.fetch == null ? null : toExpr.expr(sort.fetch);
+        Expr offsetExpr = sort.offset == null ? null : toExpr.convert(sort.offset);
+        Expr fetchExpr = sort.fetch == null ? null : toExpr.convert(sort.fetch);
         Plan plan = input.plan();
         double cost = input.cost();
         if (!keys.isEmpty() && !input.ordered()) {
@@ -53,7 +53,7 @@ final class SortPlanner {
         return new Candidate(plan, cost, ordered);
     }
 
-    private static boolean isPrefix(Wanted required, List<SortKey> keys) {
+    private static boolean isPrefix(RequiredProperties required, List<SortKey> keys) {
         return required.order().size() <= keys.size()
                 && keys.subList(0, required.order().size()).equals(required.order());
     }

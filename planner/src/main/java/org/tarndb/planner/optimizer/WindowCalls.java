@@ -19,12 +19,12 @@ final class WindowCalls {
     private WindowCalls() {}
 
     /** Converts a Calcite window call. {@code arguments} lists the input columns that hold its operands. */
-    static WindowCall of(RexOver call, List<Integer> arguments, RexToExpr toExpr) {
+    static WindowCall convertCall(RexOver call, List<Integer> arguments, RexToExpr toExpr) {
         SqlType type = TypeMapping.fromCalcite(call.getType());
         WindowFunction function = function(call);
         AggregateCall aggregate = function == WindowFunction.AGGREGATE
                 ? new AggregateCall(
-                        AggregateCalls.function(call.getAggOperator(), arguments.size()),
+                        AggregateCalls.convertFunction(call.getAggOperator(), arguments.size()),
                         arguments,
                         call.isDistinct(),
                         AggregateCall.NO_FILTER,
@@ -83,6 +83,6 @@ final class WindowCalls {
         }
         return new WindowFrame.Bound(
                 bound.isPreceding() ? WindowFrame.BoundKind.PRECEDING : WindowFrame.BoundKind.FOLLOWING,
-                ExprCompiler.compile(toExpr.expr(Objects.requireNonNull(bound.getOffset()))));
+                ExprCompiler.compile(toExpr.convert(Objects.requireNonNull(bound.getOffset()))));
     }
 }

@@ -23,8 +23,8 @@ import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.exec.window.Window;
 import org.tarndb.planner.exec.window.WindowCall;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.optimizer.predicate.CorrelationScope;
 import org.tarndb.planner.optimizer.predicate.RexToExpr;
-import org.tarndb.planner.optimizer.predicate.Scope;
 
 /**
  * The planner for projections that contain window functions. The plan computes the arguments and keys, adds one window
@@ -38,13 +38,13 @@ final class WindowPlanner {
     }
 
     /** A PARTITION BY and ORDER BY combination, expressed as columns of the window input. */
-    private record Grouping(List<Integer> partition, List<SortKey> order) {}
+    private record WindowSpec(List<Integer> partition, List<SortKey> order) {}
 
-    Candidate plan(Project project, Wanted required, Scope scope) {
+    Candidate plan(Project project, RequiredProperties required, CorrelationScope scope) {
         RexBuilder rexBuilder = project.getCluster().getRexBuilder();
         List<RexOver> calls = calls(project);
-        Columns columns = new Columns(project);
-        Map<Grouping, List<RexOver>> groups = new LinkedHashMap<>();
+        InputColumns columns = new InputColumns(project);
+        Map<WindowSpec, List<RexOver>> groups = new LinkedHashMap<>();
         for (RexOver call : calls) {
             columns.addAll(operands(call, rexBuilder));
             groups.computeIfAbsent(windowSpec(call.getWindow(), columns), windowSpec -> new ArrayList<>())
@@ -52,21 +52,21 @@ final class WindowPlanner {
         }
         Project windowInput = LogicalProject.create(
                 project.getInput(), List.of(), columns.expressions, (List<String>) null, Set.of());
-        Candidate input = planner.plan(windowInput, Wanted.NOTHING, scope);
+        Candidate input = planner.plan(windowInput, RequiredProperties.NONE, scope);
         Plan plan = input.plan();
         double cost = input.cost();
         Map<RexOver, Integer> indexes = new LinkedHashMap<>();
         RexToExpr toExpr = new RexToExpr(scope);
-        for (Map.Entry<Grouping, List<RexOver>> group : groups.entrySet()) {
+        for (Map.Entry<WindowSpec, List<RexOver>> group : groups.entrySet()) {
             List<WindowCall> windowCalls = new ArrayList<>();
             for (RexOver call : group.getValue()) {
                 indexes.put(call, plan.outputTypes().size() + windowCalls.size());
-                windowCalls.add(WindowCalls.of(call, columns.of(operands(call, rexBuilder)), toExpr));
+                windowCalls.add(WindowCalls.convertCall(call, columns.indexesOf(operands(call, rexBuilder)), toExpr));
             }
             plan = new Window(plan, group.getKey().partition, group.getKey().order, windowCalls);
             cost += Cost.sort(input.rows()) + input.rows() * windowCalls.size() * Cost.EVALUATE;
         }
-        List<Expr> results = toExpr.all(replaceWindowCalls(project, indexes));
+        List<Expr> results = toExpr.convertAll(replaceWindowCalls(project, indexes));
         return new Candidate(org.tarndb.planner.exec.Project.of(plan, results), cost, !required.hasOrder());
     }
 
@@ -104,7 +104,7 @@ final class WindowPlanner {
         return operands;
     }
 
-    private static Grouping windowSpec(RexWindow window, Columns columns) {
+    private static WindowSpec windowSpec(RexWindow window, InputColumns columns) {
         List<Integer> partition = columns.addAll(window.partitionKeys);
         List<SortKey> order = new ArrayList<>();
         for (RexFieldCollation key : window.orderKeys) {
@@ -116,7 +116,7 @@ final class WindowPlanner {
             };
             order.add(new SortKey(columns.add(key.left), descending, nullsFirst));
         }
-        return new Grouping(partition, order);
+        return new WindowSpec(partition, order);
     }
 
     private static List<RexNode> replaceWindowCalls(Project project, Map<RexOver, Integer> indexes) {
@@ -133,10 +133,10 @@ final class WindowPlanner {
     }
 
     /** The columns of the window input: the original fields, followed by computed arguments and keys. */
-    private static final class Columns {
+    private static final class InputColumns {
         private final List<RexNode> expressions = new ArrayList<>();
 
-        Columns(Project project) {
+        InputColumns(Project project) {
             for (int i = 0; i < project.getInput().getRowType().getFieldCount(); i++) {
                 expressions.add(RexInputRef.of(i, project.getInput().getRowType()));
             }
@@ -157,7 +157,7 @@ final class WindowPlanner {
             return indexes;
         }
 
-        List<Integer> of(List<RexNode> nodes) {
+        List<Integer> indexesOf(List<RexNode> nodes) {
             return nodes.stream().map(expressions::indexOf).toList();
         }
     }

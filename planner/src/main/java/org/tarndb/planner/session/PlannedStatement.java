@@ -88,7 +88,7 @@ record PlannedStatement(
                 return false;
             }
         }
-        return snapshotScans.stream().allMatch(scan -> scan.isFor(context.published(scan.source())));
+        return snapshotScans.stream().allMatch(scan -> scan.matches(context.tableSnapshot(scan.source())));
     }
 
     record TableSize(TableDef table, long rows) {}

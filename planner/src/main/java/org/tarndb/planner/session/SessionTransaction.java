@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.SessionSavepoint;
-import org.tarndb.planner.function.TransactionQueries;
+import org.tarndb.planner.function.TransactionInfo;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -27,7 +27,7 @@ import org.tarndb.txn.view.ReadView;
  * transaction (ISO/IEC 9075-2, subclause 4.41.3). A block instead rejects statements until COMMIT or ROLLBACK, so that
  * the rest of a script does not run outside its intended transaction.
  */
-final class SessionTransaction implements TransactionQueries {
+final class SessionTransaction implements TransactionInfo {
     private final Database database;
     private final RowEvaluator rules;
     private final List<TransactionSavepoint> savepoints = new ArrayList<>();

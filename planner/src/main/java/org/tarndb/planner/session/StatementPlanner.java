@@ -24,10 +24,10 @@ import org.tarndb.planner.command.ExplainPlan;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import org.tarndb.planner.command.ddl.DdlPlanner;
 import org.tarndb.planner.command.snapshot.SnapshotCommandPlanner;
-import org.tarndb.planner.exec.Versions;
+import org.tarndb.planner.exec.VersionResolver;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementPlan;
-import org.tarndb.planner.optimizer.AccessChoice;
+import org.tarndb.planner.optimizer.AccessPaths;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.view.ReadView;
@@ -55,7 +55,7 @@ final class StatementPlanner {
             String schema,
             ReadView view,
             List<@Nullable SqlType> parameterTypes,
-            Versions versions) {
+            VersionResolver versions) {
         if (statement instanceof Explain node) {
             ExplainPlan.requireSupported(node);
             return new ExplainPlan(plan(node.statement(), schema, view, parameterTypes, versions));
@@ -76,8 +76,7 @@ final class StatementPlanner {
         rejectUnsupported(statement);
         if (statement instanceof QueryExpression query && !query.locks().isEmpty()) {
             List<LockedTable> tables = LockClauses.resolve(query, schema, view.catalog());
-            return planLocking(
-                    query, tables, new PlanContext(view, schema, parameterTypes, AccessChoice.ALL, versions));
+            return planLocking(query, tables, new PlanContext(view, schema, parameterTypes, AccessPaths.ALL, versions));
         }
         if (path == SqlEngine.PlanningPath.SIMPLE_FIRST || isDefaultValues(statement)) {
             StatementPlan simple = SimplePlanner.plan(statement, schema, view.catalog(), parameterTypes);
@@ -85,7 +84,7 @@ final class StatementPlanner {
                 return simple;
             }
         }
-        return queryPlans.plan(statement, new PlanContext(view, schema, parameterTypes, AccessChoice.ALL, versions));
+        return queryPlans.plan(statement, new PlanContext(view, schema, parameterTypes, AccessPaths.ALL, versions));
     }
 
     private StatementPlan planLocking(QueryExpression query, List<LockedTable> tables, PlanContext context) {
@@ -100,7 +99,7 @@ final class StatementPlanner {
             String schema,
             ReadView view,
             List<@Nullable SqlType> parameterTypes,
-            Versions versions) {
+            VersionResolver versions) {
         Query query = node.query();
         if (query instanceof QueryExpression expression && !expression.locks().isEmpty()) {
             throw LockClauses.unsupportedWith(expression, "CREATE TABLE AS");

@@ -23,14 +23,14 @@ class PlansTest {
     private static final Path SCRIPT = Path.of("src/test/scripts/plans/access.txt");
     private static final String SEPARATOR = "----";
 
-    private static @Nullable Queries tarn;
+    private static @Nullable PlannerFixture tarn;
 
     private record Case(String sql, List<String> plan) {}
 
     /** Loads 200 customers with ten orders each, spread over 50 days. */
     @BeforeAll
     static void load() {
-        Queries queries = new Queries();
+        PlannerFixture queries = new PlannerFixture();
         queries.run("CREATE TABLE customer (id INT PRIMARY KEY, name VARCHAR(20) NOT NULL, nation INT)");
         queries.run(
                 "CREATE TABLE orders (id INT PRIMARY KEY, customer_id INT NOT NULL, placed DATE NOT NULL, total INT)");

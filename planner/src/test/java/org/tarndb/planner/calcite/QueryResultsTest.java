@@ -16,19 +16,19 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
-import org.tarndb.planner.optimizer.AccessChoice;
+import org.tarndb.planner.optimizer.AccessPaths;
 
 /** Compares the results of the queries in a script with H2, with secondary indexes enabled and disabled. */
 class QueryResultsTest {
     private static final Path SCRIPT = Path.of("src/test/scripts/sql/compared.sql");
 
-    private static @Nullable Queries tarn;
-    private static @Nullable Oracle h2;
+    private static @Nullable PlannerFixture tarn;
+    private static @Nullable H2Reference h2;
 
     @BeforeAll
     static void load() throws SQLException {
-        Queries queries = new Queries();
-        Oracle oracle = new Oracle();
+        PlannerFixture queries = new PlannerFixture();
+        H2Reference oracle = new H2Reference();
         List<String> statements = new ArrayList<>(SampleData.schema());
         statements.addAll(SampleData.indexes());
         statements.addAll(SampleData.rows(42));
@@ -61,13 +61,13 @@ class QueryResultsTest {
     private static void compare(String sql) throws SQLException {
         boolean ordered = isOrdered(sql);
         List<List<String>> expected =
-                sorted(java.util.Objects.requireNonNull(h2).rows(sql), ordered);
-        Queries queries = java.util.Objects.requireNonNull(tarn);
-        for (AccessChoice access : AccessChoice.values()) {
+                sortUnlessOrdered(java.util.Objects.requireNonNull(h2).rows(sql), ordered);
+        PlannerFixture queries = java.util.Objects.requireNonNull(tarn);
+        for (AccessPaths access : AccessPaths.values()) {
             PlannedQuery plan = queries.plan(sql, access);
             assertEquals(
                     expected,
-                    sorted(texts(queries.rows(plan)), ordered),
+                    sortUnlessOrdered(formatRows(queries.rows(plan)), ordered),
                     () -> sql + "\n" + String.join("\n", org.tarndb.planner.exec.Explainer.explain(plan.plan())));
         }
     }
@@ -80,11 +80,13 @@ class QueryResultsTest {
                         == rest.chars().filter(c -> c == ')').count();
     }
 
-    static List<List<String>> texts(List<List<@Nullable Object>> rows) {
-        return rows.stream().map(row -> row.stream().map(Oracle::text).toList()).toList();
+    static List<List<String>> formatRows(List<List<@Nullable Object>> rows) {
+        return rows.stream()
+                .map(row -> row.stream().map(H2Reference::format).toList())
+                .toList();
     }
 
-    static List<List<String>> sorted(List<List<String>> rows, boolean ordered) {
+    static List<List<String>> sortUnlessOrdered(List<List<String>> rows, boolean ordered) {
         if (ordered) {
             return rows;
         }

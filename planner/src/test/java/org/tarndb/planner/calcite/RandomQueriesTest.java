@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tarndb.planner.exec.Explainer;
-import org.tarndb.planner.optimizer.AccessChoice;
+import org.tarndb.planner.optimizer.AccessPaths;
 import org.tarndb.storage.error.TarnException;
 
 /** Compares the results of random queries with H2, with secondary indexes enabled and disabled. */
@@ -20,10 +20,10 @@ class RandomQueriesTest {
         int budget = Integer.getInteger("tarn.test.budget", 1);
         for (long round = 0; round < budget; round++) {
             long seed = Long.getLong("tarn.test.seed", SEED + round);
-            try (Queries tarn = new Queries();
-                    Oracle h2 = new Oracle()) {
+            try (PlannerFixture tarn = new PlannerFixture();
+                    H2Reference h2 = new H2Reference()) {
                 load(tarn, h2, seed);
-                RandomQueries queries = new RandomQueries(seed);
+                QueryGenerator queries = new QueryGenerator(seed);
                 for (int i = 0; i < QUERIES; i++) {
                     compare(tarn, h2, queries.next(), seed);
                 }
@@ -31,7 +31,7 @@ class RandomQueriesTest {
         }
     }
 
-    private static void load(Queries tarn, Oracle h2, long seed) throws SQLException {
+    private static void load(PlannerFixture tarn, H2Reference h2, long seed) throws SQLException {
         List<String> statements = new ArrayList<>(SampleData.schema());
         statements.addAll(SampleData.indexes());
         statements.addAll(SampleData.rows(seed));
@@ -41,15 +41,15 @@ class RandomQueriesTest {
         }
     }
 
-    private static void compare(Queries tarn, Oracle h2, String sql, long seed) throws SQLException {
+    private static void compare(PlannerFixture tarn, H2Reference h2, String sql, long seed) throws SQLException {
         boolean ordered = sql.contains("ORDER BY");
-        List<List<String>> expected = QueryResultsTest.sorted(h2.rows(sql), ordered);
-        for (AccessChoice access : AccessChoice.values()) {
+        List<List<String>> expected = QueryResultsTest.sortUnlessOrdered(h2.rows(sql), ordered);
+        for (AccessPaths access : AccessPaths.values()) {
             try {
                 PlannedQuery plan = tarn.plan(sql, access);
                 assertEquals(
                         expected,
-                        QueryResultsTest.sorted(QueryResultsTest.texts(tarn.rows(plan)), ordered),
+                        QueryResultsTest.sortUnlessOrdered(QueryResultsTest.formatRows(tarn.rows(plan)), ordered),
                         () -> "seed " + seed + ": " + sql + "\n" + String.join("\n", Explainer.explain(plan.plan())));
             } catch (TarnException | IllegalArgumentException e) {
                 throw new AssertionError("seed " + seed + ": " + sql, e);

@@ -16,7 +16,7 @@ import org.tarndb.storage.type.SqlType;
 
 /** Tests SQL semantics on which Calcite or other engines deviate from the standard (ISO/IEC 9075-2). */
 class SemanticsTest {
-    private final Queries tarn = new Queries();
+    private final PlannerFixture tarn = new PlannerFixture();
 
     @BeforeEach
     void load() {

@@ -15,7 +15,7 @@ import org.tarndb.storage.error.TarnException;
 
 /** Tests that validation errors have the right SQLSTATE and a position, and expose no Calcite internals. */
 class ValidationErrorsTest {
-    private final Queries tarn = new Queries();
+    private final PlannerFixture tarn = new PlannerFixture();
 
     @BeforeEach
     void load() {

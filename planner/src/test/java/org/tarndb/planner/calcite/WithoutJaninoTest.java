@@ -25,7 +25,7 @@ class WithoutJaninoTest {
 
     /** Runs the queries. This is the entry point of the child JVM. */
     public static void main(String[] args) {
-        try (Queries tarn = new Queries()) {
+        try (PlannerFixture tarn = new PlannerFixture()) {
             SampleData.schema().forEach(tarn::run);
             SampleData.rows(1).forEach(tarn::run);
             QUERIES.forEach(tarn::rows);

@@ -21,7 +21,7 @@ import org.tarndb.planner.exec.aggregate.Aggregate;
 import org.tarndb.planner.exec.join.HashJoin;
 import org.tarndb.planner.exec.join.JoinKind;
 import org.tarndb.planner.exec.join.NestedLoopJoin;
-import org.tarndb.planner.exec.scan.ValuesRows;
+import org.tarndb.planner.exec.scan.ValuesScan;
 import org.tarndb.planner.exec.setop.RecursiveUnion;
 import org.tarndb.planner.exec.setop.SetKind;
 import org.tarndb.planner.exec.setop.SetOperation;
@@ -85,7 +85,7 @@ class SortAndSetTest {
 
     private static List<List<@Nullable Object>> lists(TestRows rows) {
         List<List<@Nullable Object>> lists = new ArrayList<>();
-        rows.rows().forEach(row -> lists.add(Execution.list(row)));
+        rows.rows().forEach(row -> lists.add(PlanRunner.list(row)));
         return lists;
     }
 
@@ -101,16 +101,16 @@ class SortAndSetTest {
             List<SortKey> keys = randomKeys(random);
             List<List<@Nullable Object>> expected = lists(input);
             expected.sort(comparator(keys));
-            assertEquals(expected, Execution.run(new Sort(input, keys)), "seed " + seed);
+            assertEquals(expected, PlanRunner.run(new Sort(input, keys)), "seed " + seed);
 
             int offset = random.nextInt(5);
             int fetch = random.nextInt(30);
             int from = Math.min(offset, expected.size());
             int to = Math.min(from + fetch, expected.size());
             Plan top = TopN.of(input, keys, number(offset), number(fetch), false, 1);
-            assertEquals(expected.subList(from, to), Execution.run(top), "seed " + seed);
+            assertEquals(expected.subList(from, to), PlanRunner.run(top), "seed " + seed);
             Plan limit = Limit.of(new Sort(input, keys), number(offset), number(fetch), 1);
-            assertEquals(expected.subList(from, to), Execution.run(limit), "seed " + seed);
+            assertEquals(expected.subList(from, to), PlanRunner.run(limit), "seed " + seed);
 
             int end = to;
             while (fetch > 0
@@ -120,7 +120,7 @@ class SortAndSetTest {
                 end++;
             }
             Plan ties = TopN.of(input, keys, number(offset), number(fetch), true, 1);
-            assertEquals(expected.subList(from, end), Execution.run(ties), "seed " + seed);
+            assertEquals(expected.subList(from, end), PlanRunner.run(ties), "seed " + seed);
         }
     }
 
@@ -142,7 +142,7 @@ class SortAndSetTest {
             SortKey key = new SortKey(0, random.nextBoolean(), random.nextBoolean());
             List<List<@Nullable Object>> expected = lists(input);
             expected.sort(comparator(List.of(key)));
-            assertEquals(expected, Execution.run(new Sort(input, List.of(key))), "seed " + seed);
+            assertEquals(expected, PlanRunner.run(new Sort(input, List.of(key))), "seed " + seed);
         }
     }
 
@@ -177,31 +177,31 @@ class SortAndSetTest {
             rows.add(new @Nullable Object[] {(long) (count - i)});
         }
         TestRows input = TestRows.of(List.of(SqlType.BIGINT), rows);
-        List<List<@Nullable Object>> sorted = Execution.run(new Sort(input, List.of(new SortKey(0, false, false))));
+        List<List<@Nullable Object>> sorted = PlanRunner.run(new Sort(input, List.of(new SortKey(0, false, false))));
         assertEquals(count, sorted.size());
         for (int i = 0; i < count; i++) {
             assertEquals((long) (i + 1), sorted.get(i).get(0));
         }
         assertEquals(
                 Math.max(0, count - 1023),
-                Execution.run(Limit.of(input, number(1023), null, 1)).size());
+                PlanRunner.run(Limit.of(input, number(1023), null, 1)).size());
         assertEquals(
                 count,
-                Execution.run(Aggregate.of(input, List.of(0), List.of(), 1)).size());
+                PlanRunner.run(Aggregate.of(input, List.of(0), List.of(), 1)).size());
     }
 
     @Test
     void rejectsNegativeLimitAndIgnoresNullLimit() {
         TestRows input = rows(new Random(1), 3);
-        TarnException e = assertThrows(TarnException.class, () -> Execution.run(Limit.of(input, null, number(-1), 1)));
+        TarnException e = assertThrows(TarnException.class, () -> PlanRunner.run(Limit.of(input, null, number(-1), 1)));
         assertEquals(ErrorCode.INVALID_LIMIT, e.code());
         assertEquals(
                 3,
-                Execution.run(Limit.of(input, Literal.ofNull(SqlType.BIGINT), null, 1))
+                PlanRunner.run(Limit.of(input, Literal.ofNull(SqlType.BIGINT), null, 1))
                         .size());
         assertEquals(
                 3,
-                Execution.run(Limit.of(input, null, Literal.ofNull(SqlType.BIGINT), 1))
+                PlanRunner.run(Limit.of(input, null, Literal.ofNull(SqlType.BIGINT), 1))
                         .size());
     }
 
@@ -222,7 +222,7 @@ class SortAndSetTest {
                 counts.replaceAll((row, count) -> Math.min(count, 1));
             }
             Map<String, Integer> actual = new LinkedHashMap<>();
-            Execution.run(new SetOperation(kind, all, List.copyOf(inputs), 1))
+            PlanRunner.run(new SetOperation(kind, all, List.copyOf(inputs), 1))
                     .forEach(row -> actual.merge(normalize(row), 1, Integer::sum));
             counts.values().removeIf(count -> count == 0);
             assertEquals(counts, actual, "seed " + seed);
@@ -267,13 +267,13 @@ class SortAndSetTest {
                 org.tarndb.planner.expr.Call.of(
                         org.tarndb.planner.function.Function.LESS_OR_EQUAL, SqlType.BOOLEAN, column, number(5)),
                 1);
-        Plan seed = ValuesRows.of(List.of(List.of(number(1)), List.of(number(2))), types);
+        Plan seed = ValuesScan.of(List.of(List.of(number(1)), List.of(number(2))), types);
         assertEquals(
                 List.of("[1]", "[2]", "[2]", "[3]", "[3]", "[4]", "[4]", "[5]", "[5]"),
-                Execution.sorted(Execution.run(new RecursiveUnion(seed, step, 1, false, 1))));
+                PlanRunner.sorted(PlanRunner.run(new RecursiveUnion(seed, step, 1, false, 1))));
         assertEquals(
                 List.of("[1]", "[2]", "[3]", "[4]", "[5]"),
-                Execution.sorted(Execution.run(new RecursiveUnion(seed, step, 1, true, 1))));
+                PlanRunner.sorted(PlanRunner.run(new RecursiveUnion(seed, step, 1, true, 1))));
     }
 
     @Test
@@ -290,8 +290,8 @@ class SortAndSetTest {
                 new SetOperation(SetKind.EXCEPT, true, List.of(input, input), 1));
         for (Plan plan : plans) {
             ExecutionContext context =
-                    Execution.context(Execution.context().view(), new Parameters(0), 200_000, Cancellation.never());
-            TarnException e = assertThrows(TarnException.class, () -> Execution.run(plan, context), plan.describe());
+                    PlanRunner.context(PlanRunner.context().view(), new Parameters(0), 200_000, Cancellation.never());
+            TarnException e = assertThrows(TarnException.class, () -> PlanRunner.run(plan, context), plan.describe());
             assertEquals(ErrorCode.OUT_OF_MEMORY, e.code(), plan.describe());
             assertEquals(0, context.memory().usedBytes(), plan.describe());
         }
@@ -303,12 +303,12 @@ class SortAndSetTest {
         Cancellation cancellation = new Cancellation();
         cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "canceled"));
         ExecutionContext context =
-                Execution.context(Execution.context().view(), new Parameters(0), 1 << 20, cancellation);
+                PlanRunner.context(PlanRunner.context().view(), new Parameters(0), 1 << 20, cancellation);
         for (Plan plan : List.of(
                 new Sort(input, List.of(new SortKey(0, false, false))),
                 NestedLoopJoin.of(input, input, JoinKind.INNER, null, 1),
                 Aggregate.of(input, List.of(0), List.of(), 1))) {
-            TarnException e = assertThrows(TarnException.class, () -> Execution.run(plan, context));
+            TarnException e = assertThrows(TarnException.class, () -> PlanRunner.run(plan, context));
             assertTrue(e.code() == ErrorCode.QUERY_CANCELED, plan.describe());
         }
     }

@@ -38,7 +38,7 @@ class FunctionTableTest {
                 if (!line.isBlank() && !line.startsWith("#")) {
                     String[] parts = line.split(" \\| ?", -1);
                     assertEquals(4, parts.length, "line " + number + ": " + line);
-                    Call call = Sql.call(Function.valueOf(parts[0].strip()), parts[1].strip(), parts[2]);
+                    Call call = TestExpressions.call(Function.valueOf(parts[0].strip()), parts[1].strip(), parts[2]);
                     lines.add(new Line(number, call, parts[3]));
                 }
             }
@@ -50,8 +50,8 @@ class FunctionTableTest {
     List<DynamicTest> functionsReturnExpectedResults() throws IOException {
         return lines().stream()
                 .map(line -> DynamicTest.dynamicTest("line " + line.number + ": " + line.call, () -> {
-                    assertEquals(line.expected, Sql.outcome(line.call), "as a constant");
-                    assertEquals(line.expected, Sql.outcomeOverColumns(line.call), "over columns");
+                    assertEquals(line.expected, TestExpressions.evaluate(line.call), "as a constant");
+                    assertEquals(line.expected, TestExpressions.evaluateOverColumns(line.call), "over columns");
                 }))
                 .toList();
     }
@@ -71,22 +71,22 @@ class FunctionTableTest {
             Call call = line.call;
             boolean hasNull = call.arguments().stream().anyMatch(argument -> ((Literal) argument).value() == null);
             boolean fails = line.expected.matches("[0-9]{2}[0-9A-Z]{3}");
-            if (call.function().nullness() != Function.Nullness.STRICT || hasNull || fails) {
+            if (call.function().nullPolicy() != Function.NullPolicy.STRICT || hasNull || fails) {
                 continue;
             }
             for (int i = 0; i < call.arguments().size(); i++) {
                 List<Expr> arguments = new ArrayList<>(call.arguments());
                 arguments.set(i, Literal.ofNull(arguments.get(i).type()));
                 Call withNull = Call.of(call.function(), call.type(), arguments);
-                assertEquals("NULL", Sql.outcome(withNull), withNull.toString());
+                assertEquals("NULL", TestExpressions.evaluate(withNull), withNull.toString());
             }
         }
     }
 
     @Test
     void volatileFunctionsAreNotFolded() {
-        CompiledExpr random = ExprCompiler.compile(Call.of(Function.RANDOM, Sql.type("DOUBLE")));
-        CompiledExpr uuid = ExprCompiler.compile(Call.of(Function.RANDOM_UUID, Sql.type("UUID")));
+        CompiledExpr random = ExprCompiler.compile(Call.of(Function.RANDOM, TestExpressions.type("DOUBLE")));
+        CompiledExpr uuid = ExprCompiler.compile(Call.of(Function.RANDOM_UUID, TestExpressions.type("UUID")));
         TestContext context = new TestContext();
         assertFalse(Objects.equals(random.value(context), random.value(context)));
         assertFalse(Objects.equals(uuid.value(context), uuid.value(context)));

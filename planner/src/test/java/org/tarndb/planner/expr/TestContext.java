@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.SessionInfo;
-import org.tarndb.planner.function.TransactionQueries;
+import org.tarndb.planner.function.TransactionInfo;
 import org.tarndb.storage.env.Entropy;
 
 /** An evaluation context with a fixed time, time zone and random seed. */
@@ -38,7 +38,7 @@ final class TestContext implements EvaluationContext {
 
     @Override
     public SessionInfo session() {
-        return new SessionInfo("ALICE", "PUBLIC", "TEST", ZONE, TransactionQueries.NONE);
+        return new SessionInfo("ALICE", "PUBLIC", "TEST", ZONE, TransactionInfo.NONE);
     }
 
     @Override

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.optimizer.predicate.Sargable;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
-import org.tarndb.planner.optimizer.statistics.KeyEstimate;
+import org.tarndb.planner.optimizer.statistics.KeyRangeEstimator;
 import org.tarndb.planner.optimizer.statistics.TableStatistics;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -50,7 +50,7 @@ class KeyEstimateTest {
         IndexDef def = db.database().confirmed().catalog().index(new TableName("public", index));
         assertNotNull(table);
         assertNotNull(def);
-        return new KeyEstimate(new TableStatistics(client.session().view(), List.of(), TableTerms::ofColumns))
+        return new KeyRangeEstimator(new TableStatistics(client.session().view(), List.of(), TableTerms::ofColumns))
                 .rows(table, def, List.of(bounds));
     }
 

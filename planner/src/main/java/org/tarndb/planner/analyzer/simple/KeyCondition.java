@@ -110,7 +110,7 @@ final class KeyCondition {
                 int column = columnOf(call);
                 int ordinal = column < 0 ? -1 : scope.usedColumns().get(column);
                 if (ordinal >= 0
-                        && KeyBounds.usable(
+                        && KeyBounds.isSearchable(
                                 scope.table().columns().get(ordinal).type(),
                                 valueOf(call).type())) {
                     equalities.putIfAbsent(ordinal, call);

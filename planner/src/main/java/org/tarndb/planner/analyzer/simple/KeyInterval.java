@@ -69,7 +69,7 @@ final class KeyInterval {
         }
         Expr key = keyIsLeft ? left : right;
         Expr value = keyIsLeft ? right : left;
-        if (!KeyBounds.usable(key.type(), value.type())) {
+        if (!KeyBounds.isSearchable(key.type(), value.type())) {
             return false;
         }
         return switch (call.function()) {

@@ -13,9 +13,9 @@ public final class CoalesceOperator extends SqlFunction {
         super(
                 "COALESCE",
                 SqlKind.OTHER_FUNCTION,
-                Returns.COMMON.andThen(SqlTypeTransforms.LEAST_NULLABLE),
-                OperandShape.firstKnown(),
-                OperandShape.anyTypes(1, OperandShape.MANY),
+                ReturnTypeRules.COMMON_TYPE.andThen(SqlTypeTransforms.LEAST_NULLABLE),
+                OperandSignature.firstKnown(),
+                OperandSignature.anyTypes(1, OperandSignature.MAX_OPERANDS),
                 SqlFunctionCategory.USER_DEFINED_FUNCTION);
     }
 }

@@ -9,8 +9,8 @@ final class Comparability {
 
     /** Returns whether {@code =} accepts two types. A string can be compared with any type. */
     static boolean comparable(RelDataType a, RelDataType b) {
-        if (!OperandShape.isKnown(a)
-                || !OperandShape.isKnown(b)
+        if (!OperandSignature.isKnown(a)
+                || !OperandSignature.isKnown(b)
                 || SqlTypeUtil.inCharFamily(a)
                 || SqlTypeUtil.inCharFamily(b)) {
             return true;

@@ -22,8 +22,8 @@ public final class InListOperator extends SqlFunction {
                 "IN (LIST)",
                 SqlKind.OTHER_FUNCTION,
                 ReturnTypes.BOOLEAN_NULLABLE,
-                OperandShape.firstKnown(),
-                OperandShape.anyTypes(2, Integer.MAX_VALUE),
+                OperandSignature.firstKnown(),
+                OperandSignature.anyTypes(2, Integer.MAX_VALUE),
                 SqlFunctionCategory.USER_DEFINED_FUNCTION);
     }
 

@@ -33,7 +33,7 @@ public final class Operators {
     private static List<SqlOperator> all() {
         List<SqlOperator> operators = new ArrayList<>(standard());
         operators.addAll(aggregates());
-        operators.addAll(ScalarFunctions.all());
+        operators.addAll(FunctionSignatures.all());
         operators.add(CoalesceOperator.INSTANCE);
         operators.add(InListOperator.INSTANCE);
         return operators;

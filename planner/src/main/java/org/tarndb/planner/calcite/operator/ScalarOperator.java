@@ -34,11 +34,11 @@ public final class ScalarOperator extends SqlFunction {
 
     @Override
     public boolean isDeterministic() {
-        return function.stability() != Function.Stability.VOLATILE;
+        return function.volatility() != Function.Volatility.VOLATILE;
     }
 
     @Override
     public boolean isDynamicFunction() {
-        return function.stability() == Function.Stability.STATEMENT;
+        return function.volatility() == Function.Volatility.STABLE;
     }
 }

@@ -8,7 +8,7 @@ public abstract class Accumulator {
     private int capacity;
 
     /** Ensures that the state can hold the specified number of groups. */
-    public final void ensure(int groups) {
+    public final void ensureCapacity(int groups) {
         if (groups > capacity) {
             capacity = Math.max(groups, Math.max(4, capacity * 2));
             grow(capacity);
@@ -30,7 +30,7 @@ public abstract class Accumulator {
     }
 
     /** Writes the result for a group to a vector position. */
-    public abstract void result(int group, ColumnVector destination, int position);
+    public abstract void writeResult(int group, ColumnVector destination, int position);
 
     /** Releases any memory reserved from the budget. */
     public void release() {}

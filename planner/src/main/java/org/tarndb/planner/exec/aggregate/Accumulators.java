@@ -26,7 +26,7 @@ public final class Accumulators {
             case STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP -> new VarianceAccumulator(call.function(), call.type());
             case COVAR_POP, COVAR_SAMP, CORR, REGR_SLOPE, REGR_INTERCEPT ->
                 new CovarianceAccumulator(call.function(), call.type());
-            case EVERY, ANY -> new TruthAccumulator(call.function() == AggregateFunction.EVERY);
+            case EVERY, ANY -> new BooleanAccumulator(call.function() == AggregateFunction.EVERY);
             case BIT_AND, BIT_OR, BIT_XOR -> new BitAccumulator(call.function());
             case LISTAGG, PERCENTILE_CONT, PERCENTILE_DISC, MODE -> new OrderedAccumulator(call, inputTypes, memory);
             case SINGLE_VALUE -> new FirstValueAccumulator(true);
@@ -49,7 +49,7 @@ public final class Accumulators {
 
     private static Accumulator minMax(SqlType argument, int sign) {
         return argument.representation() == Representation.LONG
-                ? new LongExtremeAccumulator(sign)
-                : new ExtremeAccumulator(argument, sign);
+                ? new LongMinMaxAccumulator(sign)
+                : new MinMaxAccumulator(argument, sign);
     }
 }

@@ -68,7 +68,7 @@ final class AggregateOperator implements Operator {
             if (i >= groupColumns) {
                 writeCall(table, i - groupColumns, count, columns[i]);
             } else if (set.contains(i)) {
-                table.keyColumn(set.indexOf(i), nextGroup, count, columns[i]);
+                table.writeKeyColumn(set.indexOf(i), nextGroup, count, columns[i]);
             } else {
                 columns[i].setAllNull();
             }
@@ -81,7 +81,7 @@ final class AggregateOperator implements Operator {
         switch (call.function()) {
             case GROUPING -> Arrays.fill(longs(destination), grouping(call));
             case GROUP_ID -> Arrays.fill(longs(destination), groupId());
-            default -> table.results(index, nextGroup, count, destination);
+            default -> table.writeResults(index, nextGroup, count, destination);
         }
     }
 

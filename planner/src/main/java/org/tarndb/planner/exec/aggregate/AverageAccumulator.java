@@ -29,7 +29,7 @@ final class AverageAccumulator extends Accumulator {
     }
 
     @Override
-    public void result(int group, ColumnVector destination, int position) {
+    public void writeResult(int group, ColumnVector destination, int position) {
         long count = state.count(group);
         if (count == 0) {
             destination.setNull(position);

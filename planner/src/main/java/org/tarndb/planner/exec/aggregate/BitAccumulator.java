@@ -39,7 +39,7 @@ final class BitAccumulator extends Accumulator {
     }
 
     @Override
-    public void result(int group, ColumnVector destination, int position) {
+    public void writeResult(int group, ColumnVector destination, int position) {
         destination.set(position, present[group] ? bits[group] : null);
     }
 }

@@ -24,7 +24,7 @@ final class CountAccumulator extends Accumulator {
     }
 
     @Override
-    public void result(int group, ColumnVector destination, int position) {
+    public void writeResult(int group, ColumnVector destination, int position) {
         ((LongVector) destination).values()[position] = counts[group];
     }
 }

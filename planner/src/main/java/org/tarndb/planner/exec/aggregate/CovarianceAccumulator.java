@@ -42,7 +42,7 @@ final class CovarianceAccumulator extends Accumulator {
     }
 
     @Override
-    public void result(int group, ColumnVector destination, int position) {
+    public void writeResult(int group, ColumnVector destination, int position) {
         if (isDefined(group)) {
             NumericResult.set(compute(group), type, destination, position);
         } else {

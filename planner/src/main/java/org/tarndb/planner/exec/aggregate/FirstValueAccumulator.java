@@ -36,7 +36,7 @@ final class FirstValueAccumulator extends Accumulator {
     }
 
     @Override
-    public void result(int group, ColumnVector destination, int position) {
+    public void writeResult(int group, ColumnVector destination, int position) {
         destination.set(position, values[group]);
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.KeyTable;
 import org.tarndb.planner.exec.MemoryBudget;
 import org.tarndb.planner.exec.RowBuffer;
-import org.tarndb.planner.function.CommonForm;
+import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
@@ -45,7 +45,7 @@ final class GroupTable implements AutoCloseable {
                 .toArray();
         List<SqlType> keyTypes =
                 Arrays.stream(columns).mapToObj(inputTypes::get).toList();
-        this.keys = columns.length == 0 ? null : KeyTable.of(KeyTable.formsOf(keyTypes), memory, NAME);
+        this.keys = columns.length == 0 ? null : KeyTable.of(KeyTable.comparisonTypes(keyTypes), memory, NAME);
         this.keyRows = new RowBuffer(keyTypes, memory, NAME);
         this.accumulators = new @Nullable Accumulator[plan.calls().size()];
         this.distinct = new @Nullable KeyTable[plan.calls().size()];
@@ -61,12 +61,12 @@ final class GroupTable implements AutoCloseable {
         }
     }
 
-    private List<CommonForm> distinctKeyTypes(AggregateCall call) {
+    private List<ComparisonType> distinctKeyTypes(AggregateCall call) {
         List<SqlType> types = new ArrayList<>(List.of(SqlType.BIGINT));
         for (int column : call.distinctColumns()) {
             types.add(inputTypes.get(column));
         }
-        return KeyTable.formsOf(types);
+        return KeyTable.comparisonTypes(types);
     }
 
     int groups() {
@@ -113,7 +113,7 @@ final class GroupTable implements AutoCloseable {
         groups = count;
         for (Accumulator accumulator : accumulators) {
             if (accumulator != null) {
-                accumulator.ensure(count);
+                accumulator.ensureCapacity(count);
             }
         }
     }
@@ -174,17 +174,17 @@ final class GroupTable implements AutoCloseable {
     }
 
     /** Copies one key column for a range of groups. */
-    void keyColumn(int columnOfSet, int from, int count, ColumnVector destination) {
+    void writeKeyColumn(int columnOfSet, int from, int count, ColumnVector destination) {
         for (int i = 0; i < count; i++) {
             destination.copy(i, keyRows.vector(from + i, columnOfSet), RowBuffer.position(from + i));
         }
     }
 
     /** Writes the results of an aggregate call for a range of groups. The call must have an accumulator. */
-    void results(int call, int from, int count, ColumnVector destination) {
+    void writeResults(int call, int from, int count, ColumnVector destination) {
         Accumulator accumulator = Objects.requireNonNull(accumulators[call]);
         for (int i = 0; i < count; i++) {
-            accumulator.result(from + i, destination, i);
+            accumulator.writeResult(from + i, destination, i);
         }
     }
 

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.exec.Footprint;
+import org.tarndb.planner.exec.HeapSize;
 import org.tarndb.planner.exec.KeyTable;
 import org.tarndb.planner.exec.MemoryBudget;
 import org.tarndb.planner.exec.sort.SortKey;
-import org.tarndb.planner.function.CommonForm;
+import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -25,7 +25,7 @@ final class OrderedAccumulator extends Accumulator {
 
     private final AggregateCall call;
     private final List<SqlType> argumentTypes;
-    private final List<CommonForm> keyTypes;
+    private final List<ComparisonType> keyTypes;
     private final MemoryBudget memory;
     private @Nullable List<Entry>[] groups = newGroups(0);
 
@@ -38,7 +38,7 @@ final class OrderedAccumulator extends Accumulator {
     OrderedAccumulator(AggregateCall call, List<SqlType> inputTypes, MemoryBudget memory) {
         this.call = call;
         this.argumentTypes = call.arguments().stream().map(inputTypes::get).toList();
-        this.keyTypes = KeyTable.formsOf(
+        this.keyTypes = KeyTable.comparisonTypes(
                 call.order().stream().map(key -> inputTypes.get(key.column())).toList());
         this.memory = memory;
     }
@@ -61,9 +61,9 @@ final class OrderedAccumulator extends Accumulator {
         }
         @Nullable Object[] arguments = read(vectors, 0, argumentTypes.size(), position);
         @Nullable Object[] keys = read(vectors, argumentTypes.size(), vectors.length, position);
-        long bytes = Footprint.of(arguments) + Footprint.of(keys);
+        long bytes = HeapSize.of(arguments) + HeapSize.of(keys);
         for (Object argument : arguments) {
-            bytes += Footprint.of(argument);
+            bytes += HeapSize.of(argument);
         }
         memory.reserve(bytes, NAME);
         reservedBytes += bytes;
@@ -84,7 +84,7 @@ final class OrderedAccumulator extends Accumulator {
     }
 
     @Override
-    public void result(int group, ColumnVector destination, int position) {
+    public void writeResult(int group, ColumnVector destination, int position) {
         List<Entry> entries = groups[group];
         if (entries == null) {
             destination.setNull(position);

@@ -28,7 +28,7 @@ final class SumAccumulator extends Accumulator {
     }
 
     @Override
-    public void result(int group, ColumnVector destination, int position) {
+    public void writeResult(int group, ColumnVector destination, int position) {
         if (state.count(group) == 0 && !zeroIfEmpty) {
             destination.setNull(position);
         } else {

@@ -30,7 +30,7 @@ final class VarianceAccumulator extends Accumulator {
     }
 
     @Override
-    public void result(int group, ColumnVector destination, int position) {
+    public void writeResult(int group, ColumnVector destination, int position) {
         boolean sample = function == AggregateFunction.VAR_SAMP || function == AggregateFunction.STDDEV_SAMP;
         boolean root = function == AggregateFunction.STDDEV_POP || function == AggregateFunction.STDDEV_SAMP;
         long divisor = sample ? counts[group] - 1 : counts[group];

@@ -17,11 +17,11 @@ final class AllCandidates implements CandidateRows {
 
     @Override
     public int first(int leftPosition) {
-        return after(leftPosition, NONE);
+        return next(leftPosition, NONE);
     }
 
     @Override
-    public int after(int leftPosition, int candidate) {
+    public int next(int leftPosition, int candidate) {
         return candidate + 1 < rightRows ? candidate + 1 : NONE;
     }
 

@@ -17,7 +17,7 @@ interface CandidateRows extends AutoCloseable {
     int first(int leftPosition);
 
     /** Returns the candidate that follows {@code candidate}, or {@link #NONE}. */
-    int after(int leftPosition, int candidate);
+    int next(int leftPosition, int candidate);
 
     @Override
     void close();

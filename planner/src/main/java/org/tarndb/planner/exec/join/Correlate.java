@@ -26,7 +26,7 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
 
     @Override
     public List<SqlType> outputTypes() {
-        return JoinTypes.output(kind, left, right);
+        return JoinTypes.outputTypes(kind, left, right);
     }
 
     @Override

@@ -36,7 +36,7 @@ final class CorrelateOperator implements Operator {
             }
             advance();
         }
-        return output.isEmpty() ? null : output.take();
+        return output.isEmpty() ? null : output.build();
     }
 
     /** Binds the next left row and opens the right input. Returns false if the left input is exhausted. */
@@ -67,12 +67,12 @@ final class CorrelateOperator implements Operator {
                 }
             }
             matched = true;
-            if (!plan.kind().givesRight()) {
+            if (!plan.kind().outputsRight()) {
                 finishRow();
                 return;
             }
             addLeft();
-            output.addPart(leftColumns, rightBatch, rightBatch.position(rightRow++));
+            output.copyColumns(leftColumns, rightBatch, rightBatch.position(rightRow++));
             output.endRow();
         }
     }
@@ -96,7 +96,7 @@ final class CorrelateOperator implements Operator {
 
     private void addLeft() {
         if (leftBatch != null) {
-            output.addPart(0, leftBatch, leftBatch.position(leftRow));
+            output.copyColumns(0, leftBatch, leftBatch.position(leftRow));
         }
     }
 

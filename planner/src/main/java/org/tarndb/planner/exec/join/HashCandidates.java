@@ -133,7 +133,7 @@ final class HashCandidates implements CandidateRows {
     }
 
     @Override
-    public int after(int leftPosition, int candidate) {
+    public int next(int leftPosition, int candidate) {
         if (nullAware && hasUnmatchableNull(leftVectors, leftPosition)) {
             return candidate + 1 < rightRows ? candidate + 1 : NONE;
         }

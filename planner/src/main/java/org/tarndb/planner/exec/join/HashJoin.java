@@ -56,7 +56,7 @@ public record HashJoin(
 
     @Override
     public List<SqlType> outputTypes() {
-        return JoinTypes.output(kind, left, right);
+        return JoinTypes.outputTypes(kind, left, right);
     }
 
     @Override

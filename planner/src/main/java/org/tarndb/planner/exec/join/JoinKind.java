@@ -13,11 +13,11 @@ public enum JoinKind {
     /** Left rows for which the condition is FALSE, rather than NULL or TRUE, for every right row: NOT IN. */
     NULL_AWARE_ANTI;
 
-    public boolean givesRight() {
+    public boolean outputsRight() {
         return this == INNER || this == LEFT || this == RIGHT || this == FULL;
     }
 
-    boolean keepsRight() {
+    boolean preservesRight() {
         return this == RIGHT || this == FULL;
     }
 }

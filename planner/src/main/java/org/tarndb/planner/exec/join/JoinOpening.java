@@ -13,7 +13,7 @@ import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Logical;
-import org.tarndb.planner.function.CommonForm;
+import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.Function;
 import org.tarndb.storage.type.SqlType;
 
@@ -26,13 +26,13 @@ final class JoinOpening {
         boolean nullAware = join.kind() == JoinKind.NULL_AWARE_ANTI;
         List<CompiledExpr> leftKeys = new ArrayList<>();
         List<CompiledExpr> rightKeys = new ArrayList<>();
-        List<CommonForm> commonTypes = new ArrayList<>();
+        List<ComparisonType> commonTypes = new ArrayList<>();
         boolean[] nullsMatch = new boolean[join.keys().size()];
         for (int i = 0; i < nullsMatch.length; i++) {
             HashJoin.Key key = join.keys().get(i);
-            CommonForm commonType = CommonForm.of(leftTypes.get(key.left()), rightTypes.get(key.right()));
-            leftKeys.add(ExprCompiler.compileInForm(column(key.left(), leftTypes), commonType));
-            rightKeys.add(ExprCompiler.compileInForm(column(key.right(), rightTypes), commonType));
+            ComparisonType commonType = ComparisonType.of(leftTypes.get(key.left()), rightTypes.get(key.right()));
+            leftKeys.add(ExprCompiler.compileForComparison(column(key.left(), leftTypes), commonType));
+            rightKeys.add(ExprCompiler.compileForComparison(column(key.right(), rightTypes), commonType));
             commonTypes.add(commonType);
             nullsMatch[i] = key.nullsMatch();
         }
@@ -75,7 +75,7 @@ final class JoinOpening {
 
     /** Builds the match condition for NOT IN: a right row eliminates a left row unless the comparison is FALSE. */
     private static CompiledExpr notFalse(HashJoin join) {
-        List<SqlType> types = JoinTypes.both(join.left(), join.right());
+        List<SqlType> types = JoinTypes.concatTypes(join.left(), join.right());
         int leftColumns = join.left().outputTypes().size();
         List<Expr> conjuncts = new ArrayList<>();
         for (HashJoin.Key key : join.keys()) {

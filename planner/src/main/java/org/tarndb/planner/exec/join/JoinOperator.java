@@ -117,13 +117,13 @@ final class JoinOperator implements Operator {
                 candidate = candidates.first(position);
                 rowStarted = true;
             }
-            if (!kind.givesRight()) {
+            if (!kind.outputsRight()) {
                 skipIfMatched(position);
             }
             while (candidate != CandidateRows.NONE && pairs < Batch.CAPACITY) {
                 pairLeft[pairs] = position;
                 pairRight[pairs++] = candidate;
-                candidate = candidates.after(position, candidate);
+                candidate = candidates.next(position, candidate);
             }
             if (candidate == CandidateRows.NONE) {
                 leftRow++;
@@ -158,11 +158,11 @@ final class JoinOperator implements Operator {
         for (int row = 0; row < matched.size(); row++) {
             int pair = matched.position(row);
             leftMatched[pairLeft[pair]] = true;
-            if (kind.keepsRight()) {
+            if (kind.preservesRight()) {
                 rightMatched.set(pairRight[pair]);
             }
         }
-        if (!kind.givesRight()) {
+        if (!kind.outputsRight()) {
             return null;
         }
         gather(current, matched, false, columns);
@@ -237,7 +237,7 @@ final class JoinOperator implements Operator {
     }
 
     private @Nullable Batch nextUnmatchedRight() {
-        if (!kind.keepsRight()) {
+        if (!kind.preservesRight()) {
             return null;
         }
         int[] selection = new int[Batch.CAPACITY];

@@ -8,11 +8,11 @@ import org.tarndb.storage.type.SqlType;
 final class JoinTypes {
     private JoinTypes() {}
 
-    static List<SqlType> output(JoinKind kind, Plan left, Plan right) {
-        return kind.givesRight() ? both(left, right) : left.outputTypes();
+    static List<SqlType> outputTypes(JoinKind kind, Plan left, Plan right) {
+        return kind.outputsRight() ? concatTypes(left, right) : left.outputTypes();
     }
 
-    static List<SqlType> both(Plan left, Plan right) {
+    static List<SqlType> concatTypes(Plan left, Plan right) {
         List<SqlType> types = new ArrayList<>(left.outputTypes());
         types.addAll(right.outputTypes());
         return List.copyOf(types);

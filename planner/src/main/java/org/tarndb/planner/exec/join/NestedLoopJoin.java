@@ -31,7 +31,7 @@ public record NestedLoopJoin(
 
     @Override
     public List<SqlType> outputTypes() {
-        return JoinTypes.output(kind, left, right);
+        return JoinTypes.outputTypes(kind, left, right);
     }
 
     @Override

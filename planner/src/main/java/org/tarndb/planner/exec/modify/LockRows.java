@@ -25,17 +25,18 @@ import org.tarndb.storage.type.SqlType;
  *
  * @param input a plan that outputs the result columns, then the encoded key and row of each locked table. Both are NULL
  *     if an outer join found no row.
- * @param visible the number of result columns
+ * @param resultColumnCount the number of result columns
  * @param tables a description of each locked table and its lock mode, for EXPLAIN
  * @param offset see {@link Limit}
  * @param fetch see {@link Limit}
  */
 public record LockRows(
         Plan input,
-        int visible,
+        int resultColumnCount,
         List<String> tables,
         @Nullable CompiledExpr offset,
-        @Nullable CompiledExpr fetch) implements Plan {
+        @Nullable CompiledExpr fetch)
+        implements Plan {
     public LockRows {
         tables = List.copyOf(tables);
     }
@@ -63,7 +64,7 @@ public record LockRows(
 
     @Override
     public List<SqlType> outputTypes() {
-        return input.outputTypes().subList(0, visible);
+        return input.outputTypes().subList(0, resultColumnCount);
     }
 
     @Override
@@ -89,10 +90,10 @@ public record LockRows(
      * @throws TarnException if evaluation or locking fails; OUT_OF_MEMORY if the result exceeds the memory budget
      */
     public Rows run(RowLocker locker, List<ResultColumn> columns, ExecutionContext context) {
-        long toSkip = RowCount.offset(offset, context);
-        long remaining = RowCount.fetch(fetch, context);
+        long toSkip = RowCount.evaluateOffset(offset, context);
+        long remaining = RowCount.evaluateFetch(fetch, context);
         BufferedRows locked = new BufferedRows(columns, outputTypes(), context);
-        context.setRowGoal(RowCount.add(toSkip, remaining));
+        context.setRowGoal(RowCount.saturatedAdd(toSkip, remaining));
         try (Operator rows = input.open(context)) {
             for (Batch batch; remaining > 0 && (batch = rows.next()) != null; ) {
                 for (int i = 0; i < batch.size() && remaining > 0; i++) {
@@ -115,8 +116,8 @@ public record LockRows(
 
     private boolean lock(RowLocker locker, Batch batch, int position) {
         for (int table = 0; table < tables.size(); table++) {
-            Object key = batch.column(visible + 2 * table).get(position);
-            Object row = batch.column(visible + 2 * table + 1).get(position);
+            Object key = batch.column(resultColumnCount + 2 * table).get(position);
+            Object row = batch.column(resultColumnCount + 2 * table + 1).get(position);
             if (key != null && row != null && !locker.lock(table, (byte[]) key, (byte[]) row)) {
                 return false;
             }

@@ -34,7 +34,7 @@ public record CountRows(TableDef table) implements Plan {
 
     @Override
     public Operator open(ExecutionContext context) {
-        return new OnceOperator(() -> {
+        return new SingleBatchOperator(() -> {
             LongVector count = new LongVector(1);
             count.values()[0] = context.table(table).count();
             return Batch.of(new ColumnVector[] {count}, 1);

@@ -8,7 +8,7 @@ import org.tarndb.storage.codec.KeyReader;
 /** Utilities for locating table columns in index entries, for index-only scans. */
 public final class EntryColumns {
     /** The sections of an index entry. */
-    enum Place {
+    enum Section {
         INDEX_KEY,
         INCLUDED,
         ROW_KEY
@@ -19,12 +19,12 @@ public final class EntryColumns {
      *
      * @param position the column's ordinal within its section
      */
-    record Source(Place place, int position) {}
+    record Source(Section section, int position) {}
 
     private EntryColumns() {}
 
     /** Returns whether the exact value of a column can be read from the index without fetching the row. */
-    public static boolean contain(TableDef table, IndexDef index, int column) {
+    public static boolean covers(TableDef table, IndexDef index, int column) {
         return source(table, index, column) != null;
     }
 
@@ -34,17 +34,17 @@ public final class EntryColumns {
         }
         int included = index.shape().included().indexOf(column);
         if (included >= 0) {
-            return new Source(Place.INCLUDED, included);
+            return new Source(Section.INCLUDED, included);
         }
         if (!KeyReader.isExact(table.columns().get(column).type())) {
             return null;
         }
         for (int part = 0; part < index.columns().size(); part++) {
             if (index.columns().get(part).ordinal() == column) {
-                return new Source(Place.INDEX_KEY, part);
+                return new Source(Section.INDEX_KEY, part);
             }
         }
         int part = table.primaryKey().indexOf(column);
-        return part < 0 ? null : new Source(Place.ROW_KEY, part);
+        return part < 0 ? null : new Source(Section.ROW_KEY, part);
     }
 }

@@ -59,7 +59,7 @@ final class EntryDecoder implements ScanDecoder {
 
     /** Returns the part number of a column in the combined index and row key, or -1 for an INCLUDE column. */
     private int partOf(Source source) {
-        return switch (source.place()) {
+        return switch (source.section()) {
             case INDEX_KEY -> source.position();
             case ROW_KEY -> indexParts + source.position();
             case INCLUDED -> -1;
@@ -102,7 +102,7 @@ final class EntryDecoder implements ScanDecoder {
     }
 
     @Override
-    public ColumnVector empty(int output, int positions) {
+    public ColumnVector newVector(int output, int positions) {
         return ColumnVector.of(representations[output], positions);
     }
 
@@ -112,7 +112,7 @@ final class EntryDecoder implements ScanDecoder {
         if (source == null) {
             return;
         }
-        switch (source.place()) {
+        switch (source.section()) {
             case INDEX_KEY -> decode(indexKey, source, selected, keys, destination);
             case ROW_KEY -> decode(rowKey, source, selected, keys, destination);
             case INCLUDED -> {

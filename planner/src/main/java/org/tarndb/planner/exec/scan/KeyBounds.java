@@ -13,7 +13,7 @@ import org.tarndb.storage.type.TypeKind;
  * followed by intervals for the next part.
  *
  * <p>Bounds may refer to parameters and correlation variables, but not to columns. They may have any type that
- * {@link #usable} accepts and are converted to the key type at run time. A bound that evaluates to NULL selects
+ * {@link #isSearchable} accepts and are converted to the key type at run time. A bound that evaluates to NULL selects
  * nothing, unless it is a point that matches NULL.
  *
  * @param points the allowed values of each leading key part; no inner list is empty
@@ -79,7 +79,7 @@ public record KeyBounds(List<List<Point>> points, List<Interval> intervals) {
     }
 
     /** Returns whether searching a key part for a value of the specified type is equivalent to the SQL comparison. */
-    public static boolean usable(SqlType part, SqlType value) {
+    public static boolean isSearchable(SqlType part, SqlType value) {
         TypeKind from = value.kind();
         return switch (part.kind()) {
             // Exact and approximate numbers are compared as doubles, which can make distinct exact keys equal.

@@ -13,7 +13,7 @@ import org.tarndb.storage.type.SqlType;
 /**
  * A lookup of at most one row by primary key.
  *
- * @param key one expression per key column, with no column references and a type that {@link KeyBounds#usable} accepts
+ * @param key one expression per key column, with no column references and a type that {@link KeyBounds#isSearchable} accepts
  * @param columns the output columns, numbered as in {@link TableColumns}
  */
 public record KeyLookup(TableDef table, List<CompiledExpr> key, List<Integer> columns) implements Plan {
@@ -48,6 +48,6 @@ public record KeyLookup(TableDef table, List<CompiledExpr> key, List<Integer> co
 
     @Override
     public Operator open(ExecutionContext context) {
-        return new OnceOperator(() -> KeyLookupOperation.find(this, context));
+        return new SingleBatchOperator(() -> KeyLookupOperation.find(this, context));
     }
 }

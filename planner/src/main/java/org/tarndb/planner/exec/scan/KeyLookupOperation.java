@@ -27,7 +27,7 @@ final class KeyLookupOperation {
         byte[][] rows = {row};
         decoder.begin(new byte[][] {key}, rows, 1);
         for (int i = 0; i < columns.length; i++) {
-            columns[i] = decoder.empty(i, 1);
+            columns[i] = decoder.newVector(i, 1);
             decoder.decode(i, batch, new byte[][] {key}, rows, columns[i]);
         }
         return batch;

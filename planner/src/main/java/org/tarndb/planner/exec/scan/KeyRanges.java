@@ -6,8 +6,8 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.EvaluationContext;
-import org.tarndb.planner.function.NoContext;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.tree.KeyRange;
@@ -29,7 +29,7 @@ public final class KeyRanges {
 
     /** Converts bounds that contain only literals. Used during planning, when no execution context exists. */
     public static List<KeyRange> ofLiterals(KeyBounds bounds, KeyCodec codec) {
-        return of(bounds, codec, NoContext.INSTANCE);
+        return of(bounds, codec, ConstantContext.INSTANCE);
     }
 
     static List<KeyRange> of(KeyBounds bounds, KeyCodec codec, EvaluationContext context) {

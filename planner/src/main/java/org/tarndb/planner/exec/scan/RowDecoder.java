@@ -57,7 +57,7 @@ final class RowDecoder implements ScanDecoder {
     }
 
     @Override
-    public ColumnVector empty(int output, int positions) {
+    public ColumnVector newVector(int output, int positions) {
         return ColumnVector.of(representations[output], positions);
     }
 

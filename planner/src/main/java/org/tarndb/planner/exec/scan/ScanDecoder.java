@@ -14,7 +14,7 @@ interface ScanDecoder {
     int columnCount();
 
     /** Allocates a vector for an output column. */
-    ColumnVector empty(int output, int positions);
+    ColumnVector newVector(int output, int positions);
 
     /** Decodes an output column for the selected rows only. */
     void decode(int output, Batch selected, byte[][] keys, byte[][] rows, ColumnVector destination);

@@ -100,7 +100,7 @@ final class ScanOperator implements Operator {
         decoder.begin(keys, rows, count);
         ColumnVector[] columns = new ColumnVector[decoder.columnCount()];
         for (int i = 0; i < columns.length; i++) {
-            columns[i] = decoder.empty(i, count);
+            columns[i] = decoder.newVector(i, count);
         }
         Batch all = Batch.of(columns, count);
         Batch kept = all;

@@ -49,7 +49,7 @@ public record SnapshotScan(
      * Returns whether this plan is valid for an opened snapshot. The columns are compared too, because version numbers
      * restart at 1 when a table is dropped and recreated.
      */
-    public boolean isFor(SnapshotTable snapshot) {
+    public boolean matches(SnapshotTable snapshot) {
         return snapshot.version() == version && snapshot.columns().equals(table);
     }
 
@@ -80,8 +80,8 @@ public record SnapshotScan(
     /** Evaluates the bounds while correlation variables are still bound. Rows are not read until first requested. */
     @Override
     public Operator open(ExecutionContext context) {
-        SnapshotTable snapshot = context.published(source);
-        if (!isFor(snapshot)) {
+        SnapshotTable snapshot = context.tableSnapshot(source);
+        if (!matches(snapshot)) {
             throw new TarnException(
                             ErrorCode.SCHEMA_CHANGED,
                             "table snapshot \"" + uri + "\" changed after the statement was planned")

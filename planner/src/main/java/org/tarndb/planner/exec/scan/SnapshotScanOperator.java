@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
-import org.tarndb.planner.exec.Footprint;
+import org.tarndb.planner.exec.HeapSize;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
@@ -90,7 +90,7 @@ final class SnapshotScanOperator implements Operator {
                     .withHint("Publish the table again.");
         }
         destination.set(position, value);
-        return destination.representation() == Representation.OBJECT ? Footprint.of(value) : Long.BYTES;
+        return destination.representation() == Representation.OBJECT ? HeapSize.of(value) : Long.BYTES;
     }
 
     private void reserve(long bytes) {

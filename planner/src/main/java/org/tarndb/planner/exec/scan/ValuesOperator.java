@@ -33,7 +33,7 @@ final class ValuesOperator implements Operator {
         for (int i = 0; i < count; i++) {
             builder.add(evaluate(rows.get(nextRow++)));
         }
-        return builder.take();
+        return builder.build();
     }
 
     private @Nullable Object[] evaluate(List<CompiledExpr> row) {

@@ -27,7 +27,7 @@ final class VirtualScanOperator implements Operator {
         while (rows.hasNext() && !builder.isFull()) {
             builder.add(rows.next());
         }
-        return builder.isEmpty() ? null : builder.take();
+        return builder.isEmpty() ? null : builder.build();
     }
 
     @Override

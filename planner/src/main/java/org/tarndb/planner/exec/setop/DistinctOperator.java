@@ -16,7 +16,7 @@ final class DistinctOperator implements Operator {
 
     DistinctOperator(Operator input, List<SqlType> types, ExecutionContext context) {
         this.input = input;
-        this.seen = KeyTable.of(KeyTable.formsOf(types), context.memory(), "Distinct");
+        this.seen = KeyTable.of(KeyTable.comparisonTypes(types), context.memory(), "Distinct");
         this.context = context;
     }
 

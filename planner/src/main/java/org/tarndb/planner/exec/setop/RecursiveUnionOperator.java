@@ -20,7 +20,9 @@ final class RecursiveUnionOperator implements Operator {
     RecursiveUnionOperator(RecursiveUnion plan, ExecutionContext context) {
         this.plan = plan;
         this.context = context;
-        this.seen = plan.distinct() ? KeyTable.of(KeyTable.formsOf(plan.outputTypes()), context.memory(), NAME) : null;
+        this.seen = plan.distinct()
+                ? KeyTable.of(KeyTable.comparisonTypes(plan.outputTypes()), context.memory(), NAME)
+                : null;
         this.collected = newBuffer();
         this.iteration = plan.seed().open(context);
     }

@@ -42,6 +42,6 @@ public record SetOperation(SetKind kind, boolean all, List<Plan> inputs, double 
         }
         return kind == SetKind.UNION
                 ? new DistinctOperator(new UnionAllOperator(inputs, context), outputTypes(), context)
-                : new SetOperator(this, context);
+                : new IntersectExceptOperator(this, context);
     }
 }

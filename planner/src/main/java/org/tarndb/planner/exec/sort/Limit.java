@@ -43,10 +43,10 @@ public record Limit(
 
     @Override
     public Operator open(ExecutionContext context) {
-        long skipped = RowCount.offset(offset, context);
-        long limit = RowCount.fetch(fetch, context);
+        long skipped = RowCount.evaluateOffset(offset, context);
+        long limit = RowCount.evaluateFetch(fetch, context);
         long outerGoal = context.rowGoal();
-        context.setRowGoal(RowCount.add(skipped, limit));
+        context.setRowGoal(RowCount.saturatedAdd(skipped, limit));
         try {
             return new LimitOperator(input.open(context), skipped, limit);
         } finally {

@@ -14,15 +14,16 @@ import org.tarndb.storage.type.SqlType;
 public final class RowCount {
     private RowCount() {}
 
-    public static long offset(@Nullable CompiledExpr expr, ExecutionContext context) {
-        return value(expr, 0, "OFFSET", context);
+    public static long evaluateOffset(@Nullable CompiledExpr expr, ExecutionContext context) {
+        return evaluateCount(expr, 0, "OFFSET", context);
     }
 
-    public static long fetch(@Nullable CompiledExpr expr, ExecutionContext context) {
-        return value(expr, Long.MAX_VALUE, "LIMIT", context);
+    public static long evaluateFetch(@Nullable CompiledExpr expr, ExecutionContext context) {
+        return evaluateCount(expr, Long.MAX_VALUE, "LIMIT", context);
     }
 
-    private static long value(@Nullable CompiledExpr expr, long defaultValue, String clause, ExecutionContext context) {
+    private static long evaluateCount(
+            @Nullable CompiledExpr expr, long defaultValue, String clause, ExecutionContext context) {
         Object value = expr == null ? null : expr.value(context);
         if (expr == null || value == null) {
             return defaultValue;
@@ -40,7 +41,7 @@ public final class RowCount {
     }
 
     /** Adds two non-negative counts, saturating at {@code Long.MAX_VALUE}. */
-    public static long add(long a, long b) {
+    public static long saturatedAdd(long a, long b) {
         return a > Long.MAX_VALUE - b ? Long.MAX_VALUE : a + b;
     }
 }

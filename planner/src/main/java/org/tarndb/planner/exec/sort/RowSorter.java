@@ -17,7 +17,7 @@ public final class RowSorter {
     private static final long SORTING_BYTES = Long.BYTES + Integer.BYTES;
 
     private final RowBuffer rows;
-    private final RowOrder order;
+    private final RowComparator order;
     private final ExecutionContext context;
     private final long[] prefixes;
     private int rowsSinceCancelCheck;
@@ -25,7 +25,7 @@ public final class RowSorter {
     /** Creates a sorter and charges its working memory to the buffer. */
     public RowSorter(RowBuffer rows, List<SortKey> keys, List<SqlType> types, ExecutionContext context) {
         this.rows = rows;
-        this.order = new RowOrder(keys, types);
+        this.order = new RowComparator(keys, types);
         this.context = context;
         rows.reserve((SORTING_BYTES + RESULT_BYTES) * rows.size());
         SortKey first = keys.isEmpty() ? null : keys.get(0);

@@ -11,7 +11,7 @@ import org.tarndb.storage.type.SqlType;
 final class TiesOperator implements Operator {
     private final Operator input;
     private final List<SqlType> types;
-    private final RowOrder order;
+    private final RowComparator order;
     private long toSkip;
     private long remaining;
     private @Nullable Batch last;
@@ -20,7 +20,7 @@ final class TiesOperator implements Operator {
     TiesOperator(Operator input, List<SqlType> types, List<SortKey> keys, long offset, long fetch) {
         this.input = input;
         this.types = types;
-        this.order = new RowOrder(keys, types);
+        this.order = new RowComparator(keys, types);
         this.toSkip = offset;
         this.remaining = fetch;
         this.done = fetch == 0;
@@ -64,9 +64,9 @@ final class TiesOperator implements Operator {
 
     private Batch copy(Batch batch, int position) {
         BatchBuilder builder = new BatchBuilder(types, 1);
-        builder.addPart(0, batch, position);
+        builder.copyColumns(0, batch, position);
         builder.endRow();
-        return builder.take();
+        return builder.build();
     }
 
     private boolean equalsLast(Batch batch, int position) {

@@ -61,9 +61,9 @@ public record TopN(
 
     @Override
     public Operator open(ExecutionContext context) {
-        long skipped = RowCount.offset(offset, context);
-        long fetched = RowCount.fetch(fetch, context);
-        if (withTies || RowCount.add(skipped, fetched) > MAX_HEAP_ROWS) {
+        long skipped = RowCount.evaluateOffset(offset, context);
+        long fetched = RowCount.evaluateFetch(fetch, context);
+        if (withTies || RowCount.saturatedAdd(skipped, fetched) > MAX_HEAP_ROWS) {
             SortOperator sorted = new SortOperator(input.open(context), input.outputTypes(), keys, context);
             return withTies
                     ? new TiesOperator(sorted, input.outputTypes(), keys, skipped, fetched)

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
-import org.tarndb.planner.exec.Footprint;
+import org.tarndb.planner.exec.HeapSize;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
@@ -26,7 +26,7 @@ final class TopNOperator implements Operator {
 
     private final Operator input;
     private final List<SqlType> types;
-    private final RowOrder order;
+    private final RowComparator order;
     private final int offset;
     private final int capacity;
     private final ExecutionContext context;
@@ -47,7 +47,7 @@ final class TopNOperator implements Operator {
             Operator input, List<SqlType> types, List<SortKey> keys, int offset, int fetch, ExecutionContext context) {
         this.input = input;
         this.types = types;
-        this.order = new RowOrder(keys, types);
+        this.order = new RowComparator(keys, types);
         this.offset = offset;
         this.capacity = fetch == 0 ? 0 : offset + fetch;
         this.context = context;
@@ -122,7 +122,7 @@ final class TopNOperator implements Operator {
         for (int c = 0; c < heapRows.length; c++) {
             heapRows[c].replace(slot, batch.column(c), position);
             if (heapRows[c].representation() == Representation.OBJECT) {
-                bytes += Footprint.of(heapRows[c].get(slot));
+                bytes += HeapSize.of(heapRows[c].get(slot));
             }
         }
         reserve(bytes - objectBytes[slot]);

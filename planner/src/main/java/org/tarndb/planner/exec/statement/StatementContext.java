@@ -12,7 +12,7 @@ import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.MemoryBudget;
 import org.tarndb.planner.exec.PointInTime;
 import org.tarndb.planner.exec.SnapshotSource;
-import org.tarndb.planner.exec.Versions;
+import org.tarndb.planner.exec.VersionResolver;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.env.Entropy;
@@ -30,7 +30,7 @@ import org.tarndb.txn.view.VersionReadView;
 /**
  * The state of one execution of a plan. It is reused if the statement is restarted. Confined to the executing thread.
  */
-public final class StatementContext implements EvaluationContext, Versions {
+public final class StatementContext implements EvaluationContext, VersionResolver {
     private final Env env;
     private final SessionInfo session;
     private final Parameters parameters;
@@ -108,7 +108,7 @@ public final class StatementContext implements EvaluationContext, Versions {
     /** Resolves an AS OF point on first use and returns the same version for the rest of the execution. */
     @Override
     public ReadView at(PointInTime point, ReadView current) {
-        if (!point.isGiven(parameters)) {
+        if (!point.hasAllParameters(parameters)) {
             return current;
         }
         Map<PointInTime, ReadView> resolved = versions;
@@ -132,7 +132,7 @@ public final class StatementContext implements EvaluationContext, Versions {
     }
 
     @Override
-    public SnapshotTable published(SnapshotSource source) {
+    public SnapshotTable tableSnapshot(SnapshotSource source) {
         OpenSnapshots open = snapshots;
         if (open == null) {
             open = new OpenSnapshots(snapshotCall(), session.zone());

@@ -8,7 +8,7 @@ import org.tarndb.planner.exec.KeyTable;
 import org.tarndb.planner.exec.aggregate.Accumulator;
 import org.tarndb.planner.exec.aggregate.Accumulators;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
-import org.tarndb.planner.function.CommonForm;
+import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
@@ -23,7 +23,7 @@ final class FrameAggregate {
     private final AggregateCall call;
     private final List<SqlType> inputTypes;
     private final WindowPartition partition;
-    private final FrameFinder frames;
+    private final FrameBounds frames;
     private final ExecutionContext context;
     private final int[] stateColumns;
     private final int[] distinctColumns;
@@ -37,7 +37,7 @@ final class FrameAggregate {
             AggregateCall call,
             List<SqlType> inputTypes,
             WindowPartition partition,
-            FrameFinder frames,
+            FrameBounds frames,
             ExecutionContext context) {
         this.call = call;
         this.inputTypes = inputTypes;
@@ -51,9 +51,9 @@ final class FrameAggregate {
 
     private Accumulator newAccumulator() {
         Accumulator created = Accumulators.of(call, inputTypes, context.memory());
-        created.ensure(1);
+        created.ensureCapacity(1);
         if (call.distinct()) {
-            List<CommonForm> commonTypes = KeyTable.formsOf(
+            List<ComparisonType> commonTypes = KeyTable.comparisonTypes(
                     Arrays.stream(distinctColumns).mapToObj(inputTypes::get).toList());
             seen = KeyTable.of(commonTypes, context.memory(), NAME);
         }
@@ -76,7 +76,7 @@ final class FrameAggregate {
                 add(end);
             }
         }
-        accumulator.result(0, destination, position);
+        accumulator.writeResult(0, destination, position);
     }
 
     private void add(int row) {

@@ -8,7 +8,7 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
-import org.tarndb.planner.function.CommonForm;
+import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.Function;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
@@ -28,7 +28,7 @@ final class RangeBound {
     private final SortKey key;
     private final SqlType keyType;
     private final CompiledExpr target;
-    private final CommonForm commonType;
+    private final ComparisonType commonType;
     /** True for FOLLOWING, false for PRECEDING. */
     private final boolean following;
 
@@ -38,7 +38,7 @@ final class RangeBound {
         this.key = key;
         this.keyType = keyType;
         this.target = target;
-        this.commonType = CommonForm.of(keyType, target.source().type());
+        this.commonType = ComparisonType.of(keyType, target.source().type());
         this.following = following;
         this.context = context;
     }
@@ -56,7 +56,7 @@ final class RangeBound {
         }
         Object value = offset.value(context);
         if (value == null || isNegative(value)) {
-            throw FrameFinder.negative(value);
+            throw FrameBounds.invalidOffset(value);
         }
         SortKey key = plan.order().get(0);
         SqlType keyType = plan.input().outputTypes().get(key.column());

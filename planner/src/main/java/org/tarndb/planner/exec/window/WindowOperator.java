@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.RowBuffer;
-import org.tarndb.planner.exec.sort.RowOrder;
+import org.tarndb.planner.exec.sort.RowComparator;
 import org.tarndb.planner.exec.sort.RowSorter;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.vector.Batch;
@@ -81,12 +81,13 @@ final class WindowOperator implements Operator {
         List<SortKey> keys = new ArrayList<>(partitionKeys);
         keys.addAll(plan.order());
         int[] rowNumbers = new RowSorter(rows, keys, plan.input().outputTypes(), context).sort();
-        evaluatePartitions(rowNumbers, new RowOrder(partitionKeys, plan.input().outputTypes()));
+        evaluatePartitions(
+                rowNumbers, new RowComparator(partitionKeys, plan.input().outputTypes()));
         return rowNumbers;
     }
 
-    private void evaluatePartitions(int[] rowNumbers, RowOrder partitionOrder) {
-        RowOrder order = new RowOrder(plan.order(), plan.input().outputTypes());
+    private void evaluatePartitions(int[] rowNumbers, RowComparator partitionOrder) {
+        RowComparator order = new RowComparator(plan.order(), plan.input().outputTypes());
         int from = 0;
         for (int to = 1; to <= rowNumbers.length; to++) {
             if (to == rowNumbers.length || partitionOrder.compare(rows, rowNumbers[to - 1], rowNumbers[to]) != 0) {
@@ -101,9 +102,9 @@ final class WindowOperator implements Operator {
 
     private void evaluate(WindowCall call, WindowPartition partition, ColumnVector destination) {
         context.cancellation().throwIfCancelled();
-        FrameFinder frames = new FrameFinder(call.frame(), partition, plan, context);
+        FrameBounds frames = new FrameBounds(call.frame(), partition, plan, context);
         if (call.aggregate() == null) {
-            WindowEvaluation evaluation = new WindowEvaluation(call, partition, frames);
+            WindowEvaluator evaluation = new WindowEvaluator(call, partition, frames);
             for (int row = 0; row < partition.size(); row++) {
                 evaluation.evaluate(row, destination, partition.sortedIndex(row));
             }

@@ -2,7 +2,7 @@ package org.tarndb.planner.exec.window;
 
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.RowBuffer;
-import org.tarndb.planner.exec.sort.RowOrder;
+import org.tarndb.planner.exec.sort.RowComparator;
 import org.tarndb.planner.vector.ColumnVector;
 
 /** The sorted rows of one window partition, numbered from 0. Rows with equal sort keys form a peer group. */
@@ -17,7 +17,7 @@ final class WindowPartition {
     private final int[] groupStarts;
 
     /** Creates the partition for the entries of {@code sorted} between {@code from} (inclusive) and {@code to}. */
-    WindowPartition(RowBuffer rows, int[] sorted, int from, int to, RowOrder order) {
+    WindowPartition(RowBuffer rows, int[] sorted, int from, int to, RowComparator order) {
         this.rows = rows;
         this.sorted = sorted;
         this.from = from;

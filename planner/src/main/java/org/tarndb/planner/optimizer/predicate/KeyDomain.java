@@ -36,7 +36,7 @@ final class KeyDomain {
     }
 
     /** Returns a superset of the values that satisfy a condition for any parameter values. */
-    static KeyDomain atMost(Sargable sargable, SqlType type) {
+    static KeyDomain supersetOf(Sargable sargable, SqlType type) {
         if (sargable.isLiteral()) {
             return ofLiterals(sargable, type);
         }
@@ -70,7 +70,7 @@ final class KeyDomain {
     }
 
     /** Returns all non-NULL values except the specified literals. */
-    static KeyDomain allBut(Sargable excluded, SqlType type) {
+    static KeyDomain allExcept(Sargable excluded, SqlType type) {
         List<KeyRange> others = new ArrayList<>();
         byte[] from = FIRST_VALUE;
         for (KeyRange range : ofLiterals(excluded, type).ranges) {
@@ -84,7 +84,7 @@ final class KeyDomain {
         return new KeyDomain(others);
     }
 
-    KeyDomain and(KeyDomain other) {
+    KeyDomain intersect(KeyDomain other) {
         List<KeyRange> intersection = new ArrayList<>();
         for (KeyRange a : ranges) {
             for (KeyRange b : other.ranges) {
@@ -99,7 +99,7 @@ final class KeyDomain {
         return new KeyDomain(intersection);
     }
 
-    boolean isPartOf(KeyDomain other) {
+    boolean isSubsetOf(KeyDomain other) {
         return ranges.stream().allMatch(range -> other.ranges.stream().anyMatch(whole -> contains(whole, range)));
     }
 

@@ -21,7 +21,7 @@ public final class RexFields {
         return !RelOptUtil.InputFinder.bits(node).isEmpty();
     }
 
-    public static ImmutableBitSet used(List<RexNode> nodes) {
+    public static ImmutableBitSet inputFields(List<RexNode> nodes) {
         return RelOptUtil.InputFinder.bits(nodes, null);
     }
 
@@ -39,7 +39,7 @@ public final class RexFields {
     }
 
     /** Returns whether an expression is free of correlation variables, parameters, subqueries and window calls. */
-    static boolean usesInputAlone(RexNode node) {
+    static boolean usesOnlyInput(RexNode node) {
         boolean[] found = new boolean[1];
         node.accept(new RexVisitorImpl<Void>(true) {
             @Override

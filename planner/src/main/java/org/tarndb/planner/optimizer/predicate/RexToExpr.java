@@ -36,26 +36,26 @@ import org.tarndb.storage.type.SqlType;
 
 /** The conversion of Calcite row expressions ({@link RexNode}) to Tarn expressions. */
 public final class RexToExpr {
-    private final Scope scope;
+    private final CorrelationScope scope;
     private final IntUnaryOperator columns;
 
     /** Creates a converter. {@code columns} maps each Calcite field index to a column of the input plan. */
-    public RexToExpr(Scope scope, IntUnaryOperator columns) {
+    public RexToExpr(CorrelationScope scope, IntUnaryOperator columns) {
         this.scope = scope;
         this.columns = columns;
     }
 
-    public RexToExpr(Scope scope) {
+    public RexToExpr(CorrelationScope scope) {
         this(scope, IntUnaryOperator.identity());
     }
 
-    public List<Expr> all(List<? extends RexNode> nodes) {
+    public List<Expr> convertAll(List<? extends RexNode> nodes) {
         List<Expr> exprs = new ArrayList<>();
-        nodes.forEach(node -> exprs.add(expr(node)));
+        nodes.forEach(node -> exprs.add(convert(node)));
         return exprs;
     }
 
-    public Expr expr(RexNode node) {
+    public Expr convert(RexNode node) {
         if (node instanceof RexInputRef input) {
             return new ColumnRef(
                     columns.applyAsInt(input.getIndex()),
@@ -70,7 +70,7 @@ public final class RexToExpr {
         }
         if (node instanceof RexFieldAccess access && access.getReferenceExpr() instanceof RexCorrelVariable variable) {
             return new CorrelationRef(
-                    scope.numberOf(variable.id),
+                    scope.idOf(variable.id),
                     access.getField().getIndex(),
                     type(node),
                     node.getType().isNullable());
@@ -114,15 +114,15 @@ public final class RexToExpr {
             return typed.literal();
         }
         if (call.getOperator() instanceof ScalarOperator scalar) {
-            return Call.of(scalar.function(), type(call), all(call.getOperands()));
+            return Call.of(scalar.function(), type(call), convertAll(call.getOperands()));
         }
         if (call.getOperator() instanceof CoalesceOperator) {
-            return new Coalesce(all(call.getOperands()), type(call));
+            return new Coalesce(convertAll(call.getOperands()), type(call));
         }
         if (call.getOperator() instanceof InListOperator) {
-            return inSet(all(call.getOperands()));
+            return inSet(convertAll(call.getOperands()));
         }
-        return standard(call);
+        return convertStandardCall(call);
     }
 
     /** Builds an IN list, casting string items to the operand type if the operand is not a string. */
@@ -137,10 +137,10 @@ public final class RexToExpr {
         return new InSet(operand, items);
     }
 
-    private Expr standard(RexCall call) {
+    private Expr convertStandardCall(RexCall call) {
         return switch (call.getKind()) {
-            case AND -> Logical.and(all(call.getOperands()));
-            case OR -> Logical.or(all(call.getOperands()));
+            case AND -> Logical.and(convertAll(call.getOperands()));
+            case OR -> Logical.or(convertAll(call.getOperands()));
             case CASE -> caseOf(call);
             case CAST, REINTERPRET -> cast(call);
             default -> {
@@ -149,19 +149,19 @@ public final class RexToExpr {
                 if (function == null) {
                     throw unsupported(call.getOperator().getName());
                 }
-                yield Call.of(function, type(call), all(call.getOperands()));
+                yield Call.of(function, type(call), convertAll(call.getOperands()));
             }
         };
     }
 
     private Expr cast(RexCall call) {
-        Expr operand = expr(call.getOperands().get(0));
+        Expr operand = convert(call.getOperands().get(0));
         SqlType type = type(call);
         return operand.type().equals(type) ? operand : new CastExpr(operand, type);
     }
 
     private Expr caseOf(RexCall call) {
-        List<Expr> operands = all(call.getOperands());
+        List<Expr> operands = convertAll(call.getOperands());
         List<Case.When> branches = new ArrayList<>();
         int last = operands.size() - 1;
         for (int i = 0; i + 1 < last + (operands.size() % 2 == 0 ? 1 : 0); i += 2) {

@@ -66,8 +66,8 @@ public record Sargable(int term, List<Point> points, List<Interval> intervals, b
     }
 
     /** Analyzes a condition. Returns null if it cannot be used to search a key. */
-    public static @Nullable Sargable of(RexNode condition, Scope scope, TableTerms terms) {
-        return new SargableReader(scope, terms).read(condition);
+    public static @Nullable Sargable of(RexNode condition, CorrelationScope scope, TableTerms terms) {
+        return new SargableMatcher(scope, terms).match(condition);
     }
 
     /** Combines a lower and an upper bound on the same term into one interval. Returns null in all other cases. */

@@ -80,7 +80,7 @@ public final class TableTerms {
         }
         termsByIndex.put(index.id(), partTerms);
         if (conditions.predicate().stream()
-                .noneMatch(conjunct -> SessionUse.isPossible(normal(conjunct, Scope.root())))) {
+                .noneMatch(conjunct -> SessionUse.dependsOnSession(normalize(conjunct, CorrelationScope.root())))) {
             predicates.put(index.id(), List.copyOf(conditions.predicate()));
         }
     }
@@ -90,8 +90,8 @@ public final class TableTerms {
      * the index stores, because of the session time zone or a type conversion.
      */
     private int register(RexNode expression, SqlType keyType) {
-        Expr expr = normal(expression, Scope.root());
-        if (SessionUse.isPossible(expr) || !isStoredUnchanged(expr.type(), keyType)) {
+        Expr expr = normalize(expression, CorrelationScope.root());
+        if (SessionUse.dependsOnSession(expr) || !isStoredUnchanged(expr.type(), keyType)) {
             return NONE;
         }
         Integer existing = termsByExpression.get(expr);
@@ -118,10 +118,10 @@ public final class TableTerms {
         if (node instanceof RexInputRef column) {
             return column.getIndex();
         }
-        if (termsByExpression.isEmpty() || !(node instanceof RexCall) || !RexFields.usesInputAlone(node)) {
+        if (termsByExpression.isEmpty() || !(node instanceof RexCall) || !RexFields.usesOnlyInput(node)) {
             return NONE;
         }
-        return termsByExpression.getOrDefault(normal(node, Scope.root()), NONE);
+        return termsByExpression.getOrDefault(normalize(node, CorrelationScope.root()), NONE);
     }
 
     /** Returns the term number of an index key part. */
@@ -151,12 +151,13 @@ public final class TableTerms {
         List<RexNode> predicate = predicate(index);
         return predicate != null
                 && predicate.size() == 1
-                && RexFields.usesInputAlone(condition)
-                && normal(predicate.get(0), Scope.root()).equals(normal(condition, Scope.root()));
+                && RexFields.usesOnlyInput(condition)
+                && normalize(predicate.get(0), CorrelationScope.root())
+                        .equals(normalize(condition, CorrelationScope.root()));
     }
 
     /** Converts a Calcite expression to normal form. */
-    static Expr normal(RexNode node, Scope scope) {
-        return NormalForm.of(new RexToExpr(scope).expr(node));
+    static Expr normalize(RexNode node, CorrelationScope scope) {
+        return NormalForm.of(new RexToExpr(scope).convert(node));
     }
 }

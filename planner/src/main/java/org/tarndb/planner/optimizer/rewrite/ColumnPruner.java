@@ -29,33 +29,33 @@ public final class ColumnPruner {
     private ColumnPruner() {}
 
     /** A pruned relation and the new index of each original field, or -1 if the field was removed. */
-    private record Pruned(RelNode rel, int[] places) {
-        int place(int field) {
-            return places[field];
+    private record PruneResult(RelNode rel, int[] mapping) {
+        int newIndex(int field) {
+            return mapping[field];
         }
     }
 
     /** Prunes the inputs of a relation, leaving its own output columns unchanged. */
     public static RelNode prune(RelNode root) {
-        return restoreOrder(root, prune(root, all(root)));
+        return restoreOrder(root, prune(root, allFields(root)));
     }
 
-    private static ImmutableBitSet all(RelNode rel) {
+    private static ImmutableBitSet allFields(RelNode rel) {
         return ImmutableBitSet.range(rel.getRowType().getFieldCount());
     }
 
     /** Restores the original column order if pruning changed it. */
-    private static RelNode restoreOrder(RelNode original, Pruned pruned) {
+    private static RelNode restoreOrder(RelNode original, PruneResult pruned) {
         List<RexNode> fields = new ArrayList<>();
-        boolean same = pruned.rel.getRowType().getFieldCount() == pruned.places.length;
-        for (int i = 0; i < pruned.places.length; i++) {
-            same &= pruned.place(i) == i;
-            fields.add(original.getCluster().getRexBuilder().makeInputRef(pruned.rel, pruned.place(i)));
+        boolean same = pruned.rel.getRowType().getFieldCount() == pruned.mapping.length;
+        for (int i = 0; i < pruned.mapping.length; i++) {
+            same &= pruned.newIndex(i) == i;
+            fields.add(original.getCluster().getRexBuilder().makeInputRef(pruned.rel, pruned.newIndex(i)));
         }
         return same ? pruned.rel : Rels.project(pruned.rel, fields, original);
     }
 
-    private static Pruned prune(RelNode rel, ImmutableBitSet used) {
+    private static PruneResult prune(RelNode rel, ImmutableBitSet used) {
         if (rel instanceof Project project) {
             return project(project, used);
         }
@@ -74,18 +74,18 @@ public final class ColumnPruner {
         return rel instanceof TableScan ? scan(rel, used) : keepAllColumns(rel);
     }
 
-    private static Pruned identity(RelNode rel) {
-        return new Pruned(rel, all(rel).toArray());
+    private static PruneResult identity(RelNode rel) {
+        return new PruneResult(rel, allFields(rel).toArray());
     }
 
     /** Keeps all columns of a node and of its direct inputs, and prunes below them. */
-    private static Pruned keepAllColumns(RelNode rel) {
+    private static PruneResult keepAllColumns(RelNode rel) {
         List<RelNode> inputs = new ArrayList<>();
         rel.getInputs().forEach(input -> inputs.add(prune(input)));
         return identity(inputs.equals(rel.getInputs()) ? rel : rel.copy(rel.getTraitSet(), inputs));
     }
 
-    private static int[] places(int count, ImmutableBitSet used) {
+    private static int[] compactMapping(int count, ImmutableBitSet used) {
         int[] places = new int[count];
         Arrays.fill(places, -1);
         int nextIndex = 0;
@@ -95,8 +95,8 @@ public final class ColumnPruner {
         return places;
     }
 
-    private static Pruned scan(RelNode scan, ImmutableBitSet used) {
-        if (used.equals(all(scan))) {
+    private static PruneResult scan(RelNode scan, ImmutableBitSet used) {
+        if (used.equals(allFields(scan))) {
             return identity(scan);
         }
         List<RexNode> fields = new ArrayList<>();
@@ -105,49 +105,49 @@ public final class ColumnPruner {
                 .push(scan)
                 .project(fields, List.of(), true)
                 .build();
-        return new Pruned(projection, places(scan.getRowType().getFieldCount(), used));
+        return new PruneResult(projection, compactMapping(scan.getRowType().getFieldCount(), used));
     }
 
-    private static Pruned project(Project project, ImmutableBitSet used) {
+    private static PruneResult project(Project project, ImmutableBitSet used) {
         List<RexNode> kept = new ArrayList<>();
         used.forEach(field -> kept.add(project.getProjects().get(field)));
-        Pruned input = prune(project.getInput(), RexFields.used(kept));
+        PruneResult input = prune(project.getInput(), RexFields.inputFields(kept));
         List<RexNode> remapped = new ArrayList<>();
-        kept.forEach(expression -> remapped.add(Rels.moved(expression, input::place)));
+        kept.forEach(expression -> remapped.add(Rels.remapFields(expression, input::newIndex)));
         RelNode pruned = Rels.builder(project.getCluster())
                 .push(input.rel)
                 .project(remapped, List.of(), true)
                 .build();
-        return new Pruned(pruned, places(project.getProjects().size(), used));
+        return new PruneResult(pruned, compactMapping(project.getProjects().size(), used));
     }
 
-    private static Pruned filter(Filter filter, ImmutableBitSet used) {
-        ImmutableBitSet needed = used.union(RexFields.used(List.of(filter.getCondition())));
-        Pruned input = prune(filter.getInput(), needed);
-        RexNode condition = Rels.moved(filter.getCondition(), input::place);
-        return new Pruned(Rels.filter(input.rel, List.of(condition)), input.places);
+    private static PruneResult filter(Filter filter, ImmutableBitSet used) {
+        ImmutableBitSet needed = used.union(RexFields.inputFields(List.of(filter.getCondition())));
+        PruneResult input = prune(filter.getInput(), needed);
+        RexNode condition = Rels.remapFields(filter.getCondition(), input::newIndex);
+        return new PruneResult(Rels.filter(input.rel, List.of(condition)), input.mapping);
     }
 
-    private static Pruned join(Join join, ImmutableBitSet used) {
+    private static PruneResult join(Join join, ImmutableBitSet used) {
         int leftFields = join.getLeft().getRowType().getFieldCount();
         int rightFields = join.getRight().getRowType().getFieldCount();
-        ImmutableBitSet needed = used.union(RexFields.used(List.of(join.getCondition())));
-        Pruned left = prune(join.getLeft(), needed.intersect(ImmutableBitSet.range(leftFields)));
-        Pruned right = prune(
+        ImmutableBitSet needed = used.union(RexFields.inputFields(List.of(join.getCondition())));
+        PruneResult left = prune(join.getLeft(), needed.intersect(ImmutableBitSet.range(leftFields)));
+        PruneResult right = prune(
                 join.getRight(),
                 needed.except(ImmutableBitSet.range(leftFields)).shift(-leftFields));
         int newLeftFields = left.rel.getRowType().getFieldCount();
-        int[] places = Arrays.copyOf(left.places, leftFields + rightFields);
+        int[] places = Arrays.copyOf(left.mapping, leftFields + rightFields);
         for (int i = 0; i < rightFields; i++) {
-            places[leftFields + i] = right.place(i) < 0 ? -1 : newLeftFields + right.place(i);
+            places[leftFields + i] = right.newIndex(i) < 0 ? -1 : newLeftFields + right.newIndex(i);
         }
-        RexNode condition = Rels.moved(join.getCondition(), field -> places[field]);
+        RexNode condition = Rels.remapFields(join.getCondition(), field -> places[field]);
         RelNode pruned = Rels.join(left.rel, right.rel, condition, join.getJoinType());
-        return new Pruned(pruned, join.getJoinType().projectsRight() ? places : left.places);
+        return new PruneResult(pruned, join.getJoinType().projectsRight() ? places : left.mapping);
     }
 
     /** Removes unused aggregate calls. Grouping columns are always kept. */
-    private static Pruned aggregate(Aggregate aggregate, ImmutableBitSet used) {
+    private static PruneResult aggregate(Aggregate aggregate, ImmutableBitSet used) {
         int groups = aggregate.getGroupCount();
         ImmutableBitSet kept = used.union(ImmutableBitSet.range(groups));
         List<AggregateCall> calls = new ArrayList<>();
@@ -163,12 +163,12 @@ public final class ColumnPruner {
         }
         int inputFields = aggregate.getInput().getRowType().getFieldCount();
         ImmutableBitSet usedInputs = needed.build();
-        Pruned input = prune(aggregate.getInput(), usedInputs);
+        PruneResult input = prune(aggregate.getInput(), usedInputs);
         Mapping mapping = Mappings.create(
                 MappingType.INVERSE_SURJECTION,
                 inputFields,
                 input.rel.getRowType().getFieldCount());
-        usedInputs.forEach(field -> mapping.set(field, input.place(field)));
+        usedInputs.forEach(field -> mapping.set(field, input.newIndex(field)));
         List<AggregateCall> remapped = new ArrayList<>();
         calls.forEach(call -> remapped.add(call.transform(mapping)));
         RelNode pruned = aggregate.copy(
@@ -177,17 +177,18 @@ public final class ColumnPruner {
                 Mappings.apply(mapping, aggregate.getGroupSet()),
                 List.copyOf(Mappings.apply2(mapping, aggregate.getGroupSets())),
                 remapped);
-        return new Pruned(pruned, places(aggregate.getRowType().getFieldCount(), kept));
+        return new PruneResult(pruned, compactMapping(aggregate.getRowType().getFieldCount(), kept));
     }
 
-    private static Pruned sort(Sort sort, ImmutableBitSet used) {
+    private static PruneResult sort(Sort sort, ImmutableBitSet used) {
         ImmutableBitSet.Builder needed = ImmutableBitSet.builder().addAll(used);
         sort.getCollation().getFieldCollations().forEach(key -> needed.set(key.getFieldIndex()));
-        Pruned input = prune(sort.getInput(), needed.build());
+        PruneResult input = prune(sort.getInput(), needed.build());
         List<RelFieldCollation> keys = new ArrayList<>();
         for (RelFieldCollation key : sort.getCollation().getFieldCollations()) {
-            keys.add(key.withFieldIndex(input.place(key.getFieldIndex())));
+            keys.add(key.withFieldIndex(input.newIndex(key.getFieldIndex())));
         }
-        return new Pruned(LogicalSort.create(input.rel, RelCollations.of(keys), sort.offset, sort.fetch), input.places);
+        return new PruneResult(
+                LogicalSort.create(input.rel, RelCollations.of(keys), sort.offset, sort.fetch), input.mapping);
     }
 }

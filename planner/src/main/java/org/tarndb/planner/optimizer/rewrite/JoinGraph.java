@@ -22,7 +22,7 @@ import org.tarndb.planner.optimizer.statistics.RowEstimator;
  */
 final class JoinGraph {
     /** The size limit that results from representing sets of inputs as int bit masks. */
-    static final int MOST_INPUTS = 30;
+    static final int MAX_INPUTS = 30;
 
     private static final int MAX_EXHAUSTIVE_INPUTS = 9;
     private static final double DEFAULT_SELECTIVITY = 0.25;
@@ -62,7 +62,7 @@ final class JoinGraph {
 
     private Edge edge(RexNode condition) {
         int set = 0;
-        for (int field : RexFields.used(List.of(condition))) {
+        for (int field : RexFields.inputFields(List.of(condition))) {
             set |= 1 << inputOfField[field];
         }
         if (Integer.bitCount(set) != 2) {
@@ -71,14 +71,14 @@ final class JoinGraph {
         int first = Integer.numberOfTrailingZeros(set);
         int second = 31 - Integer.numberOfLeadingZeros(set);
         int firstFields = offsets[first + 1] - offsets[first];
-        RexNode local = Rels.moved(condition, field -> {
+        RexNode local = Rels.remapFields(condition, field -> {
             int input = inputOfField[field];
             return field - offsets[input] + (input == first ? 0 : firstFields);
         });
         return new Edge(condition, set, estimator.joinSelectivity(inputs.get(first), inputs.get(second), local));
     }
 
-    RelNode best() {
+    RelNode optimize() {
         return withOriginalFields(build(inputs.size() <= MAX_EXHAUSTIVE_INPUTS ? exhaustive() : greedy()));
     }
 
@@ -146,19 +146,19 @@ final class JoinGraph {
     }
 
     /** A reordered join and, for each of its fields, the field index in the original join. */
-    private record Built(RelNode rel, List<Integer> fields) {}
+    private record ReorderedJoin(RelNode rel, List<Integer> fields) {}
 
-    private Built build(Tree tree) {
+    private ReorderedJoin build(Tree tree) {
         List<Integer> fields = new ArrayList<>();
         if (tree.left == null || tree.right == null) {
             int input = Integer.numberOfTrailingZeros(tree.inputs);
             for (int i = offsets[input]; i < offsets[input + 1]; i++) {
                 fields.add(i);
             }
-            return new Built(inputs.get(input), fields);
+            return new ReorderedJoin(inputs.get(input), fields);
         }
-        Built left = build(tree.left);
-        Built right = build(tree.right);
+        ReorderedJoin left = build(tree.left);
+        ReorderedJoin right = build(tree.right);
         fields.addAll(left.fields);
         fields.addAll(right.fields);
         List<RexNode> conditions = new ArrayList<>();
@@ -167,19 +167,19 @@ final class JoinGraph {
                     edge.within(tree.inputs) && !edge.within(tree.left.inputs) && !edge.within(tree.right.inputs);
             boolean appliesAtRoot = Integer.bitCount(edge.inputs) < 2 && tree.inputs == allInputs();
             if (appliesHere || appliesAtRoot) {
-                conditions.add(Rels.moved(edge.condition, fields::indexOf));
+                conditions.add(Rels.remapFields(edge.condition, fields::indexOf));
             }
         }
         RexBuilder rex = original.getCluster().getRexBuilder();
         RexNode condition = RexUtil.composeConjunction(rex, conditions);
-        return new Built(Rels.join(left.rel, right.rel, condition, JoinRelType.INNER), fields);
+        return new ReorderedJoin(Rels.join(left.rel, right.rel, condition, JoinRelType.INNER), fields);
     }
 
     private int allInputs() {
         return (1 << inputs.size()) - 1;
     }
 
-    private RelNode withOriginalFields(Built reordered) {
+    private RelNode withOriginalFields(ReorderedJoin reordered) {
         List<RexNode> fields = new ArrayList<>();
         for (int i = 0; i < inputOfField.length; i++) {
             fields.add(original.getCluster().getRexBuilder().makeInputRef(reordered.rel, reordered.fields.indexOf(i)));

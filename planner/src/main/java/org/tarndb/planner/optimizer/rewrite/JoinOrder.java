@@ -23,8 +23,8 @@ public final class JoinOrder {
             List<RelNode> inputs = new ArrayList<>();
             List<RexNode> conjuncts = new ArrayList<>();
             collect(rel, 0, inputs, conjuncts);
-            if (inputs.size() > 2 && inputs.size() <= JoinGraph.MOST_INPUTS) {
-                return new JoinGraph(rel, inputs, conjuncts, estimator).best();
+            if (inputs.size() > 2 && inputs.size() <= JoinGraph.MAX_INPUTS) {
+                return new JoinGraph(rel, inputs, conjuncts, estimator).optimize();
             }
         }
         return withInputs(rel);

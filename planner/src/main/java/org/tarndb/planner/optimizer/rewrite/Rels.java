@@ -55,7 +55,7 @@ public final class Rels {
     }
 
     /** Rewrites an expression over the left input to read its fields from a correlation variable. */
-    public static RexNode asOuter(RexNode node, RelNode left, CorrelationId variable) {
+    public static RexNode toCorrelated(RexNode node, RelNode left, CorrelationId variable) {
         RexBuilder rex = left.getCluster().getRexBuilder();
         RexNode row = rex.makeCorrel(left.getRowType(), variable);
         return node.accept(new RexShuttle() {
@@ -67,7 +67,7 @@ public final class Rels {
     }
 
     /** Returns a copy of an expression with its input fields renumbered. */
-    public static RexNode moved(RexNode node, IntUnaryOperator fields) {
+    public static RexNode remapFields(RexNode node, IntUnaryOperator fields) {
         return node.accept(new RexShuttle() {
             @Override
             public RexNode visitInputRef(RexInputRef input) {

@@ -152,7 +152,7 @@ public final class RowEstimator {
             CatalogTable table = scan.rel().getTable().unwrap(CatalogTable.class);
             return table == null
                     ? -1
-                    : statistics.distinct(table.table(), scan.term()).orElse(-1);
+                    : statistics.distinctValues(table.table(), scan.term()).orElse(-1);
         });
         if (base.isPresent() && base.getAsDouble() > 0) {
             return Math.min(base.getAsDouble(), rows);
@@ -171,7 +171,9 @@ public final class RowEstimator {
                 : expressionOrigin.rel.getTable().unwrap(CatalogTable.class);
         return expressionOrigin == null || table == null
                 ? fallback
-                : statistics.distinct(table.table(), expressionOrigin.term).orElse(fallback);
+                : statistics
+                        .distinctValues(table.table(), expressionOrigin.term)
+                        .orElse(fallback);
     }
 
     /** A column or indexed expression of a scanned table. */

@@ -9,9 +9,9 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.calcite.schema.CatalogTable;
+import org.tarndb.planner.optimizer.predicate.CorrelationScope;
 import org.tarndb.planner.optimizer.predicate.RexFields;
 import org.tarndb.planner.optimizer.predicate.Sargable;
-import org.tarndb.planner.optimizer.predicate.Scope;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -89,7 +89,7 @@ final class Selectivity {
         TableDef def = table.table();
         TableTerms terms = statistics.terms(def);
         double rows = statistics.rows(def);
-        Sargable sargable = Sargable.of(condition, Scope.root(), terms);
+        Sargable sargable = Sargable.of(condition, CorrelationScope.root(), terms);
         if (sargable != null && rows == 0) {
             return 0.0;
         }
@@ -108,7 +108,7 @@ final class Selectivity {
     }
 
     private double rangeSelectivity(TableDef table, @Nullable IndexDef index, Sargable sargable, double rows) {
-        double selected = new KeyEstimate(statistics).rows(table, index, List.of(sargable));
+        double selected = new KeyRangeEstimator(statistics).rows(table, index, List.of(sargable));
         return Math.min(1, selected / rows);
     }
 

@@ -30,7 +30,7 @@ public final class TableStatistics {
     private final List<ReadView> earlier;
     private final Function<TableDef, TableTerms> terms;
     private final Map<TableDef, Double> counts = new HashMap<>();
-    private final Map<PrefixKey, Double> repeats = new HashMap<>();
+    private final Map<PrefixKey, Double> rowsPerValue = new HashMap<>();
 
     private record PrefixKey(long tableId, long indexId, int parts) {}
 
@@ -79,13 +79,13 @@ public final class TableStatistics {
     /**
      * Estimates the distinct values of a term. Returns empty unless it leads the primary key or a non-partial index.
      */
-    public OptionalDouble distinct(TableDef table, int term) {
+    public OptionalDouble distinctValues(TableDef table, int term) {
         if (table.primaryKey().size() > 0 && table.primaryKey().get(0) == term) {
-            return OptionalDouble.of(Math.max(1, rows(table) / repeats(table, null, 1)));
+            return OptionalDouble.of(Math.max(1, rows(table) / rowsPerValue(table, null, 1)));
         }
         for (IndexDef index : table.indexes()) {
             if (index.findsAllRows() && terms(table).term(index, 0) == term) {
-                return OptionalDouble.of(Math.max(1, rows(table) / repeats(table, index, 1)));
+                return OptionalDouble.of(Math.max(1, rows(table) / rowsPerValue(table, index, 1)));
             }
         }
         return OptionalDouble.empty();
@@ -96,15 +96,15 @@ public final class TableStatistics {
      *
      * @param index the index, or null for the primary key
      */
-    public double repeats(TableDef table, @Nullable IndexDef index, int parts) {
+    public double rowsPerValue(TableDef table, @Nullable IndexDef index, int parts) {
         if (isUnique(table, index, parts)) {
             return 1;
         }
         PrefixKey key = new PrefixKey(table.id(), index == null ? -1 : index.id(), parts);
-        Double estimate = repeats.get(key);
+        Double estimate = rowsPerValue.get(key);
         if (estimate == null) {
             estimate = sample(table, index, parts);
-            repeats.put(key, estimate);
+            rowsPerValue.put(key, estimate);
         }
         return estimate;
     }
@@ -173,7 +173,7 @@ public final class TableStatistics {
     }
 
     /** Returns the key columns of an index, or of the primary key if {@code index} is null. */
-    public static List<IndexColumn> columns(TableDef table, @Nullable IndexDef index) {
+    public static List<IndexColumn> keyColumns(TableDef table, @Nullable IndexDef index) {
         return index != null
                 ? index.columns()
                 : table.primaryKey().stream()

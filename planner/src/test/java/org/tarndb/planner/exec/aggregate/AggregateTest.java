@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.tarndb.planner.exec.Execution;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.PlanRunner;
 import org.tarndb.planner.exec.TestRows;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.storage.error.ErrorCode;
@@ -31,7 +31,7 @@ class AggregateTest {
         List<@Nullable Object[]> rows = new ArrayList<>();
         Arrays.stream(values).forEach(value -> rows.add(new @Nullable Object[] {value}));
         Plan plan = new Aggregate(TestRows.of(List.of(type), rows), List.of(), List.of(List.of()), List.of(call), 1);
-        List<List<@Nullable Object>> result = Execution.run(plan);
+        List<List<@Nullable Object>> result = PlanRunner.run(plan);
         assertEquals(1, result.size());
         return result.get(0).get(0);
     }
@@ -186,8 +186,8 @@ class AggregateTest {
                 orderedCall(AggregateFunction.PERCENTILE_DISC, List.of(3), false, byNumber, SqlType.INTEGER),
                 orderedCall(AggregateFunction.MODE, List.of(), false, byNumber, SqlType.INTEGER));
         assertEquals(
-                List.of(Execution.list("b-a-b-c", "c,b,a", 2.0, 2L, 2L)),
-                Execution.run(new Aggregate(input, List.of(), List.of(List.of()), calls, 1)));
+                List.of(PlanRunner.list("b-a-b-c", "c,b,a", 2.0, 2L, 2L)),
+                PlanRunner.run(new Aggregate(input, List.of(), List.of(List.of()), calls, 1)));
     }
 
     private static AggregateCall orderedCall(
@@ -211,8 +211,8 @@ class AggregateTest {
                 AggregateCall.of(AggregateFunction.COVAR_SAMP, SqlType.DOUBLE, 0, 1),
                 AggregateCall.of(AggregateFunction.REGR_COUNT, SqlType.BIGINT, 0, 1));
         assertEquals(
-                List.of(Execution.list(3.0, 1.0, 1.0, 3.75, 5.0, 4L)),
-                Execution.run(new Aggregate(input, List.of(), List.of(List.of()), calls, 1)));
+                List.of(PlanRunner.list(3.0, 1.0, 1.0, 3.75, 5.0, 4L)),
+                PlanRunner.run(new Aggregate(input, List.of(), List.of(List.of()), calls, 1)));
     }
 
     @Test
@@ -242,11 +242,11 @@ class AggregateTest {
                         "[null, 1, 1, 0]",
                         "[null, null, 1, 1]",
                         "[null, null, 3, 3]"),
-                Execution.sorted(Execution.run(new Aggregate(input, List.of(0, 1), rollup, calls, 1))));
+                PlanRunner.sorted(PlanRunner.run(new Aggregate(input, List.of(0, 1), rollup, calls, 1))));
         TestRows empty = TestRows.of(input.outputTypes(), List.of());
         assertEquals(
                 List.of("[null, null, 0, 3]"),
-                Execution.sorted(Execution.run(new Aggregate(empty, List.of(0, 1), rollup, calls, 1))));
+                PlanRunner.sorted(PlanRunner.run(new Aggregate(empty, List.of(0, 1), rollup, calls, 1))));
     }
 
     @Test
@@ -277,7 +277,7 @@ class AggregateTest {
                     .sorted()
                     .toList();
             Plan plan = Aggregate.of(input, twoKeys ? List.of(0, 1) : List.of(0), calls, 1);
-            assertEquals(expected, Execution.sorted(Execution.run(plan)), "seed " + seed);
+            assertEquals(expected, PlanRunner.sorted(PlanRunner.run(plan)), "seed " + seed);
         }
     }
 }

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.tarndb.planner.exec.Execution;
 import org.tarndb.planner.exec.Filter;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.PlanRunner;
 import org.tarndb.planner.exec.TestRows;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.ColumnRef;
@@ -103,7 +103,7 @@ class JoinModelTest {
                 if (Boolean.TRUE.equals(match)) {
                     matched = true;
                     rightMatched[i] = true;
-                    if (kind.givesRight()) {
+                    if (kind.outputsRight()) {
                         result.add(concat(leftRow, rightRow));
                     }
                 }
@@ -115,7 +115,7 @@ class JoinModelTest {
                 default -> false;
             };
             if (emitLeftOnly) {
-                result.add(Execution.list(leftRow));
+                result.add(PlanRunner.list(leftRow));
             } else if (!matched && (kind == JoinKind.LEFT || kind == JoinKind.FULL)) {
                 result.add(concat(leftRow, new @Nullable Object[3]));
             }
@@ -131,7 +131,7 @@ class JoinModelTest {
     private static List<@Nullable Object> concat(@Nullable Object[] a, @Nullable Object[] b) {
         @Nullable Object[] both = Arrays.copyOf(a, a.length + b.length);
         System.arraycopy(b, 0, both, a.length, b.length);
-        return Execution.list(both);
+        return PlanRunner.list(both);
     }
 
     @ParameterizedTest
@@ -143,15 +143,15 @@ class JoinModelTest {
             TestRows right = rows(random, RIGHT, random.nextInt(6) == 0 ? 0 : random.nextInt(120));
             for (Keys keys : Keys.values()) {
                 boolean residual = random.nextBoolean();
-                List<String> expected = Execution.sorted(model(left, right, kind, keys, residual));
+                List<String> expected = PlanRunner.sorted(model(left, right, kind, keys, residual));
                 String description = kind + " " + keys + (residual ? " residual" : "") + ", seed " + seed;
                 assertEquals(
                         expected,
-                        Execution.sorted(Execution.run(hashJoin(left, right, kind, keys, residual))),
+                        PlanRunner.sorted(PlanRunner.run(hashJoin(left, right, kind, keys, residual))),
                         description);
                 assertEquals(
                         expected,
-                        Execution.sorted(Execution.run(nestedLoopJoin(left, right, kind, keys, residual))),
+                        PlanRunner.sorted(PlanRunner.run(nestedLoopJoin(left, right, kind, keys, residual))),
                         description);
             }
         }
@@ -167,9 +167,11 @@ class JoinModelTest {
             TestRows right = rows(random, RIGHT, random.nextInt(8) * random.nextInt(8));
             List<List<@Nullable Object>> expected = leftParts(model(left, right, kind, Keys.ONE, true));
             String description = kind + ", seed " + seed;
-            assertEquals(expected, leftParts(Execution.run(hashJoin(left, right, kind, Keys.ONE, true))), description);
+            assertEquals(expected, leftParts(PlanRunner.run(hashJoin(left, right, kind, Keys.ONE, true))), description);
             assertEquals(
-                    expected, leftParts(Execution.run(nestedLoopJoin(left, right, kind, Keys.ONE, true))), description);
+                    expected,
+                    leftParts(PlanRunner.run(nestedLoopJoin(left, right, kind, Keys.ONE, true))),
+                    description);
         }
     }
 
@@ -212,8 +214,8 @@ class JoinModelTest {
                     new CorrelationRef(7, 0, LEFT.get(0), true));
             Plan plan = new Correlate(left, Filter.of(right, equal, 1), kind, 7, 1);
             assertEquals(
-                    Execution.sorted(model(left, right, kind, Keys.ONE, false)),
-                    Execution.sorted(Execution.run(plan)),
+                    PlanRunner.sorted(model(left, right, kind, Keys.ONE, false)),
+                    PlanRunner.sorted(PlanRunner.run(plan)),
                     kind + ", seed " + seed);
         }
     }
@@ -224,6 +226,6 @@ class JoinModelTest {
         TestRows left = rows(random, LEFT, 5);
         TestRows right = rows(random, RIGHT, 3000);
         Plan plan = NestedLoopJoin.of(left, right, JoinKind.INNER, null, 1);
-        assertEquals(15_000, Execution.run(plan).size());
+        assertEquals(15_000, PlanRunner.run(plan).size());
     }
 }

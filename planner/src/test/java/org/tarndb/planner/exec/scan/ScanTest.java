@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.tarndb.planner.api.Parameters;
-import org.tarndb.planner.exec.Execution;
 import org.tarndb.planner.exec.Filter;
 import org.tarndb.planner.exec.MemoryBudget;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.PlanRunner;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
@@ -109,8 +109,8 @@ class ScanTest {
 
     private List<List<@Nullable Object>> run(Plan plan, Parameters parameters) {
         ReadView view = database.confirmed();
-        return Execution.run(
-                plan, Execution.context(view, parameters, MemoryBudget.DEFAULT_BYTES, Cancellation.never()));
+        return PlanRunner.run(
+                plan, PlanRunner.context(view, parameters, MemoryBudget.DEFAULT_BYTES, Cancellation.never()));
     }
 
     private static Plan scan(TableDef table) {
@@ -132,7 +132,7 @@ class ScanTest {
             Plan plan = IndexScan.of(table, index(table), ALL_COLUMNS, bounds, backwards, null, 1);
             List<List<@Nullable Object>> actual = run(plan);
             String description = condition + (backwards ? " backwards" : "");
-            assertEquals(Execution.sorted(expected), Execution.sorted(actual), description);
+            assertEquals(PlanRunner.sorted(expected), PlanRunner.sorted(actual), description);
             assertOrdered(table, actual, backwards, description);
         }
     }
@@ -151,7 +151,7 @@ class ScanTest {
     }
 
     private void assertAllComparisonsAgree(TableDef table, SqlType type, Expr value) {
-        assertTrue(KeyBounds.usable(type, value.type()));
+        assertTrue(KeyBounds.isSearchable(type, value.type()));
         assertAgree(table, KeyBounds.equalTo(List.of(value)), compare(Function.EQUAL, type, value));
         assertAgree(table, from(value, true), compare(Function.GREATER_OR_EQUAL, type, value));
         assertAgree(table, from(value, false), compare(Function.GREATER, type, value));
@@ -189,7 +189,7 @@ class ScanTest {
     }
 
     private static List<@Nullable Object> values(@Nullable Object... values) {
-        return Execution.list(values);
+        return PlanRunner.list(values);
     }
 
     private static Literal decimal(String text) {
@@ -336,12 +336,12 @@ class ScanTest {
     @Test
     void looksUpRowsByPrimaryKey() {
         TableDef table = table(SqlType.INTEGER, false, false, values(10L, 11L, null));
-        assertEquals(List.of(Execution.list(1L, 11L)), run(KeyLookup.of(table, List.of(decimal("1.0")), ALL_COLUMNS)));
+        assertEquals(List.of(PlanRunner.list(1L, 11L)), run(KeyLookup.of(table, List.of(decimal("1.0")), ALL_COLUMNS)));
         for (Expr missing :
                 List.of(decimal("1.5"), new Literal(SqlType.INTEGER, 9L), Literal.ofNull(SqlType.INTEGER))) {
             assertEquals(List.of(), run(KeyLookup.of(table, List.of(missing), ALL_COLUMNS)), missing.toString());
         }
-        assertEquals(List.of(Execution.list(3L)), run(new CountRows(table)));
+        assertEquals(List.of(PlanRunner.list(3L)), run(new CountRows(table)));
     }
 
     @Test
@@ -372,8 +372,8 @@ class ScanTest {
         for (SqlType exact :
                 List.of(SqlType.TINYINT, SqlType.SMALLINT, SqlType.INTEGER, SqlType.BIGINT, SqlType.decimal(20, 2))) {
             for (SqlType approximate : List.of(SqlType.REAL, SqlType.DOUBLE)) {
-                assertFalse(KeyBounds.usable(exact, approximate), exact + " by " + approximate);
-                assertTrue(KeyBounds.usable(approximate, exact), approximate + " by " + exact);
+                assertFalse(KeyBounds.isSearchable(exact, approximate), exact + " by " + approximate);
+                assertTrue(KeyBounds.isSearchable(approximate, exact), approximate + " by " + exact);
             }
         }
     }

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.tarndb.planner.exec.Execution;
+import org.tarndb.planner.exec.PlanRunner;
 import org.tarndb.planner.exec.TestRows;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.exec.aggregate.AggregateFunction;
@@ -154,7 +154,7 @@ class WindowTest {
             }
             assertEquals(
                     expected,
-                    Execution.run(plan),
+                    PlanRunner.run(plan),
                     "seed " + seed + ": " + unit + " " + startKind + startOffset + " " + endKind + endOffset + " "
                             + exclusion + " " + key);
         }
@@ -196,7 +196,7 @@ class WindowTest {
         result[4] = count;
         result[5] = first;
         result[6] = last;
-        return Execution.list(result);
+        return PlanRunner.list(result);
     }
 
     private static List<List<@Nullable Object>> runOverKeys(List<WindowCall> calls, @Nullable Long... keys) {
@@ -205,7 +205,7 @@ class WindowTest {
             rows.add(new @Nullable Object[] {1L, key, key});
         }
         Window plan = new Window(TestRows.of(TYPES, rows), List.of(), List.of(new SortKey(1, false, false)), calls);
-        return Execution.run(plan).stream()
+        return PlanRunner.run(plan).stream()
                 .map(row -> row.subList(3, row.size()))
                 .toList();
     }
@@ -221,11 +221,11 @@ class WindowTest {
                 call(WindowFunction.CUME_DIST, SqlType.DOUBLE, WindowFrame.DEFAULT));
         assertEquals(
                 List.of(
-                        Execution.list(1L, 1L, 1L, 0.0, 0.4),
-                        Execution.list(2L, 1L, 1L, 0.0, 0.4),
-                        Execution.list(3L, 3L, 2L, 0.5, 0.8),
-                        Execution.list(4L, 3L, 2L, 0.5, 0.8),
-                        Execution.list(5L, 5L, 3L, 1.0, 1.0)),
+                        PlanRunner.list(1L, 1L, 1L, 0.0, 0.4),
+                        PlanRunner.list(2L, 1L, 1L, 0.0, 0.4),
+                        PlanRunner.list(3L, 3L, 2L, 0.5, 0.8),
+                        PlanRunner.list(4L, 3L, 2L, 0.5, 0.8),
+                        PlanRunner.list(5L, 5L, 3L, 1.0, 1.0)),
                 runOverKeys(calls, 1L, 1L, 2L, 2L, 3L));
     }
 
@@ -237,10 +237,10 @@ class WindowTest {
                 new WindowCall(WindowFunction.LEAD, List.of(2), null, WindowFrame.DEFAULT, true, SqlType.BIGINT);
         assertEquals(
                 List.of(
-                        Execution.list(null, 2L, 2L),
-                        Execution.list(1L, null, 5L),
-                        Execution.list(2L, 1L, null),
-                        Execution.list(5L, null, null)),
+                        PlanRunner.list(null, 2L, 2L),
+                        PlanRunner.list(1L, null, 5L),
+                        PlanRunner.list(2L, 1L, null),
+                        PlanRunner.list(5L, null, null)),
                 runOverKeys(List.of(lag, lead, leadIgnoringNulls), 1L, 2L, 5L, null));
     }
 
@@ -255,7 +255,7 @@ class WindowTest {
                 new Window(TestRows.of(TYPES, rows), List.of(), List.of(new SortKey(1, false, false)), List.of(tile));
         assertEquals(
                 List.of(1L, 1L, 1L, 2L, 2L, 3L, 3L),
-                Execution.run(plan).stream().map(row -> row.get(3)).toList());
+                PlanRunner.run(plan).stream().map(row -> row.get(3)).toList());
     }
 
     @Test
@@ -276,7 +276,7 @@ class WindowTest {
                 Exclusion.NO_OTHERS);
         List<WindowCall> calls = List.of(aggregate(AggregateFunction.COUNT, frame, 2));
         assertEquals(
-                List.of(Execution.list(2L), Execution.list(2L)),
+                List.of(PlanRunner.list(2L), PlanRunner.list(2L)),
                 runOverKeys(calls, (long) Integer.MAX_VALUE - 1, (long) Integer.MAX_VALUE));
     }
 }

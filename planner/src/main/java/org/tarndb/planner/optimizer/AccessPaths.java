@@ -1,0 +1,26 @@
+package org.tarndb.planner.optimizer;
+
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.scan.IndexOnlyScan;
+import org.tarndb.planner.exec.scan.IndexScan;
+
+/** The access paths that the optimizer may use. Tests restrict them to check that indexes do not change results. */
+public enum AccessPaths {
+    ALL {
+        @Override
+        boolean allows(Plan path) {
+            return true;
+        }
+    },
+    /** Only table scans and primary key lookups. */
+    NO_INDEXES {
+        @Override
+        boolean allows(Plan path) {
+            return !(path instanceof IndexScan)
+                    && !(path instanceof IndexOnlyScan)
+                    && path.inputs().stream().allMatch(this::allows);
+        }
+    };
+
+    abstract boolean allows(Plan path);
+}

@@ -1,0 +1,323 @@
+package org.tarndb.planner.optimizer;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rel.core.Values;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.util.ImmutableBitSet;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.calcite.schema.CatalogTable;
+import org.tarndb.planner.calcite.schema.SnapshotRelation;
+import org.tarndb.planner.calcite.schema.VirtualTable;
+import org.tarndb.planner.exec.Filter;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.scan.ValuesScan;
+import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.expr.CastExpr;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.optimizer.predicate.CorrelationScope;
+import org.tarndb.planner.optimizer.predicate.RexFields;
+import org.tarndb.planner.optimizer.predicate.RexToExpr;
+import org.tarndb.planner.optimizer.predicate.TableTerms;
+import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * The planner for projections and filters. It pushes conditions down to scans, where they can become key bounds, and
+ * limits scans to the columns that are used.
+ */
+final class ProjectFilterPlanner {
+    private final PhysicalPlanner planner;
+    private final WindowPlanner windows;
+
+    ProjectFilterPlanner(PhysicalPlanner planner) {
+        this.planner = planner;
+        this.windows = new WindowPlanner(planner);
+    }
+
+    Candidate plan(RelNode rel, RequiredProperties required, CorrelationScope scope) {
+        if (rel instanceof Project project) {
+            return project(project, required, scope);
+        }
+        List<RexNode> conjuncts = new ArrayList<>();
+        RelNode source = collectFilters(rel, conjuncts);
+        if (source instanceof TableScan scan) {
+            ImmutableBitSet all = ImmutableBitSet.range(scan.getRowType().getFieldCount());
+            return scan(scan, conjuncts, all.asList(), all, required, scope);
+        }
+        return filter(rel, source, conjuncts, required, scope);
+    }
+
+    /** Collects the conjuncts of consecutive filters and returns the first node that is not a filter. */
+    private static RelNode collectFilters(RelNode rel, List<RexNode> conjuncts) {
+        RelNode node = rel;
+        while (node instanceof org.apache.calcite.rel.core.Filter filter) {
+            conjuncts.addAll(RelOptUtil.conjunctions(filter.getCondition()));
+            node = filter.getInput();
+        }
+        return node;
+    }
+
+    private Candidate filter(
+            RelNode rel, RelNode source, List<RexNode> conjuncts, RequiredProperties required, CorrelationScope scope) {
+        if (source instanceof Project project && !conjuncts.isEmpty() && canPushThrough(project, conjuncts)) {
+            List<RexNode> below = new ArrayList<>();
+            conjuncts.forEach(conjunct -> below.add(RelOptUtil.pushPastProject(conjunct, project)));
+            RelNode pushed = project.copy(project.getTraitSet(), List.of(Rels.filter(project.getInput(), below)));
+            return planner.plan(pushed, required, scope);
+        }
+        double rows = planner.estimator().rows(rel);
+        double inputRows = planner.estimator().rows(source);
+        double fraction = inputRows <= 0 ? 1 : Math.max(rows / inputRows, 1e-9);
+        Candidate input =
+                planner.plan(source, new RequiredProperties(required.order(), required.rows() / fraction), scope);
+        Expr condition = Logical.and(new RexToExpr(scope).convertAll(conjuncts));
+        Plan plan = new Filter(input.plan(), ExprCompiler.compile(condition), Math.min(rows, input.rows()));
+        return new Candidate(plan, input.cost() + input.rows() * Cost.EVALUATE, input.ordered());
+    }
+
+    private static boolean canPushThrough(Project project, List<RexNode> conjuncts) {
+        return !project.containsOver()
+                && project.getProjects().stream().allMatch(RexUtil::isDeterministic)
+                && conjuncts.stream().allMatch(RexUtil::isDeterministic);
+    }
+
+    /**
+     * Plans a filtered scan.
+     *
+     * @param fields the table fields to output, in order
+     * @param used the fields that the parent reads; the others are needed only by the conjuncts
+     * @param required the required properties, with the order expressed in {@link TableTerms} numbers
+     */
+    private Candidate scan(
+            TableScan scan,
+            List<RexNode> conjuncts,
+            List<Integer> fields,
+            ImmutableBitSet used,
+            RequiredProperties required,
+            CorrelationScope scope) {
+        CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
+        SnapshotRelation snapshot = scan.getTable().unwrap(SnapshotRelation.class);
+        if (snapshot != null) {
+            return planner.snapshots().plan(scan, snapshot, conjuncts, fields, required, scope);
+        }
+        if (table == null) {
+            return planVirtualScan(scan, conjuncts, fields, required, scope);
+        }
+        Candidate best = null;
+        for (Candidate candidate : planner.scans().plan(scan, table, conjuncts, fields, used, required, scope)) {
+            best = best == null || isCheaper(candidate, best, required) ? candidate : best;
+        }
+        if (best == null) {
+            throw TarnException.internal(
+                    "no access path for table " + table.table().name());
+        }
+        return best;
+    }
+
+    private static boolean isCheaper(Candidate a, Candidate b, RequiredProperties required) {
+        return costWithSort(a, required) < costWithSort(b, required);
+    }
+
+    /** Returns the cost of a candidate, plus the cost of sorting if it lacks the required order. */
+    static double costWithSort(Candidate candidate, RequiredProperties required) {
+        if (candidate.ordered()) {
+            return candidate.cost();
+        }
+        return candidate.cost()
+                + (required.rows() < candidate.rows()
+                        ? Cost.topN(candidate.rows(), required.rows())
+                        : Cost.sort(candidate.rows()));
+    }
+
+    private Candidate planVirtualScan(
+            TableScan scan,
+            List<RexNode> conjuncts,
+            List<Integer> fields,
+            RequiredProperties required,
+            CorrelationScope scope) {
+        VirtualTable table = scan.getTable().unwrap(VirtualTable.class);
+        double rows = planner.estimator().rows(scan);
+        Plan plan = table != null ? table.scan(rows) : planner.recursion().workTable(scan, rows);
+        if (!conjuncts.isEmpty()) {
+            Expr condition = Logical.and(new RexToExpr(scope).convertAll(conjuncts));
+            plan = new Filter(plan, ExprCompiler.compile(condition), rows);
+        }
+        return new Candidate(selectColumns(plan, fields), rows, !required.hasOrder());
+    }
+
+    /** Projects a plan to the specified columns. */
+    static Plan selectColumns(Plan plan, List<Integer> columns) {
+        if (columns.equals(ImmutableBitSet.range(plan.outputTypes().size()).asList())) {
+            return plan;
+        }
+        List<SqlType> types = plan.outputTypes();
+        return org.tarndb.planner.exec.Project.of(
+                plan,
+                columns.stream()
+                        .map(column -> new ColumnRef(column, types.get(column), true))
+                        .toList());
+    }
+
+    private Candidate project(Project project, RequiredProperties required, CorrelationScope scope) {
+        if (project.containsOver()) {
+            return windows.plan(project, required, scope);
+        }
+        List<RexNode> conjuncts = new ArrayList<>();
+        RelNode source = collectFilters(project.getInput(), conjuncts);
+        if (source instanceof TableScan scan) {
+            return planProjectedScan(project, scan, conjuncts, required, scope);
+        }
+        Candidate input = planner.plan(
+                project.getInput(),
+                new RequiredProperties(orderBelow(project.getProjects(), required.order()), required.rows()),
+                scope);
+        boolean ordered = satisfiesOrder(project, input, required);
+        List<Integer> plainColumns = projectedColumns(input.plan());
+        if (plainColumns == null) {
+            return addProjection(project, input, new RexToExpr(scope), ordered);
+        }
+        Candidate below = new Candidate(input.plan().inputs().get(0), input.cost(), input.ordered());
+        return addProjection(project, below, new RexToExpr(scope, plainColumns::get), ordered);
+    }
+
+    /** Returns the input columns if the plan is a projection of plain column references, otherwise null. */
+    private static @Nullable List<Integer> projectedColumns(Plan plan) {
+        if (!(plan instanceof org.tarndb.planner.exec.Project project)) {
+            return null;
+        }
+        List<Integer> columns = new ArrayList<>();
+        for (CompiledExpr expression : project.expressions()) {
+            if (!(expression.source() instanceof ColumnRef column)) {
+                return null;
+            }
+            columns.add(column.index());
+        }
+        return columns;
+    }
+
+    private static boolean satisfiesOrder(Project project, Candidate input, RequiredProperties required) {
+        return !required.hasOrder()
+                || (input.ordered()
+                        && !orderBelow(project.getProjects(), required.order()).isEmpty());
+    }
+
+    private Candidate planProjectedScan(
+            Project project,
+            TableScan scan,
+            List<RexNode> conjuncts,
+            RequiredProperties required,
+            CorrelationScope scope) {
+        List<RexNode> all = new ArrayList<>(project.getProjects());
+        all.addAll(conjuncts);
+        List<Integer> fields = plainColumns(project, conjuncts);
+        if (fields == null) {
+            fields = RexFields.inputFields(all).asList();
+        }
+        List<Integer> scanFields = fields;
+        List<SortKey> order = orderOfScan(project, scan, required.order());
+        ImmutableBitSet used = RexFields.inputFields(project.getProjects());
+        Candidate input =
+                scan(scan, conjuncts, scanFields, used, new RequiredProperties(order, required.rows()), scope);
+        boolean ordered = !required.hasOrder() || (input.ordered() && !order.isEmpty());
+        if (isIdentity(project.getProjects(), scanFields)) {
+            return new Candidate(input.plan(), input.cost(), ordered);
+        }
+        return addProjection(project, input, new RexToExpr(scope, scanFields::indexOf), ordered);
+    }
+
+    /**
+     * Returns the projected fields if a scan can output them directly, otherwise null. They must be distinct column
+     * references that include every field used by the conjuncts.
+     */
+    private static @Nullable List<Integer> plainColumns(Project project, List<RexNode> conjuncts) {
+        List<Integer> fields = new ArrayList<>();
+        for (RexNode expression : project.getProjects()) {
+            if (!(expression instanceof RexInputRef input) || fields.contains(input.getIndex())) {
+                return null;
+            }
+            fields.add(input.getIndex());
+        }
+        return RexFields.inputFields(conjuncts).asList().stream().allMatch(fields::contains) ? fields : null;
+    }
+
+    private static boolean isIdentity(List<RexNode> expressions, List<Integer> fields) {
+        if (expressions.size() != fields.size()) {
+            return false;
+        }
+        for (int i = 0; i < fields.size(); i++) {
+            if (!(expressions.get(i) instanceof RexInputRef input) || input.getIndex() != fields.get(i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Maps an order to table terms. Returns an empty list if a key is neither a column nor an indexed expression. */
+    private List<SortKey> orderOfScan(Project project, TableScan scan, List<SortKey> order) {
+        CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
+        if (table == null) {
+            return orderBelow(project.getProjects(), order);
+        }
+        TableTerms terms = planner.scans().terms(table);
+        List<SortKey> below = new ArrayList<>();
+        for (SortKey key : order) {
+            int term = terms.term(project.getProjects().get(key.column()));
+            if (term == TableTerms.NONE) {
+                return List.of();
+            }
+            below.add(new SortKey(term, key.descending(), key.nullsFirst()));
+        }
+        return below;
+    }
+
+    /** Maps an order to the input of a projection. Returns an empty list if a key is a computed expression. */
+    private static List<SortKey> orderBelow(List<RexNode> expressions, List<SortKey> order) {
+        List<SortKey> below = new ArrayList<>();
+        for (SortKey key : order) {
+            if (!(expressions.get(key.column()) instanceof RexInputRef input)) {
+                return List.of();
+            }
+            below.add(new SortKey(input.getIndex(), key.descending(), key.nullsFirst()));
+        }
+        return below;
+    }
+
+    private static Candidate addProjection(Project project, Candidate input, RexToExpr toExpr, boolean ordered) {
+        List<Expr> expressions = toExpr.convertAll(project.getProjects());
+        Plan plan = input.plan() instanceof ValuesScan values && isConstant(project, values)
+                ? ValuesScan.of(List.of(expressions), PhysicalPlanner.types(project))
+                : org.tarndb.planner.exec.Project.of(input.plan(), expressions);
+        return new Candidate(plan, input.cost() + input.rows() * Cost.EVALUATE, ordered);
+    }
+
+    private static boolean isConstant(Project project, ValuesScan values) {
+        return values.rows().size() == 1
+                && project.getInput() instanceof Values
+                && RexFields.inputFields(project.getProjects()).isEmpty();
+    }
+
+    /** Casts the output columns of a plan to the specified types where they differ. */
+    static Plan cast(Plan plan, List<SqlType> types) {
+        if (plan.outputTypes().equals(types)) {
+            return plan;
+        }
+        List<Expr> columns = new ArrayList<>();
+        for (int i = 0; i < types.size(); i++) {
+            ColumnRef column = new ColumnRef(i, plan.outputTypes().get(i), true);
+            columns.add(column.type().equals(types.get(i)) ? column : new CastExpr(column, types.get(i)));
+        }
+        return org.tarndb.planner.exec.Project.of(plan, columns);
+    }
+}

@@ -1,0 +1,31 @@
+package org.tarndb.planner.optimizer;
+
+import java.util.List;
+import org.tarndb.planner.exec.sort.SortKey;
+
+/**
+ * The properties that a plan node requests from its input.
+ *
+ * @param order the required sort order, or an empty list for any order
+ * @param rows the number of rows that the parent expects to read. A small number favors plans that start quickly.
+ */
+record RequiredProperties(List<SortKey> order, double rows) {
+    static final RequiredProperties NONE = new RequiredProperties(List.of(), Double.POSITIVE_INFINITY);
+
+    RequiredProperties {
+        order = List.copyOf(order);
+    }
+
+    RequiredProperties withOrder(List<SortKey> newOrder) {
+        return new RequiredProperties(newOrder, rows);
+    }
+
+    /** Returns the same order with no row limit. */
+    RequiredProperties withoutRowLimit() {
+        return new RequiredProperties(order, Double.POSITIVE_INFINITY);
+    }
+
+    boolean hasOrder() {
+        return !order.isEmpty();
+    }
+}

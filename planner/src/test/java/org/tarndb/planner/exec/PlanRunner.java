@@ -1,0 +1,103 @@
+package org.tarndb.planner.exec;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.function.TransactionInfo;
+import org.tarndb.planner.vector.Batch;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.txn.view.ReadView;
+import org.tarndb.txn.view.TableView;
+
+/** Utilities for running plans in tests. */
+public final class PlanRunner {
+    private static final ReadView NO_TABLES = new ReadView() {
+        @Override
+        public long csn() {
+            return 0;
+        }
+
+        @Override
+        public Catalog catalog() {
+            return Catalog.empty();
+        }
+
+        @Override
+        public TableView table(TableDef table) {
+            throw new AssertionError("unexpected table access");
+        }
+    };
+
+    private PlanRunner() {}
+
+    static ExecutionContext context() {
+        return context(MemoryBudget.DEFAULT_BYTES);
+    }
+
+    static ExecutionContext context(long memoryBytes) {
+        return context(NO_TABLES, new Parameters(0), memoryBytes, Cancellation.never());
+    }
+
+    public static ExecutionContext context(
+            ReadView view, Parameters parameters, long memoryBytes, Cancellation cancellation) {
+        return new ExecutionContext(
+                view,
+                parameters,
+                cancellation,
+                Instant.EPOCH,
+                new MemoryBudget(memoryBytes),
+                new SessionInfo("USER", "PUBLIC", "TEST", ZoneOffset.UTC, TransactionInfo.NONE),
+                new Random(1)::nextLong,
+                VersionResolver.CURRENT);
+    }
+
+    /** Returns all rows of a plan. Also checks that no batch is empty and that closing releases all memory. */
+    public static List<List<@Nullable Object>> run(Plan plan) {
+        return run(plan, context());
+    }
+
+    public static List<List<@Nullable Object>> run(Plan plan, ExecutionContext context) {
+        List<List<@Nullable Object>> rows = new ArrayList<>();
+        Operator operator = plan.open(context);
+        try {
+            Batch batch;
+            while ((batch = operator.next()) != null) {
+                if (batch.size() == 0) {
+                    throw new AssertionError("empty batch from " + plan.describe());
+                }
+                for (int row = 0; row < batch.size(); row++) {
+                    rows.add(list(batch.row(row)));
+                }
+            }
+        } finally {
+            operator.close();
+            operator.close();
+        }
+        if (context.memory().usedBytes() != 0) {
+            throw new AssertionError(context.memory().usedBytes() + " bytes were not released by " + plan.describe());
+        }
+        return rows;
+    }
+
+    public static List<@Nullable Object> list(@Nullable Object... values) {
+        return Collections.unmodifiableList(new ArrayList<>(Arrays.asList(values)));
+    }
+
+    /** Formats and sorts rows for an order-insensitive comparison. */
+    public static List<String> sorted(List<List<@Nullable Object>> rows) {
+        return rows.stream().map(PlanRunner::text).sorted().toList();
+    }
+
+    static String text(List<@Nullable Object> row) {
+        return row.toString();
+    }
+}
