@@ -9,7 +9,7 @@
   </parent>
   <artifactId>tarn-storage</artifactId>
   <name>Tarn storage</name>
-  <description>Trees, rows, catalog, journal, checkpoint</description>
+  <description>B+trees, row and key encodings, the catalog, the journal and checkpoints</description>
   <build>
     <plugins>
       <plugin>

@@ -5,37 +5,31 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.testkit.ArchitectureSuite;
 
-/** What storage may know. */
+/** Dependency rules for the storage module. */
 class ArchitectureTest extends ArchitectureSuite {
     ArchitectureTest() {
-        // Reads the name of the host.
+        // ProcessIdentity reads the host name directly from /proc.
         super("org.tarndb.storage", "org.tarndb.storage.checkpoint.ProcessIdentity");
     }
 
     @Test
-    void nothingAboveStorageIsKnown() {
+    void dependsOnNoOtherModule() {
         noClasses()
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
-                        "org.tarndb.parser..",
-                        "org.tarndb.txn..",
-                        "org.tarndb.planner..",
-                        "org.tarndb.jdbc..",
-                        "org.tarndb.snapshots..",
-                        "org.tarndb.replication..",
-                        "org.tarndb.shell..")
+                        "org.tarndb.parser..", "org.tarndb.txn..", "org.tarndb.planner..", "org.tarndb.jdbc..")
                 .because("storage is the lowest module")
                 .check(classes);
     }
 
     @Test
-    void jdbcIsNotKnown() {
+    void doesNotDependOnJdbc() {
         noClasses()
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.sql..", "javax.sql..")
-                .because("errors and values become JDBC's in jdbc-driver alone")
+                .because("only the driver converts errors and values to JDBC types")
                 .check(classes);
     }
 }

@@ -13,11 +13,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All schema objects of a database version. Immutable: a change gives a new catalog, and two versions with the same
- * schema hold the same object, so "the schema is unchanged" is a comparison of references.
+ * The schema objects of one database version.
+ *
+ * <p>Immutable: the {@code with} methods return a new catalog. Versions share one instance until the schema changes, so
+ * callers can detect schema changes by comparing references.
  */
 public final class Catalog {
-    /** The name of the one catalog that a database is, in the sense of SQL: the first part of a table's full name. */
+    /** The SQL catalog name, which is the first part of a fully qualified table name. */
     public static final String SQL_NAME = "tarn";
 
     public static final String DEFAULT_SCHEMA = "public";
@@ -28,14 +30,14 @@ public final class Catalog {
     private final Map<TableName, TableDef> tablesByName;
     private final Map<TableName, IndexDef> indexesByName;
     private final Map<TableName, TableDef> tablesByConstraint;
-    /** By the id of the referenced table. */
+    /** Incoming foreign keys by ID of the referenced table. */
     private final Map<Long, List<Reference>> references;
 
     private final long lastObjectId;
     private final SortedMap<String, String> properties;
     private final SortedMap<String, PublicationDef> publications;
 
-    private Catalog(
+    Catalog(
             SortedSet<String> schemas,
             Map<Long, TableDef> tablesById,
             long lastObjectId,
@@ -50,10 +52,10 @@ public final class Catalog {
         this.indexesByName = new LinkedHashMap<>();
         this.tablesByConstraint = new LinkedHashMap<>();
         this.references = new LinkedHashMap<>();
-        tablesById.values().forEach(this::derive);
+        tablesById.values().forEach(this::addToLookupMaps);
     }
 
-    private void derive(TableDef table) {
+    private void addToLookupMaps(TableDef table) {
         String schema = table.name().schema();
         tablesByName.put(table.name(), table);
         if (table.hasPrimaryKey()) {
@@ -79,26 +81,17 @@ public final class Catalog {
         }
     }
 
-    /** A new database's catalog: the schema PUBLIC, no tables. */
+    /** Returns the catalog of a new database, which contains only the default schema. */
     public static Catalog empty() {
         return new Catalog(
                 new TreeSet<>(List.of(DEFAULT_SCHEMA)), new LinkedHashMap<>(), 0, new TreeMap<>(), new TreeMap<>());
-    }
-
-    static Catalog of(
-            SortedSet<String> schemas,
-            Map<Long, TableDef> tables,
-            long lastObjectId,
-            SortedMap<String, String> properties,
-            SortedMap<String, PublicationDef> publications) {
-        return new Catalog(schemas, tables, lastObjectId, properties, publications);
     }
 
     public SortedSet<String> schemas() {
         return schemas;
     }
 
-    /** All tables in the order of their creation. */
+    /** Returns all tables in creation order. */
     public Collection<TableDef> tables() {
         return tablesById.values();
     }
@@ -111,28 +104,28 @@ public final class Catalog {
         return tablesByName.get(name);
     }
 
-    /** The index of that name; index names are unique within the schema of their table. */
+    /** Looks up an index by name. Index names are unique within a schema. */
     public @Nullable IndexDef index(TableName name) {
         return indexesByName.get(name);
     }
 
-    /** The table with the constraint of that name; constraint names are unique within the schema of their table. */
+    /** Returns the table that owns the named constraint. Constraint names are unique within a schema. */
     public @Nullable TableDef tableOfConstraint(TableName name) {
         return tablesByConstraint.get(name);
     }
 
-    /** The foreign keys that refer to a table, its own ones included. */
+    /** Returns the foreign keys that reference a table, including self-references. */
     public List<Reference> referencesTo(long tableId) {
         List<Reference> found = references.isEmpty() ? null : references.get(tableId);
         return found == null ? List.of() : Collections.unmodifiableList(found);
     }
 
-    /** The highest id given so far; ids are never given twice. */
+    /** Returns the highest object ID assigned so far. IDs are never reused. */
     public long lastObjectId() {
         return lastObjectId;
     }
 
-    /** What was set with SET DATABASE, by the names of {@link DatabaseProperty}; what is not in it has its default. */
+    /** Returns the explicitly set properties, keyed by {@link DatabaseProperty} name. */
     public SortedMap<String, String> properties() {
         return properties;
     }
@@ -141,7 +134,7 @@ public final class Catalog {
         return properties.get(property.name());
     }
 
-    /** @param value null for the default */
+    /** Returns a copy with the property set. A null value restores the default. */
     public Catalog withProperty(String name, @Nullable String value) {
         SortedMap<String, String> changed = new TreeMap<>(properties);
         if (value == null) {
@@ -152,12 +145,12 @@ public final class Catalog {
         return new Catalog(schemas, tablesById, lastObjectId, changed, publications);
     }
 
-    /** By their names, which are unique in the database. */
+    /** Returns the publications by name. */
     public SortedMap<String, PublicationDef> publications() {
         return publications;
     }
 
-    /** With the publication added, or put in the place of the one with its name. */
+    /** Returns a copy with the publication added, replacing any with the same name. */
     public Catalog withPublication(PublicationDef publication) {
         SortedMap<String, PublicationDef> changed = new TreeMap<>(publications);
         changed.put(publication.name(), publication);
@@ -182,7 +175,7 @@ public final class Catalog {
         return new Catalog(changed, new LinkedHashMap<>(tablesById), lastObjectId, properties, publications);
     }
 
-    /** With the table added, or put in the place of the one with its id. */
+    /** Returns a copy with the table added, replacing any with the same ID. */
     public Catalog withTable(TableDef table) {
         Map<Long, TableDef> changed = new LinkedHashMap<>(tablesById);
         changed.put(table.id(), table);
@@ -202,12 +195,15 @@ public final class Catalog {
         return new Catalog(schemas, changed, lastObjectId, properties, publications);
     }
 
-    /** With the index added to its table, or put in the place of the one with its id. */
+    /** Returns a copy with the index added to its table, replacing any with the same ID. */
     public Catalog withIndex(IndexDef index) {
         return withTable(requireTable(index.tableId()).withIndex(index));
     }
 
-    /** With an index that is complete: public, or in the place of the one that it was built to replace. */
+    /**
+     * Returns a copy in which a fully built index is active. A replacement index is removed instead, because the
+     * original index takes over its entries.
+     */
     public Catalog withPublished(IndexDef index) {
         TableDef table = requireTable(index.tableId());
         return withTable(index.isReplacement() ? table.withoutIndex(index.id()) : table.withPublished(index));
@@ -225,7 +221,7 @@ public final class Catalog {
         return withTable(requireTable(tableId).withoutCheck(name));
     }
 
-    /** With a foreign key added to the referencing table, or put in the place of the one with its id. */
+    /** Returns a copy with the foreign key added to the referencing table, replacing any with the same ID. */
     public Catalog withForeignKey(long tableId, ForeignKeyDef key) {
         return withTable(requireTable(tableId).withForeignKey(key));
     }

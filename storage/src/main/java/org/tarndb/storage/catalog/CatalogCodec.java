@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.ByteReader;
 import org.tarndb.storage.codec.ByteWriter;
 import org.tarndb.storage.codec.RowLayout;
+import org.tarndb.storage.codec.RowSchemas;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** Catalogs and their objects as bytes, for checkpoints and journal records. The format is in docs/FILE_FORMAT.md. */
+/** Serialization of catalog objects for checkpoints and journal records. See docs/internals/file-format.md. */
 public final class CatalogCodec {
     private static final int VERSION = 3;
 
@@ -36,7 +37,11 @@ public final class CatalogCodec {
         return writer.toBytes();
     }
 
-    /** @param source where the bytes are from, for messages */
+    /**
+     * Decodes a catalog.
+     *
+     * @param source a description of the data for error messages
+     */
     public static Catalog decode(byte[] bytes, String source) {
         ByteReader reader = new ByteReader(bytes, source);
         reader.requireVersion(VERSION);
@@ -57,7 +62,7 @@ public final class CatalogCodec {
             publications.put(publication.name(), publication);
         }
         reader.requireEnd();
-        return Catalog.of(schemas, tables, lastObjectId, properties, publications);
+        return new Catalog(schemas, tables, lastObjectId, properties, publications);
     }
 
     public static void writeTable(ByteWriter writer, TableDef table) {
@@ -75,20 +80,20 @@ public final class CatalogCodec {
         table.checks().forEach(check -> writeCheck(writer, check));
         writer.putUnsigned(table.foreignKeys().size());
         table.foreignKeys().forEach(key -> writeForeignKey(writer, key));
-        RowSchemasCodec.write(writer, table.schemas());
+        writeRowSchemas(writer, table.schemas());
     }
 
     public static TableDef readTable(ByteReader reader) {
         TableDef.Builder table = TableDef.builder(reader.getUnsigned(), readName(reader));
         List<ColumnDef> columns = readList(reader, CatalogCodec::readColumn);
         table.columns(columns)
-                .primaryKey(readList(reader, each -> readOrdinal(each, columns.size())), reader.getString())
-                .indexes(readList(reader, each -> readIndexOf(each, columns.size())))
+                .primaryKey(readList(reader, in -> readOrdinal(in, columns.size())), reader.getString())
+                .indexes(readList(reader, in -> readCheckedIndex(in, columns.size())))
                 .options(readTexts(reader))
                 .checks(readList(reader, CatalogCodec::readCheck))
-                .foreignKeys(readList(reader, each -> readForeignKeyOf(each, columns.size())));
+                .foreignKeys(readList(reader, in -> readCheckedForeignKey(in, columns.size())));
         try {
-            return table.schemas(RowSchemasCodec.read(
+            return table.schemas(readRowSchemas(
                             reader, columns.stream().map(ColumnDef::type).toList()))
                     .build();
         } catch (IllegalArgumentException e) {
@@ -104,7 +109,7 @@ public final class CatalogCodec {
         return list;
     }
 
-    private static IndexDef readIndexOf(ByteReader reader, int columns) {
+    private static IndexDef readCheckedIndex(ByteReader reader, int columns) {
         IndexDef index = readIndex(reader);
         if (index.columns().stream().anyMatch(column -> column.ordinal() >= columns)
                 || index.shape().included().stream().anyMatch(ordinal -> ordinal >= columns)) {
@@ -113,7 +118,7 @@ public final class CatalogCodec {
         return index;
     }
 
-    private static ForeignKeyDef readForeignKeyOf(ByteReader reader, int columns) {
+    private static ForeignKeyDef readCheckedForeignKey(ByteReader reader, int columns) {
         ForeignKeyDef key = readForeignKey(reader);
         if (key.columns().stream().anyMatch(ordinal -> ordinal >= columns)) {
             throw reader.damaged("foreign key \"" + key.name() + "\" references a nonexistent column");
@@ -203,18 +208,17 @@ public final class CatalogCodec {
         }
     }
 
-    /** Names and values, both as text. */
-    public static void writeTexts(ByteWriter writer, SortedMap<String, String> texts) {
-        writer.putUnsigned(texts.size());
-        texts.forEach((name, text) -> writer.putString(name).putString(text));
+    public static void writeTexts(ByteWriter writer, SortedMap<String, String> map) {
+        writer.putUnsigned(map.size());
+        map.forEach((name, text) -> writer.putString(name).putString(text));
     }
 
     public static SortedMap<String, String> readTexts(ByteReader reader) {
-        SortedMap<String, String> texts = new TreeMap<>();
+        SortedMap<String, String> map = new TreeMap<>();
         for (int i = reader.getCount(); i > 0; i--) {
-            texts.put(reader.getString(), reader.getString());
+            map.put(reader.getString(), reader.getString());
         }
-        return texts;
+        return map;
     }
 
     public static void writeShape(ByteWriter writer, IndexShape shape) {
@@ -301,7 +305,7 @@ public final class CatalogCodec {
         return new ColumnDef(name, type, nullable, readOptional(reader));
     }
 
-    /** A value in internal form; it is written as a row of one column. */
+    /** Writes a nullable value in internal form, encoded as a single-column row. */
     public static void writeValue(ByteWriter writer, SqlType type, @Nullable Object value) {
         writer.putBoolean(value != null);
         if (value != null) {
@@ -325,11 +329,11 @@ public final class CatalogCodec {
         throw reader.damaged("invalid stored default of type " + type);
     }
 
-    static void writeType(ByteWriter writer, SqlType type) {
+    private static void writeType(ByteWriter writer, SqlType type) {
         writer.putByte(type.kind().number()).putUnsigned(type.precision() + 1L).putUnsigned(type.scale());
     }
 
-    static SqlType readType(ByteReader reader) {
+    private static SqlType readType(ByteReader reader) {
         try {
             return new SqlType(TypeKind.ofNumber(reader.getByte()), reader.getInt() - 1, reader.getInt());
         } catch (IllegalArgumentException e) {
@@ -343,5 +347,43 @@ public final class CatalogCodec {
             throw reader.damaged("key column " + ordinal + " is out of range for " + columns + " columns");
         }
         return ordinal;
+    }
+
+    private static void writeRowSchemas(ByteWriter writer, RowSchemas schemas) {
+        writer.putUnsigned(schemas.schemaId()).putUnsigned(schemas.lastColumnId() + 1L);
+        for (RowSchemas.Column column : schemas.columns()) {
+            writeValue(writer.putUnsigned(column.id()), column.type(), column.absent());
+        }
+        writer.putUnsigned(schemas.earlier().size());
+        for (RowSchemas.Earlier earlier : schemas.earlier()) {
+            writer.putUnsigned(earlier.schemaId()).putUnsigned(earlier.columns().size());
+            for (RowSchemas.StoredColumn column : earlier.columns()) {
+                writeType(writer.putUnsigned(column.id()), column.type());
+            }
+        }
+    }
+
+    /**
+     * Reads the row schemas of a table whose current columns have the specified types.
+     *
+     * @throws IllegalArgumentException if the schemas are inconsistent
+     */
+    private static RowSchemas readRowSchemas(ByteReader reader, List<SqlType> types) {
+        int schemaId = reader.getInt();
+        int lastColumnId = reader.getInt() - 1;
+        List<RowSchemas.Column> columns = new ArrayList<>();
+        for (SqlType type : types) {
+            columns.add(new RowSchemas.Column(reader.getInt(), type, readValue(reader, type)));
+        }
+        List<RowSchemas.Earlier> earlier = new ArrayList<>();
+        for (int i = reader.getCount(); i > 0; i--) {
+            int earlierId = reader.getInt();
+            List<RowSchemas.StoredColumn> stored = new ArrayList<>();
+            for (int n = reader.getCount(); n > 0; n--) {
+                stored.add(new RowSchemas.StoredColumn(reader.getInt(), readType(reader)));
+            }
+            earlier.add(new RowSchemas.Earlier(earlierId, stored));
+        }
+        return new RowSchemas(schemaId, lastColumnId, columns, earlier);
     }
 }

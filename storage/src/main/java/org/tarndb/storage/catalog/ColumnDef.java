@@ -4,9 +4,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * A column of a table.
+ * A column definition.
  *
- * @param defaultSql the default expression as SQL text, or null for none (then the default is NULL)
+ * @param defaultSql the default expression as SQL text, or null if the column has no default
  */
 public record ColumnDef(
         String name,
@@ -21,11 +21,11 @@ public record ColumnDef(
         return new ColumnDef(name, newType, nullable, defaultSql);
     }
 
-    public ColumnDef withNullable(boolean allowed) {
-        return new ColumnDef(name, type, allowed, defaultSql);
+    public ColumnDef withNullable(boolean newNullable) {
+        return new ColumnDef(name, type, newNullable, defaultSql);
     }
 
-    /** @param sql null for no default */
+    /** Returns a copy with the default expression replaced, or removed if {@code sql} is null. */
     public ColumnDef withDefault(@Nullable String sql) {
         return new ColumnDef(name, type, nullable, sql);
     }

@@ -2,19 +2,22 @@ package org.tarndb.storage.catalog;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.codec.KeyWriter;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowReader;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** The expressions of an index, compiled: of its key and of its predicate. Immutable. */
+/** The compiled key expressions and predicate of an index. Immutable. */
 final class ComputedKey {
     private final KeyCodec codec;
-    /** Per part of the key; null for a column. */
+    /** The expression for each key part, or null for a plain column. */
     private final @Nullable RowExpression[] parts;
 
     private final @Nullable RowExpression predicate;
@@ -32,13 +35,13 @@ final class ComputedKey {
         for (int i = 0; i < parts.length; i++) {
             String sql = index.columns().get(i).expression();
             if (sql != null) {
-                RowExpression expression = RowExpressions.compile(table, sql);
+                RowExpression expression = CompilerHolder.COMPILER.compile(table, sql);
                 parts[i] = expression;
                 types.add(expression.type());
             }
         }
         String condition = index.shape().predicate();
-        RowExpression predicate = condition == null ? null : RowExpressions.compile(table, condition);
+        RowExpression predicate = condition == null ? null : CompilerHolder.COMPILER.compile(table, condition);
         if (predicate != null && predicate.type().kind() != TypeKind.BOOLEAN) {
             throw new IllegalArgumentException("predicate of index \"" + index.name() + "\" is not boolean");
         }
@@ -46,9 +49,9 @@ final class ComputedKey {
     }
 
     /**
-     * How the key is encoded. Every part is nullable, so that dropping NOT NULL leaves the entries valid.
+     * Creates the key codec. Every part is encoded as nullable, so DROP NOT NULL does not invalidate existing entries.
      *
-     * @param expressionTypes of the parts that are expressions, in their order
+     * @param expressionTypes the result types of the expression parts, in key order
      */
     static KeyCodec codec(TableDef table, IndexDef index, List<SqlType> expressionTypes) {
         List<KeyPart> parts = new ArrayList<>();
@@ -105,6 +108,21 @@ final class ComputedKey {
             } else {
                 writer.value(codec.part(i), expression.evaluate(layout, row));
             }
+        }
+    }
+
+    /** A holder that defers loading the compiler, because most databases have no index expressions. */
+    private static final class CompilerHolder {
+        static final RowExpressionCompiler COMPILER = ServiceLoader.load(
+                        RowExpressionCompiler.class, RowExpressionCompiler.class.getClassLoader())
+                .findFirst()
+                .orElse(CompilerHolder::missing);
+
+        private static RowExpression missing(TableDef table, String sql) {
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "cannot compile index expression " + sql + " of table \"" + table.name() + "\"")
+                    .withHint("Add tarn-planner to the class path.");
         }
     }
 }

@@ -2,12 +2,9 @@ package org.tarndb.storage.catalog;
 
 import org.tarndb.storage.error.TarnException;
 
-/**
- * The properties that a database keeps of itself, in its {@link Catalog}: SET DATABASE name value. The one list of what
- * there is and which values it takes.
- */
+/** A persistent setting that is changed with {@code SET DATABASE} and stored in the {@link Catalog}. */
 public enum DatabaseProperty {
-    /** Whether commits wait for the quorum where neither their transaction nor a table says anything: TRUE or FALSE. */
+    /** Whether commits wait for the quorum by default. Tables and transactions can override this setting. */
     SYNCHRONOUS {
         @Override
         public String check(String text) {
@@ -15,7 +12,7 @@ public enum DatabaseProperty {
         }
     },
 
-    /** How long a version can be read after it has been replaced: an interval of days, hours, minutes and seconds. */
+    /** How long a superseded version remains readable, as a day-time interval. */
     RETENTION {
         @Override
         public String check(String text) {
@@ -24,13 +21,17 @@ public enum DatabaseProperty {
     };
 
     /**
-     * The value as it is kept.
+     * Validates a value and returns its canonical text.
      *
-     * @throws TarnException INVALID_PARAMETER_VALUE
+     * @throws TarnException INVALID_PARAMETER_VALUE if the value is invalid
      */
     public abstract String check(String text);
 
-    /** @throws TarnException UNDEFINED_OBJECT naming those that there are */
+    /**
+     * Looks up a property, ignoring case.
+     *
+     * @throws TarnException UNDEFINED_OBJECT if the name is unknown
+     */
     public static DatabaseProperty named(String name) {
         return OptionValues.find(values(), name, "database property");
     }

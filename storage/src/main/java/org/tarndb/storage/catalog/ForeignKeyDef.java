@@ -3,16 +3,16 @@ package org.tarndb.storage.catalog;
 import java.util.List;
 
 /**
- * A FOREIGN KEY constraint with MATCH SIMPLE: a row with NULL in one of the referencing columns refers to nothing.
+ * A FOREIGN KEY constraint with MATCH SIMPLE semantics: rows with a NULL referencing column are not checked.
  *
- * @param id unique among all objects the database has ever had
- * @param name unique among the constraints of the table's schema
- * @param columns ordinals of the referencing columns, in the order of the referenced key's columns
- * @param referencedIndexId the unique index that is referred to, or {@link #PRIMARY_KEY}
- * @param initiallyDeferred whether a transaction starts with the constraint deferred; only where it is deferrable
- * @param supportingIndexId the index of the referencing table whose first columns are the referencing ones, in any order;
- *     or {@link #PRIMARY_KEY}
- * @param state PUBLIC unless it is being added ONLINE
+ * @param id the object ID, which is never reused
+ * @param name the constraint name, unique within the schema
+ * @param columns the ordinals of the referencing columns, in the order of the referenced key
+ * @param referencedIndexId the ID of the referenced unique index, or {@link #PRIMARY_KEY}
+ * @param initiallyDeferred whether the constraint is deferred when a transaction starts; requires {@code deferrable}
+ * @param supportingIndexId the ID of the index used to find referencing rows, or {@link #PRIMARY_KEY}; its leading
+ *     columns are the referencing columns, in any order
+ * @param state PUBLIC unless the constraint is being added online
  */
 public record ForeignKeyDef(
         long id,
@@ -26,14 +26,14 @@ public record ForeignKeyDef(
         boolean initiallyDeferred,
         long supportingIndexId,
         ForeignKeyState state) {
-    /** Stands for the primary key in the place of an index's id. */
+    /** The index ID that denotes the primary key. */
     public static final long PRIMARY_KEY = 0;
 
     public ForeignKeyDef {
         columns = List.copyOf(columns);
     }
 
-    /** A public one. */
+    /** Creates a foreign key in state {@link ForeignKeyState#PUBLIC}. */
     public ForeignKeyDef(
             long id,
             String name,
@@ -86,12 +86,12 @@ public record ForeignKeyDef(
                 newState);
     }
 
-    /** Whether all rows keep it. */
+    /** Returns whether all existing rows are known to satisfy the constraint. */
     public boolean isPublic() {
         return state == ForeignKeyState.PUBLIC;
     }
 
-    /** Whether commits keep it. */
+    /** Returns whether new writes are checked against the constraint. */
     public boolean isEnforced() {
         return state != ForeignKeyState.BUILDING;
     }

@@ -1,11 +1,12 @@
 package org.tarndb.storage.catalog;
 
-/** How far a foreign key is. A key that is added ONLINE goes through all of them, in this order. */
+/** The state of a foreign key. A key that is added online passes through the states in declaration order. */
 public enum ForeignKeyState {
-    /** The index that finds its rows is being built. It is not enforced. */
+    /** The supporting index is being built. The constraint is not enforced. */
     BUILDING(1),
-    /** Every commit keeps it, but the rows that were there before are not known to. */
+    /** The constraint is enforced for new writes, but existing rows have not been validated. */
     VALIDATING(2),
+    /** The constraint is enforced and all rows satisfy it. */
     PUBLIC(0);
 
     private final int number;
@@ -14,12 +15,11 @@ public enum ForeignKeyState {
         this.number = number;
     }
 
-    /** Its number in files. */
+    /** Returns the stable number that is stored in files. */
     int number() {
         return number;
     }
 
-    /** @throws IllegalArgumentException when no state has the number */
     static ForeignKeyState ofNumber(int number) {
         for (ForeignKeyState state : values()) {
             if (state.number == number) {

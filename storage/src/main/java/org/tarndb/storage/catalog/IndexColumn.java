@@ -3,13 +3,13 @@ package org.tarndb.storage.catalog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of an index key: a column, or an expression over the columns of a row.
+ * One part of an index key: a column or an expression.
  *
- * @param ordinal the column's position in its table, from 0; {@link #EXPRESSION} for an expression
- * @param expression its SQL text, with the table's column names; null for a column
+ * @param ordinal the zero-based column position, or {@link #EXPRESSION}
+ * @param expression the expression as SQL text, or null for a column
  */
 public record IndexColumn(int ordinal, @Nullable String expression, boolean descending, boolean nullsFirst) {
-    /** In the place of an ordinal. */
+    /** The ordinal of a key part that is an expression. */
     public static final int EXPRESSION = -1;
 
     public IndexColumn {
@@ -18,12 +18,10 @@ public record IndexColumn(int ordinal, @Nullable String expression, boolean desc
         }
     }
 
-    /** A column. */
     public IndexColumn(int ordinal, boolean descending, boolean nullsFirst) {
         this(ordinal, null, descending, nullsFirst);
     }
 
-    /** An expression. */
     public IndexColumn(String expression, boolean descending, boolean nullsFirst) {
         this(EXPRESSION, expression, descending, nullsFirst);
     }

@@ -6,14 +6,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A secondary index. Its entries are (encoded key, encoded primary key), with the included columns as their value.
+ * The definition of a secondary index. {@link IndexEntries} describes the entry format.
  *
- * @param id unique among all objects the database has ever had
- * @param constraint whether the index belongs to a constraint of the same name and cannot be dropped by itself: to a UNIQUE
- *     one if it is unique, else to a foreign key, whose referencing rows it finds
- * @param options how its online build is to run, by the names of the statement's WITH clause; empty once it is public
- * @param replaces the id of the index whose entries it is built to replace; {@link #NOTHING} for none. Such an index has the
- *     name of the other one, by which only that is found, and is gone when its build ends.
+ * @param id the object ID, which is never reused
+ * @param constraint whether the index belongs to a constraint of the same name and cannot be dropped separately. A
+ *     unique index backs a UNIQUE constraint; a non-unique index supports a foreign key.
+ * @param options the build options, keyed by {@link IndexOption} name; empty once the index is active
+ * @param replaces the ID of the index that this one rebuilds, or {@link #NOTHING}. A replacement has the original's
+ *     name, is invisible to name lookups, and is removed when its build ends.
  */
 public record IndexDef(
         long id,
@@ -24,7 +24,7 @@ public record IndexDef(
         IndexState state,
         SortedMap<String, String> options,
         long replaces) {
-    /** In the place of an id. */
+    /** The value of {@code replaces} for an ordinary index. */
     public static final long NOTHING = 0;
 
     public IndexDef {
@@ -35,7 +35,7 @@ public record IndexDef(
         this(id, name, tableId, shape, constraint, state, Collections.emptySortedMap(), NOTHING);
     }
 
-    /** An index of columns of all rows. */
+    /** Creates an index without a predicate or included columns. */
     public IndexDef(
             long id,
             String name,
@@ -47,7 +47,7 @@ public record IndexDef(
         this(id, name, tableId, new IndexShape(columns, unique), constraint, state);
     }
 
-    /** The parts of the key. */
+    /** Returns the key parts. */
     public List<IndexColumn> columns() {
         return shape.columns();
     }
@@ -68,7 +68,7 @@ public record IndexDef(
         return new IndexDef(id, name, tableId, shape, constraint, state, changed, replaces);
     }
 
-    /** @param indexId the index whose entries this one is built to replace */
+    /** Returns a copy that is marked as the replacement for the specified index. */
     public IndexDef replacing(long indexId) {
         return new IndexDef(id, name, tableId, shape, constraint, state, options, indexId);
     }
@@ -77,7 +77,7 @@ public record IndexDef(
         return new IndexDef(id, name, tableId, shape, constraint, changed, options, replaces);
     }
 
-    /** As it is when its build has ended well. */
+    /** Returns the definition after a successful build: state PUBLIC and no build options. */
     public IndexDef published() {
         return withState(IndexState.PUBLIC).withOptions(Collections.emptySortedMap());
     }
@@ -86,7 +86,6 @@ public record IndexDef(
         return replaces != NOTHING;
     }
 
-    /** Whether it is what enforces a UNIQUE constraint. */
     public boolean isUniqueConstraint() {
         return unique() && constraint;
     }
@@ -95,7 +94,7 @@ public record IndexDef(
         return state == IndexState.PUBLIC;
     }
 
-    /** Whether it is public and every row has an entry. */
+    /** Returns whether the index is active and not partial. */
     public boolean findsAllRows() {
         return isPublic() && shape.predicate() == null;
     }

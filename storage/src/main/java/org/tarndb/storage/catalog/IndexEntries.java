@@ -11,22 +11,23 @@ import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.type.Values;
 
 /**
- * Derives the entries of one index from rows. An entry is the encoded index key followed by the row's encoded primary
- * key; its value is the row of the included columns, or {@link #NO_VALUE}. A row that the index's predicate is not TRUE for
- * has no entry. Immutable, thread-safe.
+ * The mapping from table rows to the entries of one index.
+ *
+ * <p>An entry is the encoded index key followed by the row key. Its value is the included columns encoded as a row, or
+ * {@link #NO_VALUE}. A partial index has entries only for rows whose predicate is TRUE. Thread-safe.
  */
 public final class IndexEntries {
-    /** The value of an entry of an index that includes no columns. */
+    /** The entry value in an index without included columns. */
     public static final byte[] NO_VALUE = new byte[0];
 
     private final TableDef table;
     private final IndexDef index;
-    /** Of the key's columns; null when a part of the key is an expression. */
+    /** The key codec, or null if the key contains an expression. */
     private final @Nullable KeyCodec columnCodec;
 
     private final @Nullable RowLayout included;
     private final boolean isComputed;
-    /** Compiled when it is first needed: a catalog can be read without the means to compile. */
+    /** Compiled lazily, so that a catalog can be loaded without an expression compiler. */
     private volatile @Nullable ComputedKey computed;
 
     IndexEntries(TableDef table, IndexDef index) {
@@ -56,12 +57,12 @@ public final class IndexEntries {
         return plain != null ? plain : computed().codec();
     }
 
-    /** What the rows are read with. */
+    /** Returns the layout of the table's rows. */
     public RowLayout layout() {
         return table.layout();
     }
 
-    /** What the values of entries are read with; null when the index includes no columns. */
+    /** Returns the layout of entry values, or null if the index has no included columns. */
     public @Nullable RowLayout includedLayout() {
         return included;
     }
@@ -75,33 +76,29 @@ public final class IndexEntries {
         return compiled;
     }
 
-    /**
-     * The expression that a part of the key is; null for a column.
-     *
-     * @param part from 0
-     */
+    /** Returns the expression of the zero-based key part, or null if the part is a column. */
     public @Nullable RowExpression expression(int part) {
         return index.columns().get(part).isExpression() ? computed().expression(part) : null;
     }
 
-    /** Whether its key, its predicate or its included columns need a column of the table. */
+    /** Returns whether the key, the predicate or the INCLUDE list uses the column. */
     public boolean uses(int ordinal) {
         return index.columns().stream().anyMatch(column -> column.ordinal() == ordinal)
                 || index.shape().included().contains(ordinal)
                 || computesFrom(ordinal);
     }
 
-    /** Whether an expression of its key, or its predicate, uses a column of the table. */
+    /** Returns whether a key expression or the predicate uses the column. */
     public boolean computesFrom(int ordinal) {
         return isComputed && computed().uses(ordinal);
     }
 
-    /** Whether its key or its predicate is computed from rows by expressions. */
+    /** Returns whether the index has a key expression or a predicate. */
     public boolean isComputed() {
         return isComputed;
     }
 
-    /** Compiles its expressions if need be, so that whoever needs them next, perhaps under a latch, has them. */
+    /** Compiles the expressions now, so that a later caller does not have to compile them while holding a latch. */
     public void compile() {
         if (isComputed) {
             computed();
@@ -109,18 +106,18 @@ public final class IndexEntries {
     }
 
     /**
-     * Whether a row has an entry.
+     * Returns whether the row belongs in the index.
      *
-     * @throws TarnException of SQLSTATE class 22 when the predicate has no value for the row
+     * @throws TarnException a data exception (SQLSTATE class 22) if evaluating the predicate fails
      */
     public boolean contains(byte[] row) {
         return index.shape().predicate() == null || computed().accepts(table.layout(), row);
     }
 
     /**
-     * The encoded index key of a row; null when it has no entry.
+     * Returns the row's encoded index key, or null if the predicate excludes the row.
      *
-     * @throws TarnException of SQLSTATE class 22 when an expression of the index has no value for the row
+     * @throws TarnException a data exception (SQLSTATE class 22) if evaluating an expression fails
      */
     public byte @Nullable [] key(byte[] row) {
         if (!contains(row)) {
@@ -130,7 +127,25 @@ public final class IndexEntries {
         return plain != null ? plain.keyOf(table.layout(), row) : computed().keyOf(table.layout(), row);
     }
 
-    /** As {@link #key} for a row that no index has to have an entry of: null also when its key has no value. */
+    /** Returns the same key as {@link #key}, but names the index and the row if an expression fails. */
+    public byte @Nullable [] keyForWrite(byte[] rowKey, byte[] row) {
+        try {
+            return key(row);
+        } catch (TarnException e) {
+            if (!isUncomputable(e)) {
+                throw e;
+            }
+            throw e.wrap(
+                    e.code(),
+                    "could not evaluate expression of index \"" + index.name() + "\" for row "
+                            + table.describeKey(rowKey) + " of table \"" + table.name() + "\": " + e.primaryMessage());
+        }
+    }
+
+    /**
+     * Returns the same key as {@link #key}, but null instead of a data exception. Used for rows that may never have
+     * been indexed.
+     */
     public byte @Nullable [] keyIfComputable(byte[] row) {
         if (!isComputed) {
             return key(row);
@@ -145,25 +160,25 @@ public final class IndexEntries {
         }
     }
 
-    /** Whether it is what a row's key throws that has no value: SQLSTATE class 22, and not a failure to find out. */
+    /** Returns whether the error is a data exception (SQLSTATE class 22) that an index expression can raise. */
     public boolean isUncomputable(TarnException e) {
         return isComputed && e.code().sqlState().startsWith("22");
     }
 
-    /** The entry of a row, as {@link #key}. */
+    /** Returns the row's entry, or null if the predicate excludes the row. Fails like {@link #key}. */
     public byte @Nullable [] entry(byte[] row, byte[] rowKey) {
         return entry(new KeyWriter(), row, rowKey);
     }
 
-    /** The entry of a row, as {@link #key}; for many rows with one writer, which is reset. */
+    /** Returns the row's entry or null, using {@code writer} as a scratch buffer. */
     public byte @Nullable [] entry(KeyWriter writer, byte[] row, byte[] rowKey) {
         return write(writer, row, rowKey) ? writer.toBytes() : null;
     }
 
     /**
-     * Puts the entry of a row in the place of what the writer held.
+     * Replaces the writer's contents with the row's entry.
      *
-     * @return false when the row has no entry
+     * @return false if the predicate excludes the row
      */
     public boolean write(KeyWriter writer, byte[] row, byte[] rowKey) {
         if (!contains(row)) {
@@ -180,7 +195,7 @@ public final class IndexEntries {
         return true;
     }
 
-    /** The value of the entry of a row. */
+    /** Returns the entry value for a row. */
     public byte[] value(byte[] row) {
         RowLayout layout = included;
         if (layout == null) {
@@ -194,16 +209,12 @@ public final class IndexEntries {
         return layout.encode(values);
     }
 
-    /**
-     * Whether the entries of two rows, if they have one key, have one value.
-     *
-     * @param before a row that has an entry
-     */
+    /** Returns whether two versions of a row have equal included columns. */
     public boolean haveSameValue(byte[] before, byte[] after) {
         return included == null || Arrays.equals(value(before), value(after));
     }
 
-    /** The entry of an index key and a row key. */
+    /** Concatenates an index key and a row key into an entry. */
     public static byte[] join(byte[] key, byte[] rowKey) {
         byte[] entry = Arrays.copyOf(key, key.length + rowKey.length);
         System.arraycopy(rowKey, 0, entry, key.length, rowKey.length);
@@ -211,30 +222,30 @@ public final class IndexEntries {
     }
 
     /**
-     * Whether no other row may have the key at the start of these bytes: the index is unique, and no part of the key is NULL
-     * or NULLs are not distinct.
+     * Returns whether the key must be unique. In a unique index, only keys that contain a NULL under NULLS DISTINCT are
+     * exempt.
      */
     public boolean isConstrained(byte[] keyOrEntry) {
         return index.unique() && (!index.shape().nullsDistinct() || !codec().hasNull(keyOrEntry));
     }
 
-    /** Where the row key begins in an entry. */
+    /** Returns the length of the index key in an entry, which is also the offset of the row key. */
     public int keyLength(byte[] entry) {
         return codec().length(entry);
     }
 
-    /** The row key of an entry. */
+    /** Extracts the row key from an entry. */
     public byte[] rowKey(byte[] entry) {
         return Arrays.copyOfRange(entry, keyLength(entry), entry.length);
     }
 
-    /** The row key of the entry that a cursor is at. */
+    /** Extracts the row key from the cursor's current entry. */
     public byte[] rowKey(Cursor<?> entry) {
         byte[] bytes = entry.keyBytes();
         return Arrays.copyOfRange(bytes, codec().end(bytes, entry.keyStart()), entry.keyEnd());
     }
 
-    /** An index key for messages, as {@code (NAME, CITY) = ('x', NULL)}. */
+    /** Formats an index key for messages, for example {@code (name, city) = ('x', NULL)}. */
     public String describe(byte[] key) {
         Object[] values = codec().decode(key);
         StringBuilder names = new StringBuilder();
@@ -257,7 +268,7 @@ public final class IndexEntries {
         return index.name();
     }
 
-    /** A key of columns of a table, as {@link #describe(byte[])} shows it. */
+    /** Formats a key of plain columns in the style of {@link #describe(byte[])}. */
     public static String describe(TableDef table, KeyCodec codec, byte[] key) {
         Object[] values = codec.decode(key);
         StringBuilder names = new StringBuilder();

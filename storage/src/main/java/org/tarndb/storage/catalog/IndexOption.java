@@ -2,37 +2,38 @@ package org.tarndb.storage.catalog;
 
 import org.tarndb.storage.error.TarnException;
 
-/**
- * The options of an index that is being built: CREATE INDEX ... WITH (name = value). The one list of what there is and
- * which values it takes. They end with the build.
- */
+/** An option of {@code CREATE INDEX ... WITH (name = value)}. Options apply only during the build. */
 public enum IndexOption {
-    /** Rows that an online build reads in any second at most. */
+    /** The maximum number of rows that an online build reads per second. */
     MAX_ROWS_PER_SECOND {
         @Override
         public String check(String text) {
-            return OptionValues.requireNumber(name(), text, 1, MOST_ROWS_PER_SECOND);
+            return OptionValues.requireNumber(name(), text, 1, MAX_RATE);
         }
     },
-    /** What sorting the entries may take of the heap: kept in bytes. */
+    /** The heap budget for sorting entries, stored in bytes. */
     MEMORY {
         @Override
         public String check(String text) {
-            return OptionValues.requireSize(name(), text, LEAST_MEMORY_BYTES);
+            return OptionValues.requireSize(name(), text, MIN_MEMORY_BYTES);
         }
     };
 
-    private static final long MOST_ROWS_PER_SECOND = 1_000_000_000;
-    private static final long LEAST_MEMORY_BYTES = 1 << 20;
+    private static final long MAX_RATE = 1_000_000_000;
+    private static final long MIN_MEMORY_BYTES = 1 << 20;
 
     /**
-     * The value as it is kept.
+     * Validates a value and returns its canonical text.
      *
-     * @throws TarnException INVALID_PARAMETER_VALUE
+     * @throws TarnException INVALID_PARAMETER_VALUE if the value is invalid
      */
     public abstract String check(String text);
 
-    /** @throws TarnException UNDEFINED_OBJECT naming those that there are */
+    /**
+     * Looks up an option, ignoring case.
+     *
+     * @throws TarnException UNDEFINED_OBJECT if the name is unknown
+     */
     public static IndexOption named(String name) {
         return OptionValues.find(values(), name, "index option");
     }

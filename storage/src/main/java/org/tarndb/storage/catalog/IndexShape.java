@@ -5,15 +5,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an index holds of its table.
+ * The part of an index definition that determines the index's contents.
  *
- * @param columns the parts of the key
- * @param unique whether two rows may not have equal keys
- * @param nullsDistinct whether a key with a NULL part equals no other, so that {@code unique} does not constrain it (ISO/IEC
- *     9075-2:2023, NULLS DISTINCT)
- * @param included ordinals of the columns whose values the entries carry beside the key, for scans that need no row
- * @param predicate the condition, as SQL text with the table's column names, that is TRUE for the rows that have an entry;
- *     null when all have one
+ * @param columns the key parts
+ * @param unique whether duplicate keys are rejected
+ * @param nullsDistinct whether keys that contain a NULL are exempt from uniqueness (NULLS DISTINCT in ISO/IEC
+ *     9075-2:2023)
+ * @param included the ordinals of non-key columns that are stored for index-only scans
+ * @param predicate the condition of a partial index as SQL text, or null to index all rows
  */
 public record IndexShape(
         List<IndexColumn> columns,
@@ -26,7 +25,7 @@ public record IndexShape(
         included = List.copyOf(included);
     }
 
-    /** Of all rows, with nothing included and NULLs distinct. */
+    /** Creates a shape with NULLS DISTINCT, no included columns and no predicate. */
     public IndexShape(List<IndexColumn> columns, boolean unique) {
         this(columns, unique, true, List.of(), null);
     }
@@ -43,36 +42,36 @@ public record IndexShape(
         return new IndexShape(columns, unique, nullsDistinct, included, sql);
     }
 
-    /** Whether its key or its predicate is computed from rows by expressions. */
+    /** Returns whether the index has a key expression or a predicate. */
     public boolean isComputed() {
         return predicate != null || columns.stream().anyMatch(IndexColumn::isExpression);
     }
 
-    /** With other SQL texts, where the table's columns got other names. */
-    public IndexShape withExpressions(UnaryOperator<String> change) {
+    /** Returns a copy with the key expressions and the predicate rewritten, as needed after a column is renamed. */
+    public IndexShape withExpressions(UnaryOperator<String> mapper) {
         return new IndexShape(
                 columns.stream()
                         .map(column -> column.expression() == null
                                 ? column
                                 : new IndexColumn(
-                                        change.apply(column.expression()), column.descending(), column.nullsFirst()))
+                                        mapper.apply(column.expression()), column.descending(), column.nullsFirst()))
                         .toList(),
                 unique,
                 nullsDistinct,
                 included,
-                predicate == null ? null : change.apply(predicate));
+                predicate == null ? null : mapper.apply(predicate));
     }
 
-    /** With other ordinals, where columns of the table moved. */
-    IndexShape withOrdinals(UnaryOperator<Integer> change) {
+    /** Returns a copy with the column ordinals remapped, as needed after a column is dropped. */
+    IndexShape withOrdinals(UnaryOperator<Integer> mapper) {
         return new IndexShape(
                 columns.stream()
                         .map(column ->
-                                column.isExpression() ? column : column.withOrdinal(change.apply(column.ordinal())))
+                                column.isExpression() ? column : column.withOrdinal(mapper.apply(column.ordinal())))
                         .toList(),
                 unique,
                 nullsDistinct,
-                included.stream().map(change).toList(),
+                included.stream().map(mapper).toList(),
                 predicate);
     }
 }

@@ -1,9 +1,9 @@
 package org.tarndb.storage.catalog;
 
-/** Whether an index may be read. */
+/** The lifecycle state of an index. */
 public enum IndexState {
-    /** Being built online: maintained for rows up to the build cursor, invisible to plans. */
+    /** The index is being built online. Writers maintain it up to the build cursor, and queries do not use it. */
     BUILDING,
-    /** Complete, maintained for all rows, used by plans. */
+    /** The index is active. Writers maintain it for all rows, and queries can use it. */
     PUBLIC
 }

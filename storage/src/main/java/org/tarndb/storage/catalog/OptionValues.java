@@ -11,7 +11,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
-/** Checks of values that are kept as text. */
+/** Validation of option names and values. The {@code require} methods return a value's canonical text. */
 final class OptionValues {
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
     private static final Pattern SIZE = Pattern.compile("([0-9]{1,9}) ?(B|KB|MB|GB)?");
@@ -37,23 +37,23 @@ final class OptionValues {
                 cause);
     }
 
-    /** A whole number within bounds. */
-    static String requireNumber(String name, String text, long least, long most) {
+    /** Validates an integer within inclusive bounds. */
+    static String requireNumber(String name, String text, long min, long max) {
         boolean number = NUMBER.matcher(text).matches();
-        if (!number || Long.parseLong(text) < least || Long.parseLong(text) > most) {
+        if (!number || Long.parseLong(text) < min || Long.parseLong(text) > max) {
             throw invalidValue(name, text, null)
-                    .withDetail("Valid values are integers between " + least + " and " + most + ".");
+                    .withDetail("Valid values are integers between " + min + " and " + max + ".");
         }
         return String.valueOf(Long.parseLong(text));
     }
 
-    /** A size in bytes; the units are powers of 1024. */
-    static String requireSize(String name, String text, long leastBytes) {
+    /** Validates a size and converts it to bytes. Units are powers of 1024. */
+    static String requireSize(String name, String text, long minBytes) {
         Matcher matcher = SIZE.matcher(text.toUpperCase(Locale.ROOT));
         long bytes = matcher.matches() ? Long.parseLong(matcher.group(1)) << shift(matcher.group(2)) : -1;
-        if (bytes < leastBytes) {
+        if (bytes < minBytes) {
             throw invalidValue(name, text, null)
-                    .withHint("Specify a size of at least " + (leastBytes >> 20) + "MB, such as '64MB'.");
+                    .withHint("Specify a size of at least " + (minBytes >> 20) + "MB, such as '64MB'.");
         }
         return String.valueOf(bytes);
     }
@@ -67,7 +67,7 @@ final class OptionValues {
         };
     }
 
-    /** The text of an interval of days and times; 0 for none. */
+    /** Validates a non-negative day-time interval. A plain {@code 0} is also accepted. */
     static String requireDuration(String name, String text) {
         if (text.equals("0")) {
             return requireDuration(name, "0 00:00:00");

@@ -8,16 +8,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Tables that are published again and again.
+ * A publication: a set of tables whose table snapshots are published on a schedule.
  *
- * @param tableIds in the order in which they were named, at least one
- * @param location where to, as text
- * @param isParent the location is that of several tables, each below it by its name; stays so when one is left
- * @param options of the location, by their names in lower case; {@code option.table} is one for that table alone
- * @param everyMillis from the start of one publication to that of the next, above 0
- * @param keepVersions how many of the newest versions are kept; 0: all
- * @param keepMillis versions of the last time are kept, too; 0: none for that
- * @param paused nothing is published until it is resumed
+ * @param tableIds the tables in declaration order; not empty
+ * @param location the destination URL or path
+ * @param isParent whether each table is stored in a subdirectory of the location; remains true if only one table is
+ *     left
+ * @param options the location options by lower-case name; a key {@code option.table} applies to one table
+ * @param everyMillis the positive interval between the starts of consecutive runs
+ * @param keepVersions the number of recent versions to retain, or 0 for all
+ * @param keepMillis the age up to which additional versions are retained, or 0 for no age-based retention
+ * @param paused whether publishing is suspended
  */
 public record PublicationDef(
         long id,
@@ -44,9 +45,19 @@ public record PublicationDef(
                 id, name, tableIds, location, isParent, options, everyMillis, keepVersions, keepMillis, isPaused);
     }
 
-    /** Published every so often, with another retention. */
-    public PublicationDef withSchedule(long every, int versions, long millis) {
-        return new PublicationDef(id, name, tableIds, location, isParent, options, every, versions, millis, paused);
+    /** Returns a copy with a new interval and retention policy. */
+    public PublicationDef withSchedule(long newEveryMillis, int newKeepVersions, long newKeepMillis) {
+        return new PublicationDef(
+                id,
+                name,
+                tableIds,
+                location,
+                isParent,
+                options,
+                newEveryMillis,
+                newKeepVersions,
+                newKeepMillis,
+                paused);
     }
 
     public PublicationDef withOptions(SortedMap<String, String> changed) {
@@ -54,14 +65,24 @@ public record PublicationDef(
                 id, name, tableIds, location, isParent, changed, everyMillis, keepVersions, keepMillis, paused);
     }
 
-    /** Without a table that is dropped, and the options that are for it alone; it must have another one. */
+    /** Returns a copy without the table and its table-specific options. At least one table must remain. */
     public PublicationDef withoutTable(TableDef table) {
-        List<Long> others = new ArrayList<>(tableIds);
-        others.remove(table.id());
-        SortedMap<String, String> left = new TreeMap<>(options);
-        left.keySet()
+        List<Long> remainingIds = new ArrayList<>(tableIds);
+        remainingIds.remove(table.id());
+        SortedMap<String, String> remainingOptions = new TreeMap<>(options);
+        remainingOptions
+                .keySet()
                 .removeIf(option -> option.endsWith("." + table.name().name().toLowerCase(Locale.ROOT)));
         return new PublicationDef(
-                id, name, others, location, isParent, left, everyMillis, keepVersions, keepMillis, paused);
+                id,
+                name,
+                remainingIds,
+                location,
+                isParent,
+                remainingOptions,
+                everyMillis,
+                keepVersions,
+                keepMillis,
+                paused);
     }
 }

@@ -1,8 +1,4 @@
 package org.tarndb.storage.catalog;
 
-/**
- * A foreign key seen from the table it refers to.
- *
- * @param table the referencing one
- */
+/** A foreign key together with the referencing table that declares it. */
 public record Reference(TableDef table, ForeignKeyDef key) {}

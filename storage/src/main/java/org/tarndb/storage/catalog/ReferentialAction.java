@@ -1,14 +1,12 @@
 package org.tarndb.storage.catalog;
 
-/**
- * What happens to the rows that refer to a row which is deleted or whose key changes: ISO/IEC 9075-2, subclause 11.8.
- */
+/** The action taken when a referenced row is deleted or its key changes (ISO/IEC 9075-2, subclause 11.8). */
 public enum ReferentialAction {
-    /** They must be gone, or refer to another row, when the constraint is checked. */
+    /** Fails if referencing rows still exist when the constraint is checked. */
     NO_ACTION(0),
-    /** There must be none at the moment of the change. */
+    /** Fails immediately if referencing rows exist. */
     RESTRICT(1),
-    /** They are deleted too, or get the new key. */
+    /** Deletes the referencing rows, or updates them to the new key. */
     CASCADE(2),
     SET_NULL(3),
     SET_DEFAULT(4);
@@ -19,7 +17,7 @@ public enum ReferentialAction {
         this.number = number;
     }
 
-    /** As files have it; never changes. */
+    /** Returns the stable number that is stored in files. */
     int number() {
         return number;
     }
@@ -33,7 +31,7 @@ public enum ReferentialAction {
         throw new IllegalArgumentException("unknown referential action " + number);
     }
 
-    /** In the words of SQL. */
+    /** Returns the SQL keywords, such as {@code SET NULL}. */
     public String sql() {
         return name().replace('_', ' ');
     }

@@ -6,18 +6,18 @@ import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** A value that follows from one row of a table, always the same for the same row. Immutable, thread-safe. */
+/** A compiled, deterministic expression over one table row. Implementations are immutable and thread-safe. */
 public interface RowExpression {
     SqlType type();
 
-    /** Ordinals of the columns that it reads, each once. */
+    /** Returns the distinct ordinals of the columns that the expression reads. */
     List<Integer> columns();
 
     /**
-     * The value for a row, in internal form.
+     * Evaluates the expression and returns the result in internal form.
      *
-     * @param layout of the table it was compiled for
-     * @throws TarnException of SQLSTATE class 22 when it has none for this row, such as DIVISION_BY_ZERO
+     * @param layout the row layout of the table that the expression was compiled for
+     * @throws TarnException a data exception (SQLSTATE class 22), such as DIVISION_BY_ZERO
      */
     @Nullable
     Object evaluate(RowLayout layout, byte[] row);

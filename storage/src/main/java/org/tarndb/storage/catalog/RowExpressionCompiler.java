@@ -3,16 +3,17 @@ package org.tarndb.storage.catalog;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Compiles the SQL of index keys and predicates. A service in the sense of {@link java.util.ServiceLoader}: SQL is not
- * understood here, but rows are, wherever a database is recovered, checked or written to. Thread-safe.
+ * A {@link java.util.ServiceLoader} service that compiles index expressions and predicates.
+ *
+ * <p>Recovery, consistency checks and writes must evaluate these expressions, but this module cannot parse SQL. The
+ * planner provides the implementation. Thread-safe.
  */
 public interface RowExpressionCompiler {
     /**
-     * Compiles an expression.
+     * Compiles an expression over the columns of a table.
      *
-     * @param table whose columns it may use by name; its indexes do not matter
-     * @param sql as the catalog has it
-     * @throws TarnException INVALID_DEFINITION or an error of wrong SQL; not for what came through {@code CREATE INDEX}
+     * @param sql the expression text as stored in the catalog
+     * @throws TarnException if the expression is invalid, which cannot happen once {@code CREATE INDEX} has accepted it
      */
     RowExpression compile(TableDef table, String sql);
 }

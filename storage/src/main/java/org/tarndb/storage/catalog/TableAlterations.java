@@ -9,61 +9,64 @@ import org.tarndb.storage.codec.RowSchemas;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** What ALTER TABLE makes of a table's definition; no row is touched. Whether a change is allowed was found out before. */
+/**
+ * The effects of ALTER TABLE on a table definition. Each method returns a new definition and does not touch rows.
+ * Callers must first check that the change is allowed.
+ */
 public final class TableAlterations {
     private TableAlterations() {}
 
     /**
-     * With a column added at the end.
+     * Appends a column.
      *
-     * @param absent what the column is in rows that lack it, in internal form; null for NULL
+     * @param missingValue the column's value in existing rows, in internal form, or null for NULL
      */
-    public static TableDef withColumn(TableDef table, ColumnDef column, @Nullable Object absent) {
+    public static TableDef withColumn(TableDef table, ColumnDef column, @Nullable Object missingValue) {
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         columns.add(column);
         return table.toBuilder()
                 .columns(columns)
-                .schemas(table.schemas().with(column.type(), absent))
+                .schemas(table.schemas().with(column.type(), missingValue))
                 .build();
     }
 
     /**
-     * Without a column; the ordinals of those behind it shift.
+     * Removes a column and renumbers the following columns.
      *
-     * @throws IllegalArgumentException when a key or an index has the column
+     * @throws IllegalArgumentException if a key or an index contains the column
      */
     public static TableDef withoutColumn(TableDef table, int ordinal) {
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         columns.remove(ordinal);
         return table.toBuilder()
                 .columns(columns)
-                .primaryKey(without(ordinal, table.primaryKey()), table.primaryKeyName())
+                .primaryKey(renumber(ordinal, table.primaryKey()), table.primaryKeyName())
                 .indexes(table.indexes().stream()
-                        .map(index -> without(ordinal, index))
+                        .map(index -> renumber(ordinal, index))
                         .toList())
                 .foreignKeys(table.foreignKeys().stream()
-                        .map(key -> key.withColumns(without(ordinal, key.columns())))
+                        .map(key -> key.withColumns(renumber(ordinal, key.columns())))
                         .toList())
                 .schemas(table.schemas().without(ordinal))
                 .build();
     }
 
-    private static IndexDef without(int dropped, IndexDef index) {
-        return index.withShape(index.shape().withOrdinals(ordinal -> without(dropped, ordinal)));
+    private static IndexDef renumber(int dropped, IndexDef index) {
+        return index.withShape(index.shape().withOrdinals(ordinal -> renumber(dropped, ordinal)));
     }
 
-    private static List<Integer> without(int dropped, List<Integer> ordinals) {
-        return ordinals.stream().map(ordinal -> without(dropped, ordinal)).toList();
+    private static List<Integer> renumber(int dropped, List<Integer> ordinals) {
+        return ordinals.stream().map(ordinal -> renumber(dropped, ordinal)).toList();
     }
 
-    private static int without(int dropped, int ordinal) {
+    private static int renumber(int dropped, int ordinal) {
         if (ordinal == dropped) {
             throw new IllegalArgumentException("cannot drop a column that is part of a key");
         }
         return ordinal > dropped ? ordinal - 1 : ordinal;
     }
 
-    /** Whether rows, keys and index entries are already what they must be when a column has another type. */
+    /** Returns whether a column can change to the type without rewriting rows, keys or index entries. */
     public static boolean isReadableAs(TableDef table, int ordinal, SqlType type) {
         SqlType before = table.columns().get(ordinal).type();
         if (before.equals(type)) {
@@ -73,25 +76,21 @@ public final class TableAlterations {
                 table.primaryKey().contains(ordinal) || table.entries().stream().anyMatch(index -> index.uses(ordinal));
         return RowSchemas.isReadableAs(before, type)
                 && (!inKey || KeyCodec.haveSameBytes(before, type))
-                && table.entries().stream().allMatch(index -> holdsTheSame(index, ordinal, before, type));
+                && table.entries().stream().allMatch(index -> entriesRemainValid(index, ordinal, before, type));
     }
 
     /**
-     * Whether an index, apart from the columns of its key, has the entries that it would have with the other type: an
-     * expression may give something else, and included values are as in rows, of which they have no schema.
+     * Returns whether a type change leaves the index's computed and included values valid. An expression may produce a
+     * different result. Included values have no schema history, so their encoding must not change.
      */
-    private static boolean holdsTheSame(IndexEntries index, int ordinal, SqlType before, SqlType type) {
-        boolean isText = before.kind() == type.kind()
+    private static boolean entriesRemainValid(IndexEntries index, int ordinal, SqlType before, SqlType type) {
+        boolean sameEncoding = before.kind() == type.kind()
                 && (before.kind() == TypeKind.VARCHAR || before.kind() == TypeKind.VARBINARY);
         return !index.computesFrom(ordinal)
-                && (isText || !index.index().shape().included().contains(ordinal));
+                && (sameEncoding || !index.index().shape().included().contains(ordinal));
     }
 
-    /**
-     * With another name, default, nullability or type of a column.
-     *
-     * @param changed its type is one as which the stored values can be read
-     */
+    /** Changes a column's name, default, nullability or type. Stored values must be readable as the new type. */
     public static TableDef withChangedColumn(TableDef table, int ordinal, ColumnDef changed) {
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         ColumnDef before = columns.set(ordinal, changed);
@@ -105,9 +104,9 @@ public final class TableAlterations {
     }
 
     /**
-     * With other shapes of some indexes, which have the entries that they had.
+     * Replaces index shapes. The new shapes must produce the same entries.
      *
-     * @param shapes by the ids of the indexes
+     * @param shapes the new shapes by index ID
      */
     public static TableDef withShapes(TableDef table, Map<Long, IndexShape> shapes) {
         return table.toBuilder()
@@ -118,9 +117,9 @@ public final class TableAlterations {
     }
 
     /**
-     * With another name of an index, and of the one that is being built to replace its entries.
+     * Renames an index, together with its replacement if a rebuild is in progress.
      *
-     * @throws IllegalArgumentException when the table does not have the index
+     * @throws IllegalArgumentException if the index does not belong to the table
      */
     public static TableDef withIndexName(TableDef table, long indexId, String name) {
         if (table.index(indexId) == null) {
@@ -134,7 +133,7 @@ public final class TableAlterations {
                 .build();
     }
 
-    /** With another name of its primary key, a CHECK constraint or a foreign key. */
+    /** Renames the primary key, a CHECK constraint or a foreign key. */
     public static TableDef withConstraintName(TableDef table, String before, String name) {
         return table.toBuilder()
                 .primaryKey(table.primaryKey(), table.primaryKeyName().equals(before) ? name : table.primaryKeyName())
@@ -152,10 +151,10 @@ public final class TableAlterations {
     }
 
     /**
-     * For a table whose rows are all written anew.
+     * Returns the definition after a full table rewrite.
      *
-     * @param columns as many as there were, perhaps of other types
-     * @param primaryKey ordinals, perhaps others than before
+     * @param columns one definition for each existing column, possibly with a different type
+     * @param primaryKey the column ordinals of the new primary key
      */
     public static TableDef rewritten(
             TableDef table, List<ColumnDef> columns, List<Integer> primaryKey, String primaryKeyName) {

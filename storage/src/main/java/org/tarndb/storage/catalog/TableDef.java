@@ -12,7 +12,10 @@ import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowSchemas;
 
-/** A table: columns, keys, indexes, constraints. Immutable; compared by identity where "unchanged" matters. */
+/**
+ * A table definition: columns, keys, indexes and constraints. Immutable, so callers can detect changes by comparing
+ * references.
+ */
 public final class TableDef {
     private final long id;
     private final TableName name;
@@ -28,11 +31,11 @@ public final class TableDef {
     private final List<IndexEntries> entries;
 
     /**
-     * A table without CHECK constraints and foreign keys.
+     * Creates a table without CHECK constraints or foreign keys.
      *
-     * @param id unique among all objects the database has ever had
-     * @param primaryKey ordinals of the key's columns in key order; empty for a table whose rows get a hidden row id
-     * @param primaryKeyName the constraint's name in messages and metadata
+     * @param id the object ID, which is never reused
+     * @param primaryKey the column ordinals in key order, or an empty list to use a hidden row ID
+     * @param primaryKeyName the name of the primary key constraint
      */
     public TableDef(
             long id,
@@ -65,12 +68,10 @@ public final class TableDef {
                 indexes.stream().map(index -> new IndexEntries(this, index)).toList();
     }
 
-    /** A table to be described: without columns, keys, indexes and constraints so far. */
     public static Builder builder(long id, TableName name) {
         return new Builder(id, name);
     }
 
-    /** A builder that starts from this table. */
     public Builder toBuilder() {
         return new Builder(id, name)
                 .columns(columns)
@@ -102,7 +103,7 @@ public final class TableDef {
         return columns;
     }
 
-    /** Ordinals of the primary key's columns in key order; empty when rows have a hidden row id. */
+    /** Returns the primary key's column ordinals in key order, or an empty list if rows have a hidden row ID. */
     public List<Integer> primaryKey() {
         return primaryKey;
     }
@@ -115,12 +116,12 @@ public final class TableDef {
         return primaryKeyName;
     }
 
-    /** In the order of their creation; building ones included. */
+    /** Returns the indexes in creation order, including those that are being built. */
     public List<IndexDef> indexes() {
         return indexes;
     }
 
-    /** What was set WITH (...), by the names of {@link TableOption}; what is not in it has its default. */
+    /** Returns the explicitly set options, keyed by {@link TableOption} name. */
     public SortedMap<String, String> options() {
         return options;
     }
@@ -133,12 +134,12 @@ public final class TableDef {
         return toBuilder().options(changed).build();
     }
 
-    /** In the order of their creation. */
+    /** Returns the CHECK constraints in creation order. */
     public List<CheckDef> checks() {
         return checks;
     }
 
-    /** The references to other tables or this one, in the order of their creation. */
+    /** Returns the foreign keys that this table declares, in creation order. */
     public List<ForeignKeyDef> foreignKeys() {
         return foreignKeys;
     }
@@ -153,68 +154,66 @@ public final class TableDef {
     }
 
     /**
-     * The column's id: it stays when the column gets another name or place, and no other column of the table ever has it. A
-     * change of type that the stored values don't outlast makes another column of it.
+     * Returns the stable ID of a column. The ID survives renames and ordinal changes and is never reused within the
+     * table. An incompatible type change assigns a new ID.
      */
     public int columnId(int ordinal) {
         return schemas.columns().get(ordinal).id();
     }
 
-    /** The highest column id that the table has ever given; -1 for none. */
+    /** Returns the highest column ID ever assigned in this table, or -1 if there is none. */
     public int lastColumnId() {
         return schemas.lastColumnId();
     }
 
-    /** What the column is, in internal form, in rows written before it was added; null for NULL. */
+    /** Returns the column's value in rows written before it was added, in internal form, or null for NULL. */
     public @Nullable Object absentValue(int ordinal) {
         return schemas.columns().get(ordinal).absent();
     }
 
-    /** How this table's rows are laid out in bytes: the same object while their schema is the same. */
+    /** Returns the row layout. The instance changes only when the row schema changes. */
     public RowLayout layout() {
         return schemas.layout();
     }
 
-    /** The schemas that rows of this table may be of. */
     RowSchemas schemas() {
         return schemas;
     }
 
-    /** How this table's row keys are encoded. */
+    /** Returns the codec for row keys. */
     public KeyCodec keyCodec() {
         return keyCodec;
     }
 
-    /** How the entries of each index are derived, in the order of {@link #indexes()}. */
+    /** Returns the row-to-entry mapping of each index, in the order of {@link #indexes()}. */
     public List<IndexEntries> entries() {
         return entries;
     }
 
     /**
-     * How the entries of one of this table's indexes are derived.
+     * Returns the row-to-entry mapping of an index.
      *
-     * @throws IllegalArgumentException when the index is not of this table
+     * @throws IllegalArgumentException if the index does not belong to this table
      */
     public IndexEntries entries(IndexDef index) {
-        for (IndexEntries each : entries) {
-            if (each.index().id() == index.id()) {
-                return each;
+        for (IndexEntries candidate : entries) {
+            if (candidate.index().id() == index.id()) {
+                return candidate;
             }
         }
         throw new IllegalArgumentException(index.name() + " is not an index of " + name);
     }
 
-    /** How the entries of one of this table's indexes are encoded. */
     public KeyCodec indexCodec(IndexDef index) {
         return entries(index).codec();
     }
 
-    /** A row key for messages, as {@code (ID) = (7)}; a hidden row id as {@code number 7}. */
+    /** Formats a row key for messages: {@code (id) = (7)}, or {@code number 7} for a hidden row ID. */
     public String describeKey(byte[] rowKey) {
         return hasPrimaryKey() ? IndexEntries.describe(this, keyCodec, rowKey) : "number " + keyCodec.decode(rowKey)[0];
     }
 
-    /** The column's ordinal, or -1. */
+    /** Returns the zero-based position of a column, or -1 if it does not exist. */
     public int ordinalOf(String columnName) {
         for (int i = 0; i < columns.size(); i++) {
             if (columns.get(i).name().equals(columnName)) {
@@ -234,8 +233,8 @@ public final class TableDef {
     }
 
     /**
-     * Whether rows that were made for another definition of this table, an earlier one, are rows of this one: it knows
-     * their schema, and what is NOT NULL now was so before or has a value where they lack it.
+     * Returns whether rows written under an earlier definition of this table are still valid. Their row schema must be
+     * readable, and every NOT NULL column must be guaranteed to have a value.
      */
     public boolean acceptsRowsOf(TableDef earlier) {
         if (columns.equals(earlier.columns) && schemas == earlier.schemas) {
@@ -253,13 +252,13 @@ public final class TableDef {
         return true;
     }
 
-    private boolean excludesNull(RowSchemas.Column later) {
+    private boolean excludesNull(RowSchemas.Column column) {
         for (int i = 0; i < columns.size(); i++) {
-            if (schemas.columns().get(i).id() == later.id()) {
+            if (schemas.columns().get(i).id() == column.id()) {
                 return !columns.get(i).nullable();
             }
         }
-        return later.absent() != null;
+        return column.absent() != null;
     }
 
     TableDef withIndex(IndexDef index) {
@@ -270,7 +269,7 @@ public final class TableDef {
         return toBuilder().indexes(changed).build();
     }
 
-    /** Without an index, and without one that is being built to replace its entries. */
+    /** Returns a copy without the index and without its replacement, if it has one. */
     TableDef withoutIndex(long indexId) {
         return toBuilder()
                 .indexes(without(indexes, index -> index.id() == indexId || index.replaces() == indexId))
@@ -287,7 +286,7 @@ public final class TableDef {
                 .build();
     }
 
-    /** With a key added, or put in the place of the one with its id. */
+    /** Returns a copy with the foreign key added, replacing any with the same ID. */
     TableDef withForeignKey(ForeignKeyDef key) {
         List<ForeignKeyDef> changed = new ArrayList<>(foreignKeys);
         changed.replaceAll(old -> old.id() == key.id() ? key : old);
@@ -296,10 +295,7 @@ public final class TableDef {
                 .build();
     }
 
-    /**
-     * With an index complete. If it is the one that the rows of a foreign key are found by, the key is enforced from then
-     * on.
-     */
+    /** Returns a copy in which the index is active and foreign keys that were waiting for it are enforced. */
     TableDef withPublished(IndexDef index) {
         List<ForeignKeyDef> keys = new ArrayList<>(foreignKeys);
         keys.replaceAll(key -> key.supportingIndexId() == index.id() && !key.isEnforced()
@@ -308,7 +304,7 @@ public final class TableDef {
         return withIndex(index.published()).toBuilder().foreignKeys(keys).build();
     }
 
-    /** The index that is being built to replace an index's entries, or null. */
+    /** Returns the index that is being built to replace the specified index, or null. */
     public @Nullable IndexDef replacementOf(long indexId) {
         for (IndexDef index : indexes) {
             if (index.isReplacement() && index.replaces() == indexId) {
@@ -339,7 +335,7 @@ public final class TableDef {
         return name.toString();
     }
 
-    /** The parts of a table on the way to a {@link TableDef}. Not thread-safe. */
+    /** A builder for {@link TableDef}. Not thread-safe. */
     public static final class Builder {
         private final long id;
         private TableName name;
@@ -368,10 +364,9 @@ public final class TableDef {
         }
 
         /**
-         * The primary key.
+         * Sets the primary key.
          *
-         * @param ordinals of the key's columns in key order; empty for none
-         * @param constraintName in messages and metadata
+         * @param ordinals the column ordinals in key order, or an empty list for no primary key
          */
         public Builder primaryKey(List<Integer> ordinals, String constraintName) {
             primaryKey = ordinals;
@@ -399,13 +394,17 @@ public final class TableDef {
             return this;
         }
 
-        /** Whose current columns are the table's; without them the table is one whose columns have never changed. */
+        /** Sets the schema history, whose current columns must match the table's. By default there is no history. */
         Builder schemas(RowSchemas changed) {
             schemas = changed;
             return this;
         }
 
-        /** @throws IllegalArgumentException when the parts do not fit together */
+        /**
+         * Creates the definition.
+         *
+         * @throws IllegalArgumentException if the definition is inconsistent
+         */
         public TableDef build() {
             return new TableDef(this);
         }

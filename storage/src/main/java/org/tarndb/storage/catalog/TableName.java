@@ -1,6 +1,6 @@
 package org.tarndb.storage.catalog;
 
-/** The name of a table within the database, after case folding. */
+/** A schema-qualified name, after case folding. */
 public record TableName(String schema, String name) {
     @Override
     public String toString() {

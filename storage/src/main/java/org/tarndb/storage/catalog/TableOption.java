@@ -2,9 +2,9 @@ package org.tarndb.storage.catalog;
 
 import org.tarndb.storage.error.TarnException;
 
-/** The options of a table: CREATE TABLE ... WITH (name = value). The one list of what there is and which values it takes. */
+/** An option of {@code CREATE TABLE ... WITH (name = value)}. */
 public enum TableOption {
-    /** Whether a commit that writes to the table waits for the quorum, unless its transaction says otherwise. */
+    /** Whether commits that write to the table wait for the quorum. A transaction can override this option. */
     SYNCHRONOUS {
         @Override
         public String check(String text) {
@@ -13,13 +13,17 @@ public enum TableOption {
     };
 
     /**
-     * The value as it is kept.
+     * Validates a value and returns its canonical text.
      *
-     * @throws TarnException INVALID_PARAMETER_VALUE
+     * @throws TarnException INVALID_PARAMETER_VALUE if the value is invalid
      */
     public abstract String check(String text);
 
-    /** @throws TarnException UNDEFINED_OBJECT naming those that there are */
+    /**
+     * Looks up an option, ignoring case.
+     *
+     * @throws TarnException UNDEFINED_OBJECT if the name is unknown
+     */
     public static TableOption named(String name) {
         return OptionValues.find(values(), name, "table option");
     }

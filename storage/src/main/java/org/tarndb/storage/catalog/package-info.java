@@ -1,6 +1,6 @@
 /**
- * Schema objects: immutable values that refer to each other by id. A catalog is part of a database version, so a change
- * of schema is a change like any other: prepared, confirmed or rolled back with its transaction.
+ * Immutable schema objects that reference each other by ID. The catalog is part of a database version, so schema
+ * changes commit and roll back with their transaction.
  */
 @NullMarked
 package org.tarndb.storage.catalog;

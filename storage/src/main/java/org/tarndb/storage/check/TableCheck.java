@@ -9,6 +9,8 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
@@ -19,9 +21,17 @@ import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 
 /**
- * Verifies one table in one version: the structure of its trees, that each row has its key, and that every index has
- * exactly the entries that the rows say (I3), a building one up to its cursor (I4), without duplicates in a unique one
- * (I5); and its foreign keys: that the keys it refers to are there (I8). Reads a value, so it runs beside anything.
+ * A consistency check of one table in one database version. It verifies that:
+ *
+ * <ul>
+ *   <li>all trees are structurally valid;
+ *   <li>each row is well formed, is stored under its primary key and satisfies NOT NULL constraints;
+ *   <li>each index contains exactly the entries derived from the rows, up to the build cursor during a build;
+ *   <li>unique indexes contain no duplicates;
+ *   <li>all keys referenced by foreign keys exist.
+ * </ul>
+ *
+ * <p>Versions are immutable, so the check takes no locks.
  */
 public final class TableCheck {
     private static final int ROWS_BETWEEN_CHECKS = 1024;
@@ -39,11 +49,9 @@ public final class TableCheck {
     }
 
     /**
-     * Checks a table.
+     * Checks a table from the version's catalog.
      *
-     * @param table of the version's catalog
-     * @param cancellation looked at now and then
-     * @return the rows' verdict, then one for each index, then one for each foreign key
+     * @return a result for the rows, then one for each index, then one for each validated foreign key
      */
     public static List<CheckResult> check(DatabaseVersion version, TableDef table, Cancellation cancellation) {
         TableVersion tableVersion = version.table(table.id());
@@ -55,9 +63,9 @@ public final class TableCheck {
 
     private List<CheckResult> run() {
         List<CheckResult> results = new ArrayList<>();
-        results.add(rows());
+        results.add(checkRows());
         for (IndexEntries index : table.entries()) {
-            results.add(index(index));
+            results.add(checkIndex(index));
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (key.isPublic()) {
@@ -67,65 +75,65 @@ public final class TableCheck {
         return results;
     }
 
-    private CheckResult rows() {
-        Faults faults = new Faults();
-        structure(version.rows(), faults);
+    private CheckResult checkRows() {
+        Faults problems = new Faults();
+        checkStructure(version.rows(), problems);
         Cursor<byte[]> rows = version.rows().cursor(KeyRange.all());
         long count = 0;
         while (rows.next()) {
-            count = counted(count);
+            count = countAndCheckCancellation(count);
             if (!table.layout().isWellFormed(rows.value())) {
-                faults.add("row " + table.describeKey(rows.key()) + " does not match the table's row layout");
+                problems.add("row " + table.describeKey(rows.key()) + " does not match the table's row layout");
             } else if (table.hasPrimaryKey()
                     && !Arrays.equals(rows.key(), table.keyCodec().keyOf(table.layout(), rows.value()))) {
-                faults.add("row stored under key " + table.describeKey(rows.key()) + " has a different primary key");
+                problems.add("row stored under key " + table.describeKey(rows.key()) + " has a different primary key");
             } else {
-                checkNulls(rows, faults);
+                checkNulls(rows, problems);
             }
         }
         if (count != version.rows().size()) {
-            faults.add("expected " + version.rows().size() + " rows, found " + count);
+            problems.add("expected " + version.rows().size() + " rows, found " + count);
         }
-        return faults.result(table.name().toString(), count, "rows");
+        return problems.result(table.name().toString(), count, "rows");
     }
 
-    private void checkNulls(Cursor<byte[]> rows, Faults faults) {
+    private void checkNulls(Cursor<byte[]> rows, Faults problems) {
         for (int i = 0; i < table.columns().size(); i++) {
             if (!table.columns().get(i).nullable() && table.layout().isNull(rows.value(), i)) {
-                faults.add("row " + table.describeKey(rows.key()) + " has NULL in not-null column \""
+                problems.add("row " + table.describeKey(rows.key()) + " has NULL in not-null column \""
                         + table.columns().get(i).name() + "\"");
             }
         }
     }
 
-    private CheckResult index(IndexEntries index) {
+    private CheckResult checkIndex(IndexEntries index) {
         IndexDef def = index.index();
-        IndexVersion found = version.index(def.id());
-        Faults faults = new Faults();
-        if (found == null) {
-            faults.add("index has no tree");
-            return faults.result(def.name(), 0, "");
+        IndexVersion indexVersion = version.index(def.id());
+        Faults problems = new Faults();
+        if (indexVersion == null) {
+            problems.add("index has no tree");
+            return problems.result(def.name(), 0, "");
         }
-        if (def.isPublic() && !found.isComplete()) {
-            faults.add("index is active but incomplete");
+        if (def.isPublic() && !indexVersion.isComplete()) {
+            problems.add("index is active but incomplete");
         }
-        structure(found.entries(), faults);
-        if (areReadable(index, found.entries(), faults)) {
-            compare(index, found, faults);
+        checkStructure(indexVersion.entries(), problems);
+        if (areReadable(index, indexVersion.entries(), problems)) {
+            compare(index, indexVersion, problems);
             if (def.unique()) {
-                duplicates(index, found.entries(), faults);
+                findDuplicates(index, indexVersion.entries(), problems);
             }
         }
         String kind = (def.unique() ? "unique index" : "index") + (def.isPublic() ? "" : ", being built");
-        return faults.result(def.name(), found.entries().size(), kind);
+        return problems.result(def.name(), indexVersion.entries().size(), kind);
     }
 
-    /** Whether every entry is an index key followed by a row key: what else is checked reads them. */
-    private boolean areReadable(IndexEntries index, Tree<byte[]> entries, Faults faults) {
+    /** Returns whether every entry can be split into an index key and a row key, as the other checks require. */
+    private boolean areReadable(IndexEntries index, Tree<byte[]> entries, Faults problems) {
         Cursor<byte[]> cursor = entries.cursor(KeyRange.all());
         while (cursor.next()) {
             if (!isReadable(index, cursor.key())) {
-                faults.add("entry " + HexFormat.of().formatHex(cursor.key()) + " is malformed");
+                problems.add("entry " + HexFormat.of().formatHex(cursor.key()) + " is malformed");
                 return false;
             }
         }
@@ -137,81 +145,177 @@ public final class TableCheck {
             byte[] rowKey = index.rowKey(entry);
             return table.keyCodec().length(rowKey) == rowKey.length;
         } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
-            return false; // it ends before its own bytes say
+            return false; // The entry is truncated.
         }
     }
 
-    private void compare(IndexEntries index, IndexVersion found, Faults faults) {
+    private void compare(IndexEntries index, IndexVersion indexVersion, Faults problems) {
         Cursor<byte[]> rows = version.rows().cursor(KeyRange.all());
         long expected = 0;
         long count = 0;
         while (rows.next()) {
-            count = counted(count);
-            if (!found.cursor().covers(rows.key())) {
+            count = countAndCheckCancellation(count);
+            if (!indexVersion.cursor().covers(rows.key())) {
                 continue;
             }
             if (!table.layout().isWellFormed(rows.value())) {
                 expected++;
-                continue; // its entry can't be told; the row itself is reported
+                continue; // Already reported by checkRows().
             }
             byte[] entry = index.entry(rows.value(), rows.key());
             if (entry != null) {
                 expected++;
-                compare(index, rows, found.entries().get(entry), faults);
+                compare(index, rows, indexVersion.entries().get(entry), problems);
             }
         }
-        if (found.entries().size() != expected) {
-            faults.add("index has " + found.entries().size() + " entries for " + expected + " rows");
-            strays(index, found, faults);
+        if (indexVersion.entries().size() != expected) {
+            problems.add("index has " + indexVersion.entries().size() + " entries for " + expected + " rows");
+            findOrphanEntries(index, indexVersion, problems);
         }
     }
 
-    private void compare(IndexEntries index, Cursor<byte[]> row, byte @Nullable [] value, Faults faults) {
+    private void compare(IndexEntries index, Cursor<byte[]> row, byte @Nullable [] value, Faults problems) {
         if (value == null) {
-            faults.add("row " + table.describeKey(row.key()) + " has no entry");
+            problems.add("row " + table.describeKey(row.key()) + " has no entry");
         } else if (!Arrays.equals(value, index.value(row.value()))) {
-            faults.add("included values in the entry of row " + table.describeKey(row.key()) + " do not match the row");
+            problems.add(
+                    "included values in the entry of row " + table.describeKey(row.key()) + " do not match the row");
         }
     }
 
-    private void strays(IndexEntries index, IndexVersion found, Faults faults) {
-        Cursor<byte[]> entries = found.entries().cursor(KeyRange.all());
+    private void findOrphanEntries(IndexEntries index, IndexVersion indexVersion, Faults problems) {
+        Cursor<byte[]> entries = indexVersion.entries().cursor(KeyRange.all());
         while (entries.next()) {
             byte[] rowKey = index.rowKey(entries);
             byte[] row = version.rows().get(rowKey);
             if (row == null
-                    || !found.cursor().covers(rowKey)
+                    || !indexVersion.cursor().covers(rowKey)
                     || !table.layout().isWellFormed(row)
                     || !Arrays.equals(index.entry(row, rowKey), entries.key())) {
-                faults.add("entry " + index.describe(entries.key()) + " of row " + table.describeKey(rowKey)
+                problems.add("entry " + index.describe(entries.key()) + " of row " + table.describeKey(rowKey)
                         + " has no matching row");
             }
         }
     }
 
-    private void duplicates(IndexEntries index, Tree<byte[]> entries, Faults faults) {
+    private void findDuplicates(IndexEntries index, Tree<byte[]> entries, Faults problems) {
         Cursor<byte[]> cursor = entries.cursor(KeyRange.all());
         byte[] last = null;
         while (cursor.next()) {
             byte[] key = Arrays.copyOf(cursor.key(), index.keyLength(cursor.key()));
             if (last != null && Arrays.equals(last, key) && index.isConstrained(key)) {
-                faults.add("duplicate key " + index.describe(key));
+                problems.add("duplicate key " + index.describe(key));
             }
             last = key;
         }
     }
 
-    private static void structure(Tree<byte[]> tree, Faults faults) {
+    private static void checkStructure(Tree<byte[]> tree, Faults problems) {
         String problem = TreeCheck.firstProblem(tree);
         if (problem != null) {
-            faults.add("invalid tree structure: " + problem);
+            problems.add("invalid tree structure: " + problem);
         }
     }
 
-    private long counted(long count) {
+    private long countAndCheckCancellation(long count) {
         if (count % ROWS_BETWEEN_CHECKS == 0) {
             cancellation.throwIfCancelled();
         }
         return count + 1;
+    }
+
+    /** A collector that counts problems and keeps the first message. */
+    private static final class Faults {
+        private @Nullable String first;
+        private long count;
+
+        void add(String problem) {
+            if (first == null) {
+                first = problem;
+            }
+            count++;
+        }
+
+        CheckResult result(String object, long entries, String kind) {
+            return first == null
+                    ? new CheckResult(CheckResult.OK, object, entries, kind)
+                    : new CheckResult(first, object, entries, kind + "; " + count + " problems");
+        }
+    }
+
+    /** A check that every key referenced through a foreign key exists. */
+    private static final class ReferenceCheck {
+
+        private final TableDef table;
+        private final ForeignKeyDef key;
+        private final TableDef referenced;
+        private final KeyCodec codec;
+        /** The referenced table's row tree, or the tree of the referenced unique index. */
+        private final Tree<byte[]> keys;
+
+        private ReferenceCheck(
+                TableDef table, ForeignKeyDef key, TableDef referenced, KeyCodec referencedCodec, Tree<byte[]> keys) {
+            this.table = table;
+            this.key = key;
+            this.referenced = referenced;
+            this.keys = keys;
+            List<KeyPart> parts = new ArrayList<>();
+            for (int i = 0; i < referencedCodec.parts(); i++) {
+                parts.add(referencedCodec.part(i));
+            }
+            this.codec = KeyCodec.of(parts, key.columns());
+        }
+
+        static CheckResult check(
+                DatabaseVersion version,
+                TableDef table,
+                Tree<byte[]> rows,
+                ForeignKeyDef key,
+                Cancellation cancellation) {
+            TableDef referenced = version.catalog().table(key.referencedTableId());
+            TableVersion referencedVersion = version.table(key.referencedTableId());
+            if (referenced == null || referencedVersion == null) {
+                return new CheckResult("referenced table does not exist", key.name(), 0, "foreign key");
+            }
+            if (key.referencesPrimaryKey()) {
+                return new ReferenceCheck(table, key, referenced, referenced.keyCodec(), referencedVersion.rows())
+                        .run(rows, cancellation);
+            }
+            IndexDef index = referenced.index(key.referencedIndexId());
+            IndexVersion entries = referencedVersion.index(key.referencedIndexId());
+            if (index == null || entries == null || !index.unique() || !index.isPublic()) {
+                return new CheckResult("referenced unique index does not exist", key.name(), 0, "foreign key");
+            }
+            return new ReferenceCheck(table, key, referenced, referenced.indexCodec(index), entries.entries())
+                    .run(rows, cancellation);
+        }
+
+        private CheckResult run(Tree<byte[]> rows, Cancellation cancellation) {
+            Faults problems = new Faults();
+            Cursor<byte[]> cursor = rows.cursor(KeyRange.all());
+            long references = 0;
+            for (long count = 0; cursor.next(); count++) {
+                if (count % ROWS_BETWEEN_CHECKS == 0) {
+                    cancellation.throwIfCancelled();
+                }
+                byte[] referencedKey = referencedKey(cursor.value());
+                if (referencedKey != null) {
+                    references++;
+                    if (!keys.cursor(KeyRange.prefix(referencedKey)).next()) {
+                        problems.add("key " + IndexEntries.describe(table, codec, referencedKey) + " of row "
+                                + table.describeKey(cursor.key()) + " is not present in table \"" + referenced.name()
+                                + "\"");
+                    }
+                }
+            }
+            return problems.result(key.name(), references, "foreign key");
+        }
+
+        /** Returns null if the key contains a NULL or the row is malformed. The row check reports malformed rows. */
+        private byte @Nullable [] referencedKey(byte[] row) {
+            return !table.layout().isWellFormed(row) || codec.hasNull(table.layout(), row)
+                    ? null
+                    : codec.keyOf(table.layout(), row);
+        }
     }
 }

@@ -1,4 +1,4 @@
-/** Verifies what a version holds: that trees are whole and indexes are exactly what the rows say. */
+/** Consistency checks for the rows, indexes and foreign keys of a database version. */
 @NullMarked
 package org.tarndb.storage.check;
 

@@ -5,13 +5,14 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import org.tarndb.storage.checkpoint.Manifest.RunEntry;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Damage;
 import org.tarndb.storage.run.RunReader;
 import org.tarndb.storage.run.RunSummary;
 
-/** A whole, durable checkpoint. Its runs can be read until a newer one is committed. Thread-safe. */
+/** A complete, durable checkpoint. Its runs remain readable until a newer checkpoint commits. Thread-safe. */
 public final class Checkpoint {
     private final FileSystem files;
     private final Path directory;
@@ -27,22 +28,22 @@ public final class Checkpoint {
         }
     }
 
-    /** The version that it holds: all that records up to this CSN do. */
+    /** Returns the CSN of the last commit that the checkpoint includes. */
     public long csn() {
         return manifest.csn();
     }
 
-    /** As given to {@link CheckpointStore#begin}. */
+    /** Returns a copy of the catalog bytes passed to {@link CheckpointStore#begin}. */
     public byte[] catalog() {
         return manifest.catalog().clone();
     }
 
-    /** As given to {@link CheckpointStore#begin}. */
+    /** Returns a copy of the properties passed to {@link CheckpointStore#begin}. */
     public byte[] properties() {
         return manifest.properties().clone();
     }
 
-    /** The trees, in the order in which they were written. */
+    /** Returns the trees in the order in which they were written. */
     public Set<TreeRef> trees() {
         return Collections.unmodifiableSet(runs.keySet());
     }
@@ -51,22 +52,22 @@ public final class Checkpoint {
         return run(tree).summary().entries();
     }
 
-    /** What its files take, the manifest aside. */
+    /** Returns the total size of the run files, excluding the manifest. */
     public long sizeBytes() {
         return runs.values().stream()
                 .mapToLong(run -> run.summary().sizeBytes())
                 .sum();
     }
 
-    /** Where the run of a tree is. */
+    /** Returns the path of a tree's run file. */
     public Path file(TreeRef tree) {
         return directory.resolve(run(tree).fileName());
     }
 
     /**
-     * Opens the run of a tree; the caller closes it.
+     * Opens a tree's run. The caller must close the reader.
      *
-     * @throws TarnException {@code FILE_CORRUPTED} when it is missing, damaged, or not the file that was written
+     * @throws TarnException FILE_CORRUPTED if the file is missing, is corrupted or does not match the manifest
      */
     public RunReader open(TreeRef tree) {
         RunEntry run = run(tree);

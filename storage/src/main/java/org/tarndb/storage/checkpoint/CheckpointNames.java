@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The names of a checkpoint's files: its sequence number, then what it is. */
+/** The naming scheme for checkpoint files. Each name starts with the checkpoint's sequence number. */
 final class CheckpointNames {
     private static final Pattern MANIFEST = Pattern.compile("(\\d{10,19})\\.manifest");
 
@@ -16,7 +16,6 @@ final class CheckpointNames {
         return String.format(Locale.ROOT, "%010d.manifest", sequence);
     }
 
-    /** A manifest that is not complete yet. */
     static String temporaryManifest(long sequence) {
         return manifest(sequence) + ".tmp";
     }
@@ -30,7 +29,7 @@ final class CheckpointNames {
         return matcher.matches() ? OptionalLong.of(Long.parseLong(matcher.group(1))) : OptionalLong.empty();
     }
 
-    /** Whether the file is one of ours, so that it may be deleted when nothing needs it. */
+    /** Returns whether the name follows the scheme. Cleanup never deletes other files. */
     static boolean isOurs(Path path) {
         return nameOf(path).matches("\\d{10,19}(-\\d+-\\d+\\.run|\\.manifest(\\.tmp)?)");
     }

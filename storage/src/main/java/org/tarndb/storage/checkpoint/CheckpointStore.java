@@ -15,12 +15,12 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Damage;
 
 /**
- * The checkpoints of a database: the newest whole one, and at most one being written.
+ * The checkpoint directory of a database, which holds the latest checkpoint and at most one in progress.
  *
- * <p>A damaged newest manifest or run is an error. There is no falling back to an older checkpoint: the journal from
- * there on may be gone.
+ * <p>A corrupted latest checkpoint is an error. Falling back to an older one would be unsafe, because the journal
+ * records that follow it may have been deleted.
  *
- * <p>Thread-safe; one checkpoint is written at a time.
+ * <p>Thread-safe.
  */
 public final class CheckpointStore {
     private final FileSystem files;
@@ -41,15 +41,15 @@ public final class CheckpointStore {
     }
 
     /**
-     * Finds the newest checkpoint. Writes nothing: call {@link #removeLeftovers} when recovery has succeeded.
+     * Opens an existing checkpoint directory without modifying it. Call {@link #removeLeftovers} after recovery
+     * succeeds.
      *
-     * @param directory is there, and holds nothing else
-     * @throws TarnException {@code FILE_CORRUPTED} when the newest manifest is damaged
+     * @throws TarnException FILE_CORRUPTED if the latest manifest is corrupted
      */
     public static CheckpointStore open(Env env, Path directory, UUID databaseId) {
         FileSystem files = env.files();
-        // A process that was killed may have renamed the newest manifest and not synced it. What follows, such as
-        // deleting the journal that it makes superfluous, must not become durable before it.
+        // A killed process may have renamed the latest manifest without syncing the directory. Make the rename durable
+        // before anything depends on it, such as the deletion of journal segments.
         files.syncDirectory(directory);
         Path newestPath = null;
         long newestSequence = -1;
@@ -80,18 +80,17 @@ public final class CheckpointStore {
         return new Checkpoint(files, directory, manifest);
     }
 
-    /** The newest whole checkpoint. */
+    /** Returns the latest committed checkpoint. */
     public synchronized Optional<Checkpoint> newest() {
         return Optional.ofNullable(newest);
     }
 
     /**
-     * Begins a checkpoint.
+     * Starts a checkpoint. The writer must be committed or closed before the next checkpoint starts.
      *
-     * @param csn the version written; not below the newest checkpoint's
-     * @param catalog kept as it is; may be large
-     * @param properties kept as they are; whatever else belongs to the version
-     * @return to be committed or closed before the next one begins
+     * @param csn the CSN of the version to write; at least that of the latest checkpoint
+     * @param catalog the serialized catalog, stored verbatim
+     * @param properties additional metadata, stored verbatim
      */
     public CheckpointWriter begin(long csn, byte[] catalog, byte[] properties) {
         Checkpoint previous = startWriting();
@@ -122,7 +121,7 @@ public final class CheckpointStore {
         return newest;
     }
 
-    /** @param committed null when the checkpoint was given up */
+    /** Ends the checkpoint in progress. {@code committed} is null if it was aborted. */
     synchronized void ended(@Nullable Checkpoint committed) {
         writing = false;
         if (committed != null) {
@@ -131,8 +130,8 @@ public final class CheckpointStore {
     }
 
     /**
-     * Deletes what a crash left behind: files that the newest checkpoint does not need. Call it once, when the database
-     * has been recovered and nothing is being written.
+     * Deletes files left by a crash that the latest checkpoint does not reference. Call once after recovery, while no
+     * checkpoint is in progress.
      */
     public void removeLeftovers() {
         Checkpoint needed = startWriting();
@@ -144,8 +143,8 @@ public final class CheckpointStore {
     }
 
     /**
-     * Deletes all of our files but those that a durable checkpoint needs. Manifests go first and durably: one that was
-     * renamed but never committed, since the directory could not be synced, must not outlive its runs.
+     * Deletes all checkpoint files except those of {@code needed}. Manifests are deleted durably first: a failed commit
+     * may have left a renamed manifest, which must not outlive its runs.
      */
     void removeUnneeded(@Nullable Checkpoint needed) {
         List<Path> unneeded = unneeded(needed);
@@ -159,7 +158,7 @@ public final class CheckpointStore {
         unneeded.stream().filter(path -> !manifests.contains(path)).forEach(files::delete);
     }
 
-    /** Our files that the newest checkpoint does not need: what {@link #removeLeftovers} would delete. */
+    /** Returns the files that {@link #removeLeftovers} would delete. */
     public List<Path> unneeded() {
         return unneeded(newest().orElse(null));
     }

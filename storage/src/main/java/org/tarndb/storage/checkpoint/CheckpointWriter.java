@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.checkpoint.Manifest.RunEntry;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
@@ -13,10 +14,16 @@ import org.tarndb.storage.run.RunSummary;
 import org.tarndb.storage.run.RunWriter;
 
 /**
- * A checkpoint being written. For one thread. If anything fails, close it: the checkpoint before is untouched.
+ * A writer for one checkpoint. Closing it after a failure leaves the previous checkpoint intact. Not thread-safe.
  *
- * <p>The order makes it atomic: all runs forced; the directory synced, so that their names are durable; the manifest
- * written under another name, forced and renamed; the directory synced again. Only then are older files deleted.
+ * <p>The order of operations makes the commit atomic:
+ *
+ * <ol>
+ *   <li>Force all runs and sync the directory.
+ *   <li>Write and force the manifest under a temporary name.
+ *   <li>Rename the manifest and sync the directory.
+ *   <li>Delete obsolete files.
+ * </ol>
  */
 public final class CheckpointWriter implements AutoCloseable {
     private final CheckpointStore store;
@@ -28,10 +35,10 @@ public final class CheckpointWriter implements AutoCloseable {
     private final List<Path> created = new ArrayList<>();
     private boolean ended;
 
-    /** From here on the files may be those of the newest checkpoint, so they are not this writer's to delete. */
-    private boolean renaming;
+    /** Once the rename is attempted, the files may form the latest checkpoint, so {@link #close} must keep them. */
+    private boolean renameAttempted;
 
-    /** @param draft the manifest without its runs */
+    /** Creates a writer. {@code draft} is the manifest without its runs. */
     CheckpointWriter(
             CheckpointStore store, FileSystem files, Path directory, @Nullable Checkpoint previous, Manifest draft) {
         this.store = store;
@@ -41,7 +48,7 @@ public final class CheckpointWriter implements AutoCloseable {
         this.draft = draft;
     }
 
-    /** Writes a tree's entries as a run. Durable only by {@link #commit}. */
+    /** Writes a tree's entries to a new run. The run is not durable until {@link #commit} returns. */
     public void tree(TreeRef tree, EntrySource entries) {
         String name = CheckpointNames.run(draft.sequence(), tree);
         Path path = directory.resolve(name);
@@ -55,7 +62,7 @@ public final class CheckpointWriter implements AutoCloseable {
         }
     }
 
-    /** Takes over the run of a tree that has not changed since the newest checkpoint, which has it. */
+    /** Reuses the previous checkpoint's run for a tree that has not changed. */
     public void reuse(TreeRef tree) {
         if (previous == null) {
             throw TarnException.internal("cannot reuse " + tree + " without a previous checkpoint");
@@ -63,10 +70,7 @@ public final class CheckpointWriter implements AutoCloseable {
         runs.add(previous.run(tree));
     }
 
-    /**
-     * Makes this the newest checkpoint. Durable on return. Older files are deleted then; if that fails they are deleted
-     * by the next checkpoint.
-     */
+    /** Durably installs this checkpoint as the latest, then tries to delete obsolete files. */
     public Checkpoint commit() {
         if (ended) {
             throw TarnException.internal("checkpoint at CSN " + draft.csn() + " is already committed or aborted");
@@ -82,7 +86,7 @@ public final class CheckpointWriter implements AutoCloseable {
         Path temporary = directory.resolve(CheckpointNames.temporaryManifest(draft.sequence()));
         created.add(temporary);
         writeForced(temporary, manifest.encode());
-        renaming = true;
+        renameAttempted = true;
         files.rename(temporary, directory.resolve(CheckpointNames.manifest(draft.sequence())));
         files.syncDirectory(directory);
         Checkpoint committed = new Checkpoint(files, directory, manifest);
@@ -91,7 +95,7 @@ public final class CheckpointWriter implements AutoCloseable {
         try {
             store.removeUnneeded(committed);
         } catch (TarnException e) {
-            // The checkpoint is durable all the same; the next one tries again, and fails if it can't.
+            // The checkpoint is already durable. The next checkpoint retries the cleanup and reports a failure.
             return committed;
         }
         return committed;
@@ -104,7 +108,7 @@ public final class CheckpointWriter implements AutoCloseable {
         }
     }
 
-    /** Gives the checkpoint up if it was not committed, deleting its files as far as that succeeds. */
+    /** Aborts the checkpoint unless it was committed, and tries to delete its files. */
     @Override
     public void close() {
         if (ended) {
@@ -112,11 +116,11 @@ public final class CheckpointWriter implements AutoCloseable {
         }
         ended = true;
         try {
-            if (!renaming) {
+            if (!renameAttempted) {
                 deleteCreated();
             }
         } catch (TarnException e) {
-            // What is left is no checkpoint, and is deleted by the next one or when the database is opened.
+            // The next checkpoint or the next startup deletes the remaining files.
         } finally {
             store.ended(null);
         }

@@ -12,19 +12,19 @@ import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Damage;
-import org.tarndb.storage.journal.JournalStart;
+import org.tarndb.storage.journal.FileJournal;
 
 /**
- * A database's directory, locked: what is where, and whose it is.
+ * An exclusively locked database directory.
  *
  * <pre>
- *   tarn.identity   makes the directory a database; written last when one is created
- *   tarn.lock       locked while the database is open; says by whom
- *   tarn.opens      how often it was opened
- *   tarn.unfinished there while a backup is written; without an identity beside it, it never was complete
- *   journal/        segments
- *   checkpoint/     manifests and runs
- *   tmp/            what sorts spill; no part of the database, emptied when it is opened
+ *   tarn.identity    database ID and format version; written last during creation
+ *   tarn.lock        locked while the database is open; names the owning process
+ *   tarn.opens       number of times the database has been opened
+ *   tarn.unfinished  marks a backup in progress
+ *   journal/         journal segments
+ *   checkpoint/      manifests and runs
+ *   tmp/             temporary files, deleted at startup
  * </pre>
  */
 public final class DatabaseFiles implements AutoCloseable {
@@ -35,8 +35,8 @@ public final class DatabaseFiles implements AutoCloseable {
 
     private static final String UNFINISHED_NAME = "tarn.unfinished";
 
-    /** What may be in a directory in which the creation of a database was cut short. */
-    private static final Set<String> OURS =
+    /** The names that an interrupted database creation can leave behind. */
+    private static final Set<String> CREATION_FILES =
             Set.of(LOCK_NAME, JOURNAL_NAME, CHECKPOINT_NAME, DatabaseIdentity.TEMPORARY_NAME);
 
     private final Path directory;
@@ -50,12 +50,12 @@ public final class DatabaseFiles implements AutoCloseable {
     }
 
     /**
-     * Opens a database's directory, and makes a new database where there is none. A new one is durable on return; a
-     * crash before leaves a directory in which it is made the next time.
+     * Locks a database directory, creating the database if necessary. A new database is durable on return. If creation
+     * is interrupted by a crash, the next call starts over.
      *
-     * @param path may be relative; its directories are made as needed
-     * @throws TarnException {@code DATABASE_IN_USE}; {@code CANNOT_CONNECT} when the path is a file or a directory with
-     *     other things in it; {@code FILE_FORMAT_UNKNOWN} or {@code FILE_CORRUPTED} for its identity
+     * @param path an absolute or relative path; missing parent directories are created
+     * @throws TarnException DATABASE_IN_USE if the directory is locked; CANNOT_CONNECT if the path is a file or
+     *     contains unrelated files; FILE_FORMAT_UNKNOWN or FILE_CORRUPTED if the identity file cannot be read
      */
     public static DatabaseFiles open(Env env, Path path) {
         FileSystem files = env.files();
@@ -64,7 +64,7 @@ public final class DatabaseFiles implements AutoCloseable {
         files.createDirectories(directory);
         FileLease lease = files.lock(directory.resolve(LOCK_NAME), ProcessIdentity.describe());
         try {
-            // Again, since another process may have made it in between.
+            // Check again under the lock, because another process may have created the database.
             requireUsable(files, directory);
             if (!files.exists(directory.resolve(DatabaseIdentity.FILE_NAME))) {
                 create(env, directory);
@@ -80,14 +80,14 @@ public final class DatabaseFiles implements AutoCloseable {
         UUID id = DatabaseIdentity.read(files, directory);
         requireDirectory(files, directory.resolve(JOURNAL_NAME));
         requireDirectory(files, directory.resolve(CHECKPOINT_NAME));
-        JournalStart.requireThere(files, directory.resolve(JOURNAL_NAME));
+        FileJournal.requireSegment(files, directory.resolve(JOURNAL_NAME));
         return new DatabaseFiles(directory, id, lease);
     }
 
     /**
-     * As {@link #open}, but makes no database.
+     * Locks the directory of an existing database.
      *
-     * @throws TarnException {@code CANNOT_CONNECT} also where there is none
+     * @throws TarnException CANNOT_CONNECT if the database does not exist, or any error of {@link #open}
      */
     public static DatabaseFiles openExisting(Env env, Path path) {
         FileSystem files = env.files();
@@ -106,15 +106,16 @@ public final class DatabaseFiles implements AutoCloseable {
     }
 
     /**
-     * Makes a database with a content. Durable on return. What a failure or a crash leaves is refused by {@link #open}.
+     * Creates a new database that is populated by a callback. The database is durable on return. {@link #open} rejects
+     * a directory left by a failed or interrupted call.
      *
-     * @param path is missing, or an empty directory
-     * @param csn the content's; the journal goes on after it
-     * @param content writes it into the directory of the checkpoints
-     * @return the directory, absolute
-     * @throws TarnException {@code BACKUP_TARGET_NOT_EMPTY}, what {@code content} threw
+     * @param path a nonexistent or empty directory
+     * @param csn the CSN of the contents, after which the new journal starts
+     * @param checkpointWriter the callback, which must write a checkpoint
+     * @return the absolute path of the directory
+     * @throws TarnException BACKUP_TARGET_NOT_EMPTY if the path is in use
      */
-    public static Path createWith(Env env, Path path, long csn, Consumer<DatabaseFiles> content) {
+    public static Path createWith(Env env, Path path, long csn, Consumer<DatabaseFiles> checkpointWriter) {
         FileSystem files = env.files();
         Path directory = path.toAbsolutePath().normalize();
         requireEmpty(files, directory);
@@ -122,26 +123,26 @@ public final class DatabaseFiles implements AutoCloseable {
         try (FileLease lease = files.lock(directory.resolve(LOCK_NAME), ProcessIdentity.describe())) {
             requireEmpty(files, directory);
             markUnfinished(files, directory);
-            DatabaseFiles made = new DatabaseFiles(directory, env.entropy().nextUuid(), lease);
+            DatabaseFiles backup = new DatabaseFiles(directory, env.entropy().nextUuid(), lease);
             try {
-                made.writeAll(env, csn, content);
+                backup.writeAll(env, csn, checkpointWriter);
             } catch (RuntimeException | Error e) {
-                made.removeAll(files, e);
+                backup.removeAll(files, e);
                 throw e;
             }
         }
         return directory;
     }
 
-    /** A directory that a failed backup has left may be used again. */
+    /** Checks that the target is empty, apart from the remains of a failed backup. */
     private static void requireEmpty(FileSystem files, Path directory) {
         boolean empty = !files.exists(directory) || files.isDirectory(directory);
-        for (Path found : files.list(directory)) {
-            String name = CheckpointNames.nameOf(found);
+        for (Path entry : files.list(directory)) {
+            String name = CheckpointNames.nameOf(entry);
             empty &= name.equals(LOCK_NAME)
                     || name.equals(UNFINISHED_NAME)
                     || (Set.of(JOURNAL_NAME, CHECKPOINT_NAME).contains(name)
-                            && files.list(found).isEmpty());
+                            && files.list(entry).isEmpty());
         }
         if (!empty) {
             throw new TarnException(
@@ -152,25 +153,25 @@ public final class DatabaseFiles implements AutoCloseable {
     }
 
     private static void markUnfinished(FileSystem files, Path directory) {
-        Path mark = directory.resolve(UNFINISHED_NAME);
-        if (!files.exists(mark)) {
-            files.open(mark, OpenMode.CREATE).close();
+        Path marker = directory.resolve(UNFINISHED_NAME);
+        if (!files.exists(marker)) {
+            files.open(marker, OpenMode.CREATE).close();
         }
         files.syncDirectory(directory);
     }
 
-    private void writeAll(Env env, long csn, Consumer<DatabaseFiles> content) {
+    private void writeAll(Env env, long csn, Consumer<DatabaseFiles> checkpointWriter) {
         FileSystem files = env.files();
         files.createDirectories(journalDirectory());
         files.createDirectories(checkpointDirectory());
-        JournalStart.create(env, journalDirectory(), databaseId, csn);
-        content.accept(this);
+        FileJournal.create(env, journalDirectory(), databaseId, csn);
+        checkpointWriter.accept(this);
         DatabaseIdentity.create(files, directory, databaseId);
         files.delete(directory.resolve(UNFINISHED_NAME));
         files.syncDirectory(directory);
     }
 
-    /** The identity goes first: from there on it is no database. */
+    /** Cleans up a failed backup. Deletes the identity file first, so that a partial database cannot be opened. */
     private void removeAll(FileSystem files, Throwable cause) {
         try {
             markUnfinished(files, directory);
@@ -188,7 +189,7 @@ public final class DatabaseFiles implements AutoCloseable {
         }
     }
 
-    /** Writes nothing, so that a directory that is not ours stays as it is. */
+    /** Checks, without writing, that the directory is a supported database or can become one. */
     private static void requireUsable(FileSystem files, Path directory) {
         if (files.exists(directory) && !files.isDirectory(directory)) {
             throw new TarnException(
@@ -196,6 +197,8 @@ public final class DatabaseFiles implements AutoCloseable {
                     .withHint("Specify a database directory or a new path.");
         }
         if (files.exists(directory.resolve(DatabaseIdentity.FILE_NAME))) {
+            // Reject an unsupported format before locking, because locking writes to the directory.
+            DatabaseIdentity.read(files, directory);
             return;
         }
         if (files.exists(directory.resolve(OpenCounter.FILE_NAME))) {
@@ -210,7 +213,7 @@ public final class DatabaseFiles implements AutoCloseable {
         }
         for (Path path : files.list(directory)) {
             String name = CheckpointNames.nameOf(path);
-            if (!OURS.contains(name)) {
+            if (!CREATION_FILES.contains(name)) {
                 throw new TarnException(
                                 ErrorCode.CANNOT_CONNECT,
                                 "directory \"" + directory + "\" is not empty and does not contain a database")
@@ -218,20 +221,20 @@ public final class DatabaseFiles implements AutoCloseable {
                         .withHint("Specify a database directory, an empty directory or a new path.");
             }
         }
-        if (!JournalStart.isUnused(files, directory.resolve(JOURNAL_NAME))
+        if (!FileJournal.isUnused(files, directory.resolve(JOURNAL_NAME))
                 || !files.list(directory.resolve(CHECKPOINT_NAME)).isEmpty()) {
             throw Damage.missing(
                     directory.resolve(DatabaseIdentity.FILE_NAME), "The directory contains other database files.");
         }
     }
 
-    /** The identity comes last: without it, the next opening begins anew. */
+    /** Creates an empty database. Writes the identity file last, so that an interrupted creation is repeated. */
     private static void create(Env env, Path directory) {
         FileSystem files = env.files();
         files.createDirectories(directory.resolve(JOURNAL_NAME));
         files.createDirectories(directory.resolve(CHECKPOINT_NAME));
         UUID id = env.entropy().nextUuid();
-        JournalStart.create(env, directory.resolve(JOURNAL_NAME), id, 0);
+        FileJournal.create(env, directory.resolve(JOURNAL_NAME), id, 0);
         DatabaseIdentity.create(files, directory, id);
     }
 
@@ -241,7 +244,7 @@ public final class DatabaseFiles implements AutoCloseable {
         }
     }
 
-    /** Absolute. */
+    /** Returns the absolute path of the directory. */
     public Path directory() {
         return directory;
     }
@@ -251,16 +254,19 @@ public final class DatabaseFiles implements AutoCloseable {
     }
 
     /**
-     * Counts that the database was opened; to be called once for each opening. Durable on return.
+     * Durably increments the open counter. Call once each time the database is opened.
      *
-     * @param atLeast the number is greater than this one
-     * @return greater than for every opening before
+     * @return a number greater than {@code floor} and greater than all earlier results
      */
-    public long countOpening(FileSystem fileSystem, long atLeast) {
-        return OpenCounter.next(fileSystem, directory, atLeast);
+    public long countOpening(FileSystem fileSystem, long floor) {
+        return OpenCounter.next(fileSystem, directory, floor);
     }
 
-    /** @throws TarnException {@code FILE_CORRUPTED} when the count of openings can't be read, which opening needs */
+    /**
+     * Checks that the open counter is readable.
+     *
+     * @throws TarnException FILE_CORRUPTED if it is not
+     */
     public void verifyOpenings(FileSystem fileSystem) {
         OpenCounter.verify(fileSystem, directory);
     }
@@ -273,12 +279,12 @@ public final class DatabaseFiles implements AutoCloseable {
         return directory.resolve(CHECKPOINT_NAME);
     }
 
-    /** For temporary files; made when it is first needed. */
+    /** Returns the directory for temporary files, which may not exist yet. */
     public Path temporaryDirectory() {
         return directory.resolve(TEMPORARY_NAME);
     }
 
-    /** Unlocks the directory; to be called when nothing in it is open any more. */
+    /** Unlocks the directory. Close all files in it first. */
     @Override
     public void close() {
         lease.close();

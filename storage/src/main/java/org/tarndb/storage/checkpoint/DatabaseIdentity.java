@@ -9,7 +9,10 @@ import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.format.FileKind;
 import org.tarndb.storage.format.Sealed;
 
-/** The file that makes a directory a database: a sealed section, whose body is the database's id, 16 bytes. */
+/**
+ * The identity file, which marks a directory as a database. It is one {@link Sealed} that holds the 16-byte database
+ * ID. Its format version is the version of the database as a whole.
+ */
 final class DatabaseIdentity {
     static final FileKind KIND = new FileKind("TARN-DB\n", 2, "database identity");
     static final String FILE_NAME = "tarn.identity";
@@ -19,7 +22,7 @@ final class DatabaseIdentity {
 
     private DatabaseIdentity() {}
 
-    /** Durable on return, and there whole or not at all after a crash. */
+    /** Creates the file atomically and durably. */
     static void create(FileSystem files, Path directory, UUID id) {
         Path temporary = directory.resolve(TEMPORARY_NAME);
         if (files.exists(temporary)) {

@@ -21,25 +21,25 @@ import org.tarndb.storage.format.Sealed;
 import org.tarndb.storage.run.RunSummary;
 
 /**
- * The content of a manifest file: one sealed section, whose body is, big-endian:
+ * A checkpoint manifest. The file is one {@link Sealed} with this big-endian body (sizes in bytes):
  *
  * <pre>
- *   database id                       16
- *   sequence number of the checkpoint  8
+ *   database ID                       16
+ *   checkpoint sequence number         8
  *   CSN                                8
  *   properties: length, bytes          4 + n
  *   catalog: length, bytes             4 + n
- *   number of runs                     4
- *   per run:
- *     table id                         8
- *     index id, 0 for the rows         8
- *     entries                          8
- *     size in bytes                    8
- *     CRC32C of the run's footer       4
+ *   run count                          4
+ *   for each run:
+ *     table ID                         8
+ *     index ID, 0 for table rows       8
+ *     entry count                      8
+ *     file size                        8
+ *     CRC32C of the run footer         4
  *     file name: length, ASCII         4 + n
  * </pre>
  */
-@SuppressWarnings("ArrayRecordComponent") // never compared
+@SuppressWarnings("ArrayRecordComponent") // equals() is not used.
 record Manifest(UUID databaseId, long sequence, long csn, byte[] properties, byte[] catalog, List<RunEntry> runs) {
     static final FileKind KIND = new FileKind("TARN-CKP", 1, "checkpoint manifest");
 
@@ -57,7 +57,7 @@ record Manifest(UUID databaseId, long sequence, long csn, byte[] properties, byt
                 writeRun(out, run);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // never: it goes to memory
+            throw new UncheckedIOException(e); // Unreachable for an in-memory stream.
         }
         return Sealed.seal(KIND, bytes.toByteArray());
     }
@@ -76,7 +76,7 @@ record Manifest(UUID databaseId, long sequence, long csn, byte[] properties, byt
         out.write(bytes);
     }
 
-    /** Reads and checks a manifest; whether it belongs here is the caller's to check. */
+    /** Reads a manifest and verifies its checksum. The caller must check the database ID and sequence number. */
     static Manifest read(FileSystem files, Path path) {
         try (FileHandle file = files.open(path, OpenMode.READ)) {
             int length = (int) Math.min(file.size(), Integer.MAX_VALUE - 8);
@@ -114,4 +114,7 @@ record Manifest(UUID databaseId, long sequence, long csn, byte[] properties, byt
         body.get(bytes);
         return bytes;
     }
+
+    /** The run file that stores one tree. */
+    record RunEntry(TreeRef tree, String fileName, RunSummary summary) {}
 }

@@ -12,9 +12,10 @@ import org.tarndb.storage.format.FileKind;
 import org.tarndb.storage.format.Sealed;
 
 /**
- * The file that counts how often the database was opened: two slots of {@value #SLOT_BYTES} bytes, each a sealed section
- * whose body is a number, 8 bytes. The next number goes into the slot of the smaller one, so a torn write leaves the other,
- * and a full disk does not keep a database from being opened.
+ * A durable count of how many times the database has been opened.
+ *
+ * <p>The file has two slots of {@value #SLOT_BYTES} bytes, each holding a {@link Sealed} with an 8-byte count. An
+ * increment overwrites the older slot in place, so it survives a torn write and works on a full disk.
  */
 final class OpenCounter {
     static final FileKind KIND = new FileKind("TARN-OPN", 1, "open counter");
@@ -27,46 +28,46 @@ final class OpenCounter {
     private OpenCounter() {}
 
     /**
-     * Counts one more. Durable on return.
+     * Durably increments the counter.
      *
-     * @param atLeast the number is greater than this one; for a directory whose file was lost or is older than the rest
-     * @return the number, greater than all that were returned before, also by an opening that crashed
-     * @throws TarnException FILE_CORRUPTED when neither slot is whole; FILE_FORMAT_UNKNOWN, IO_ERROR
+     * @param floor the highest count known from other files, in case this file is missing or stale
+     * @return a number greater than {@code floor} and all earlier results, even across crashes
+     * @throws TarnException FILE_CORRUPTED if both slots are invalid
      */
-    static long next(FileSystem files, Path directory, long atLeast) {
+    static long next(FileSystem files, Path directory, long floor) {
         Path path = directory.resolve(FILE_NAME);
         if (!files.exists(path)) {
-            create(files, directory, atLeast + 1);
-            return atLeast + 1;
+            create(files, directory, floor + 1);
+            return floor + 1;
         }
         try (FileHandle file = files.open(path, OpenMode.READ_WRITE)) {
-            return next(path, file, atLeast);
+            return next(path, file, floor);
         }
     }
 
-    /** @throws TarnException as {@link #next} */
+    /** Throws FILE_CORRUPTED if the file exists and both slots are invalid. */
     static void verify(FileSystem files, Path directory) {
         Path path = directory.resolve(FILE_NAME);
         if (files.exists(path)) {
             try (FileHandle file = files.open(path, OpenMode.READ)) {
-                if (read(path, file, 0) == null && read(path, file, 1) == null) {
-                    number(path, file, 0); // throws what is wrong with it
+                if (tryReadSlot(path, file, 0) == null && tryReadSlot(path, file, 1) == null) {
+                    readSlot(path, file, 0); // Throws the corruption error.
                 }
             }
         }
     }
 
-    private static long next(Path path, FileHandle file, long atLeast) {
-        Long first = read(path, file, 0);
-        Long second = read(path, file, 1);
+    private static long next(Path path, FileHandle file, long floor) {
+        Long first = tryReadSlot(path, file, 0);
+        Long second = tryReadSlot(path, file, 1);
         if (first == null && second == null) {
-            return number(path, file, 0); // throws what is wrong with it
+            return readSlot(path, file, 0); // Throws the corruption error.
         }
-        boolean firstIsLast = second == null || (first != null && first > second);
-        long last = firstIsLast && first != null ? first : second == null ? 0 : second;
-        long next = Math.max(last, atLeast) + 1;
+        boolean firstIsNewer = second == null || (first != null && first > second);
+        long last = firstIsNewer && first != null ? first : second == null ? 0 : second;
+        long next = Math.max(last, floor) + 1;
         byte[] section = section(next);
-        file.write(firstIsLast ? SLOT_BYTES : 0, section, 0, section.length);
+        file.write(firstIsNewer ? SLOT_BYTES : 0, section, 0, section.length);
         file.force();
         return next;
     }
@@ -91,10 +92,10 @@ final class OpenCounter {
         return Sealed.seal(KIND, ByteBuffer.allocate(Long.BYTES).putLong(number).array());
     }
 
-    /** Null where a slot is empty, or torn by a crash: then the other one counts. */
-    private static @Nullable Long read(Path path, FileHandle file, int slot) {
+    /** Returns the slot's count, or null if the slot is empty or torn. */
+    private static @Nullable Long tryReadSlot(Path path, FileHandle file, int slot) {
         try {
-            return number(path, file, slot);
+            return readSlot(path, file, slot);
         } catch (TarnException e) {
             if (e.code() != ErrorCode.FILE_CORRUPTED) {
                 throw e;
@@ -103,7 +104,7 @@ final class OpenCounter {
         }
     }
 
-    private static long number(Path path, FileHandle file, int slot) {
+    private static long readSlot(Path path, FileHandle file, int slot) {
         return Sealed.body(Sealed.read(KIND, path, file, (long) slot * SLOT_BYTES, SECTION_BYTES))
                 .getLong();
     }

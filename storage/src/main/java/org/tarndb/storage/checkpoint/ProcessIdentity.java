@@ -5,18 +5,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Names this process to others that find a database in use. */
+/** A description of this process for "database is in use" errors. */
 final class ProcessIdentity {
     private static final Path LINUX_HOST_NAME = Path.of("/proc/sys/kernel/hostname");
 
     private ProcessIdentity() {}
 
-    /** For instance "process 4711 on host build-7". */
+    /** Returns a string such as "process 4711 on host build-7". */
     static String describe() {
         return "process " + ProcessHandle.current().pid() + " on host " + hostName();
     }
 
-    /** Without asking the network, which may take seconds. */
+    /** Returns the host name without a DNS lookup, which can take seconds. */
     private static String hostName() {
         try {
             if (Files.isReadable(LINUX_HOST_NAME)) {
@@ -30,7 +30,7 @@ final class ProcessIdentity {
 
     private static String fromEnvironment() {
         @Nullable String windows = System.getenv("COMPUTERNAME");
-        @Nullable String other = System.getenv("HOSTNAME");
-        return windows != null ? windows : other != null ? other : "unknown";
+        @Nullable String unix = System.getenv("HOSTNAME");
+        return windows != null ? windows : unix != null ? unix : "unknown";
     }
 }

@@ -1,9 +1,9 @@
 package org.tarndb.storage.checkpoint;
 
 /**
- * Names a tree of a version.
+ * The identifier of a tree in a checkpoint.
  *
- * @param indexId {@link #ROWS} for the table's rows
+ * @param indexId an index ID, or {@link #ROWS} for the table's row tree
  */
 public record TreeRef(long tableId, long indexId) {
     public static final long ROWS = 0;

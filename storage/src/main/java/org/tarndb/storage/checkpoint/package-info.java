@@ -1,7 +1,8 @@
 /**
- * Checkpoints: a confirmed version on disk, as one sorted run per tree and a manifest that names them. The manifest is
- * renamed into place when all else is durable, so at every moment, and after every crash, there is the old checkpoint
- * or the new one, whole. Also the layout of a database's directory, of which checkpoints are a part.
+ * Checkpoints and the layout of the database directory.
+ *
+ * <p>A checkpoint stores a confirmed database version as one sorted run per tree, plus a manifest that lists the runs.
+ * The manifest is renamed into place last, so a crash leaves either the old or the new checkpoint intact.
  */
 @NullMarked
 package org.tarndb.storage.checkpoint;

@@ -6,30 +6,27 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Damage;
 
 /**
- * Reads what a {@link ByteWriter} wrote. Every method throws FILE_CORRUPTED where the bytes end too soon or make no
- * sense. Not thread-safe.
+ * A reader for data written by {@link ByteWriter}. Methods throw FILE_CORRUPTED if the data is truncated or invalid.
+ * Not thread-safe.
  */
 public final class ByteReader {
     private final List<byte[]> parts;
     private final String source;
     private final long size;
+    private final byte[] varintBuffer = new byte[Varint.MAX_LONG_BYTES];
     private int nextPart;
     private byte[] part = new byte[0];
-    /** In the part. */
+    /** The read position within the current part. */
     private int position;
-    /** Where the part begins. */
+    /** The offset of the current part within the whole input. */
     private long partOffset;
 
-    /** @param source what is read, for messages */
+    /** Creates a reader. {@code source} describes the data in error messages. */
     public ByteReader(byte[] bytes, String source) {
         this(List.of(bytes), source);
     }
 
-    /**
-     * Reads parts, one after the other, as if they were one array.
-     *
-     * @param source what is read, for messages
-     */
+    /** Creates a reader over the concatenation of the parts. {@code source} describes the data in error messages. */
     public ByteReader(List<byte[]> parts, String source) {
         this.parts = parts;
         this.source = source;
@@ -67,18 +64,17 @@ public final class ByteReader {
     }
 
     public long getUnsigned() {
-        long value = 0;
-        for (int shift = 0; shift < 64; shift += 7) {
-            int b = getByte();
-            value |= (long) (b & 0x7F) << shift;
-            if (b < 0x80) {
-                return value;
+        // Collect the bytes first, because the varint may cross a part boundary or be truncated.
+        for (int i = 0; i < varintBuffer.length; i++) {
+            varintBuffer[i] = (byte) getByte();
+            if (varintBuffer[i] >= 0) {
+                return Varint.getLong(varintBuffer, 0);
             }
         }
         throw damaged("unterminated varint before offset " + offset());
     }
 
-    /** A number that counts or measures what follows in the same bytes. */
+    /** Reads an element count or a length, and checks that it does not exceed the input size. */
     public int getCount() {
         long value = getUnsigned();
         if (value < 0 || value > Math.min(size, Integer.MAX_VALUE)) {
@@ -101,14 +97,14 @@ public final class ByteReader {
             throw damaged("unexpected end of data at offset " + size);
         }
         byte[] bytes = new byte[count];
-        for (int to = 0; to < count; ) {
+        for (int copied = 0; copied < count; ) {
             if (position == part.length) {
                 nextPart();
             }
-            int more = Math.min(count - to, part.length - position);
-            System.arraycopy(part, position, bytes, to, more);
-            position += more;
-            to += more;
+            int chunk = Math.min(count - copied, part.length - position);
+            System.arraycopy(part, position, bytes, copied, chunk);
+            position += chunk;
+            copied += chunk;
         }
         return bytes;
     }
@@ -118,14 +114,14 @@ public final class ByteReader {
     }
 
     /**
-     * Reads the number of the format that follows, one byte.
+     * Reads a one-byte format version.
      *
-     * @throws TarnException FILE_FORMAT_UNKNOWN unless it is this one
+     * @throws TarnException FILE_FORMAT_UNKNOWN if it is not the supported version
      */
-    public void requireVersion(int known) {
+    public void requireVersion(int supportedVersion) {
         int version = getByte();
-        if (version != known) {
-            throw Damage.unknownVersion(source, version, known);
+        if (version != supportedVersion) {
+            throw Damage.unknownVersion(source, version, supportedVersion);
         }
     }
 
@@ -136,7 +132,8 @@ public final class ByteReader {
         }
     }
 
-    public TarnException damaged(String what) {
-        return Damage.corrupted(source + " is corrupted: " + what);
+    /** Creates a FILE_CORRUPTED error that names this reader's source. */
+    public TarnException damaged(String problem) {
+        return Damage.corrupted(source + " is corrupted: " + problem);
     }
 }

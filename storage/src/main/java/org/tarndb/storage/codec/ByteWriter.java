@@ -8,17 +8,16 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Appends numbers, strings and byte arrays. What is written is kept in parts, so that much of it needs no array of its
- * size. Not thread-safe.
+ * A growable output buffer for numbers, strings and byte arrays. The output is split into bounded parts, so large
+ * records need no contiguous array. Not thread-safe.
  */
 public final class ByteWriter {
-    /** What a part may have unless it is said otherwise. */
     public static final int DEFAULT_PART_BYTES = 256 << 10;
 
-    /** What an array may have in every JVM. */
+    /** The largest array length that all JVMs support. */
     private static final int MAX_ARRAY_BYTES = Integer.MAX_VALUE - 8;
 
-    private static final int FIRST_BYTES = 256;
+    private static final int INITIAL_CAPACITY = 256;
 
     private final int partBytes;
     private final List<byte[]> fullParts = new ArrayList<>();
@@ -29,15 +28,15 @@ public final class ByteWriter {
         this(DEFAULT_PART_BYTES);
     }
 
-    /** @param partBytes what a part may have; positive */
+    /** Creates a writer whose parts hold at most {@code partBytes} bytes, which must be positive. */
     public ByteWriter(int partBytes) {
         this.partBytes = partBytes;
-        this.part = new byte[Math.min(FIRST_BYTES, partBytes)];
+        this.part = new byte[Math.min(INITIAL_CAPACITY, partBytes)];
     }
 
     public ByteWriter putByte(int value) {
         if (length == part.length) {
-            makeRoom(1);
+            grow(1);
         }
         part[length++] = (byte) value;
         return this;
@@ -47,22 +46,27 @@ public final class ByteWriter {
         return putByte(value ? 1 : 0);
     }
 
-    /** Seven bits a byte, lowest first, the high bit set on all but the last: 1 to 10 bytes, few for small numbers. */
+    /** Writes a {@link Varint}. */
     public ByteWriter putUnsigned(long value) {
-        long rest = value;
-        while ((rest & ~0x7FL) != 0) {
-            putByte((int) (rest | 0x80));
-            rest >>>= 7;
+        if (part.length - length >= Varint.MAX_LONG_BYTES) {
+            length = Varint.put(part, length, value);
+            return this;
         }
-        return putByte((int) rest);
+        // The varint may cross a part boundary.
+        byte[] encoded = new byte[Varint.MAX_LONG_BYTES];
+        int end = Varint.put(encoded, 0, value);
+        for (int i = 0; i < end; i++) {
+            putByte(encoded[i]);
+        }
+        return this;
     }
 
-    /** The length, then the bytes. */
+    /** Writes the length as a varint, followed by the bytes. */
     public ByteWriter putBytes(byte[] bytes) {
         putUnsigned(bytes.length);
         for (int from = 0; from < bytes.length; ) {
             if (length == part.length) {
-                makeRoom(bytes.length - from);
+                grow(bytes.length - from);
             }
             int count = Math.min(bytes.length - from, part.length - length);
             System.arraycopy(bytes, from, part, length, count);
@@ -72,16 +76,16 @@ public final class ByteWriter {
         return this;
     }
 
-    /** The length in bytes, then UTF-8. */
+    /** Writes a length-prefixed UTF-8 string. */
     public ByteWriter putString(String text) {
         return putBytes(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** For a full part: makes it larger, or begins the next one. */
-    private void makeRoom(int more) {
+    /** Grows the current part, or starts a new part if it has reached the maximum size. */
+    private void grow(int extraBytes) {
         if (part.length < partBytes) {
-            long wanted = Math.max(2L * part.length, (long) part.length + more);
-            part = Arrays.copyOf(part, (int) Math.min(partBytes, wanted));
+            long capacity = Math.max(2L * part.length, (long) part.length + extraBytes);
+            part = Arrays.copyOf(part, (int) Math.min(partBytes, capacity));
         } else {
             fullParts.add(part);
             part = new byte[partBytes];
@@ -89,7 +93,7 @@ public final class ByteWriter {
         }
     }
 
-    /** All that was written, in parts; without the last, which may be empty, all are of the same size. */
+    /** Returns the output as parts of equal size, except that the last part may be shorter or empty. */
     public List<byte[]> toParts() {
         List<byte[]> parts = new ArrayList<>(fullParts);
         parts.add(Arrays.copyOf(part, length));
@@ -97,9 +101,9 @@ public final class ByteWriter {
     }
 
     /**
-     * All that was written, in one array.
+     * Returns the output as one array.
      *
-     * @throws TarnException LIMIT_EXCEEDED where no array is that large
+     * @throws TarnException LIMIT_EXCEEDED if the output exceeds the maximum array size
      */
     public byte[] toBytes() {
         long size = (long) fullParts.size() * partBytes + length;
@@ -107,12 +111,12 @@ public final class ByteWriter {
             throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "serialized catalog is too large (" + size + " bytes)");
         }
         byte[] bytes = new byte[(int) size];
-        int to = 0;
+        int offset = 0;
         for (byte[] full : fullParts) {
-            System.arraycopy(full, 0, bytes, to, full.length);
-            to += full.length;
+            System.arraycopy(full, 0, bytes, offset, full.length);
+            offset += full.length;
         }
-        System.arraycopy(part, 0, bytes, to, length);
+        System.arraycopy(part, 0, bytes, offset, length);
         return bytes;
     }
 }

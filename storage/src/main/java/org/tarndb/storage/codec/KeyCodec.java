@@ -11,17 +11,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.SqlType;
 
-/**
- * Encodes the keys of one tree, and reads them back. The encoding is {@link KeyWriter}'s. Immutable, thread-safe.
- */
+/** The encoder and decoder for the keys of one tree. {@link KeyWriter} describes the encoding. Immutable. */
 public final class KeyCodec {
-    /** Keys of rows without a primary key: an 8-byte row id. */
+    /** The codec for the hidden 8-byte row ID of tables without a primary key. */
     public static final KeyCodec ROW_ID =
             new KeyCodec(List.of(new KeyPart(SqlType.BIGINT, false, false, false)), new int[0]);
 
     private final KeyPart[] parts;
     private final int[] columns;
-    /** Bytes of every key, or -1 when they differ. */
+    /** The key length in bytes, or -1 if it is not known to be fixed. */
     private final int fixedLength;
 
     private KeyCodec(List<KeyPart> parts, int[] columns) {
@@ -52,15 +50,15 @@ public final class KeyCodec {
     }
 
     /**
-     * A codec for these parts.
+     * Creates a codec.
      *
-     * @param columns per part, the ordinal of the table column it is taken from
+     * @param columns the table column ordinal for each part
      */
     public static KeyCodec of(List<KeyPart> parts, List<Integer> columns) {
         return new KeyCodec(parts, columns.stream().mapToInt(Integer::intValue).toArray());
     }
 
-    /** Bytes of an integer-like type in a key: 1, 2, 4 or 8. */
+    /** Returns the encoded width of a type that is represented as a long: 1, 2, 4 or 8 bytes. */
     static int integerWidth(SqlType type) {
         return switch (type.kind()) {
             case TINYINT -> 1;
@@ -70,11 +68,7 @@ public final class KeyCodec {
         };
     }
 
-    /**
-     * Whether a key of one type is, byte for byte, that of the same value of another type.
-     *
-     * @param to as which rows' values can be read, see {@link RowSchemas#isReadableAs}
-     */
+    /** Returns whether two types have the same key encoding. They must satisfy {@link RowSchemas#isReadableAs}. */
     public static boolean haveSameBytes(SqlType from, SqlType to) {
         return from.equals(to)
                 || switch (from.kind()) {
@@ -94,12 +88,12 @@ public final class KeyCodec {
         return parts[index];
     }
 
-    /** The table column that a part is taken from. */
+    /** Returns the table column ordinal of a key part. */
     public int column(int part) {
         return columns[part];
     }
 
-    /** @param values one per part, in internal form and of the part's type */
+    /** Encodes a key from one value per part, each in the internal form of the part's type. */
     public byte[] encode(@Nullable Object... values) {
         return encodePrefix(values, parts.length);
     }
@@ -113,7 +107,7 @@ public final class KeyCodec {
         return writer.takeBytes();
     }
 
-    /** Appends the key of a row. */
+    /** Appends a row's key to the writer. */
     public void write(KeyWriter writer, RowLayout layout, byte[] row) {
         RowReader reader = layout.reader(row);
         for (int i = 0; i < parts.length; i++) {
@@ -121,14 +115,14 @@ public final class KeyCodec {
         }
     }
 
-    /** The key of a row. */
+    /** Returns a row's encoded key. */
     public byte[] keyOf(RowLayout layout, byte[] row) {
         KeyWriter writer = fixedLength > 0 ? new KeyWriter(fixedLength) : new KeyWriter();
         write(writer, layout, row);
         return writer.takeBytes();
     }
 
-    /** Whether a part of the row's key is NULL; such a key is not constrained by a unique index. */
+    /** Returns whether any key column of the row is NULL. */
     public boolean hasNull(RowLayout layout, byte[] row) {
         RowReader reader = layout.reader(row);
         for (int column : columns) {
@@ -139,68 +133,68 @@ public final class KeyCodec {
         return false;
     }
 
-    /** Whether a part of the key that these bytes start with is NULL. */
+    /** Returns whether any part of the key at the start of the array is NULL. */
     public boolean hasNull(byte[] bytes) {
-        int at = 0;
+        int offset = 0;
         for (KeyPart part : parts) {
-            if (part.nullable() && bytes[at] != KeyWriter.NOT_NULL) {
+            if (part.nullable() && bytes[offset] != KeyWriter.NOT_NULL) {
                 return true;
             }
-            at = skip(part, bytes, at);
+            offset = skip(part, bytes, offset);
         }
         return false;
     }
 
-    /** The number of bytes that this codec's parts take at the start of these bytes: where an entry's row key begins. */
+    /** Returns the length of the key at the start of the array. In an index entry, the row key follows. */
     public int length(byte[] bytes) {
         return end(bytes, 0);
     }
 
-    /** Where this codec's parts end in an array in which they begin at {@code start}. */
+    /** Returns the end offset, exclusive, of the key at {@code start}. */
     public int end(byte[] bytes, int start) {
-        int at = start;
+        int offset = start;
         for (KeyPart part : parts) {
-            at = skip(part, bytes, at);
+            offset = skip(part, bytes, offset);
         }
-        return at;
+        return offset;
     }
 
-    /** The values of a key, in internal form. TIMESTAMP WITH TIME ZONE comes back in UTC. */
+    /** Decodes a key into values in internal form. TIMESTAMP WITH TIME ZONE values are returned in UTC. */
     public @Nullable Object[] decode(byte[] bytes) {
         @Nullable Object[] values = new @Nullable Object[parts.length];
-        int at = 0;
+        int offset = 0;
         for (int i = 0; i < parts.length; i++) {
-            int end = skip(parts[i], bytes, at);
-            values[i] = decode(parts[i], bytes, at, end);
-            at = end;
+            int end = skip(parts[i], bytes, offset);
+            values[i] = decode(parts[i], bytes, offset, end);
+            offset = end;
         }
         return values;
     }
 
-    /** Where the part that starts here ends. */
+    /** Returns the end offset, exclusive, of the part at {@code start}. */
     static int skip(KeyPart part, byte[] bytes, int start) {
-        int at = start;
-        if (part.nullable() && bytes[at++] != KeyWriter.NOT_NULL) {
-            return at;
+        int offset = start;
+        if (part.nullable() && bytes[offset++] != KeyWriter.NOT_NULL) {
+            return offset;
         }
         int mask = part.descending() ? 0xFF : 0;
         SqlType type = part.type();
         switch (type.representation()) {
-            case BOOLEAN -> at += 1;
-            case LONG -> at += integerWidth(type);
-            case DOUBLE -> at += 8;
+            case BOOLEAN -> offset += 1;
+            case LONG -> offset += integerWidth(type);
+            case DOUBLE -> offset += 8;
             case OBJECT -> {
                 switch (type.kind()) {
-                    case TIMESTAMP_WITH_TIME_ZONE -> at += 8;
-                    case UUID -> at += 16;
+                    case TIMESTAMP_WITH_TIME_ZONE -> offset += 8;
+                    case UUID -> offset += 16;
                     case DECIMAL ->
-                        at += type.precision() <= RowFormat.MAX_LONG_DECIMAL_DIGITS
+                        offset += type.precision() <= RowFormat.MAX_LONG_DECIMAL_DIGITS
                                 ? 8
-                                : 1 + decimalDigits((bytes[at] ^ mask) & 0xFF);
+                                : 1 + magnitudeLength((bytes[offset] ^ mask) & 0xFF);
                     default -> {
                         while (true) {
-                            if (((bytes[at++] ^ mask) & 0xFF) == KeyWriter.ESCAPE
-                                    && ((bytes[at++] ^ mask) & 0xFF) == KeyWriter.END) {
+                            if (((bytes[offset++] ^ mask) & 0xFF) == KeyWriter.ESCAPE
+                                    && ((bytes[offset++] ^ mask) & 0xFF) == KeyWriter.END) {
                                 break;
                             }
                         }
@@ -208,11 +202,11 @@ public final class KeyCodec {
                 }
             }
         }
-        return at;
+        return offset;
     }
 
-    private static int decimalDigits(int head) {
-        return head >= 0x80 ? head - 0x80 : 0x7F - head;
+    private static int magnitudeLength(int header) {
+        return header >= 0x80 ? header - 0x80 : 0x7F - header;
     }
 
     static @Nullable Object decode(KeyPart part, byte[] key, int from, int to) {

@@ -3,8 +3,8 @@ package org.tarndb.storage.codec;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * One column of a key and how it sorts.
+ * The type and sort order of one key column.
  *
- * @param nullable whether the part starts with a byte that tells NULL from a value
+ * @param nullable whether the encoding starts with a NULL marker byte
  */
 public record KeyPart(SqlType type, boolean nullable, boolean descending, boolean nullsFirst) {}

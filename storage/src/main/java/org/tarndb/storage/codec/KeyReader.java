@@ -5,8 +5,8 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
- * Reads single parts of encoded keys, without decoding the others. A part is found by where it starts: {@link #next} goes
- * from one part to the following one. Immutable, thread-safe.
+ * A reader for individual parts of encoded keys. Callers address a part by its start offset and use {@link #next} to
+ * advance. Immutable.
  */
 public final class KeyReader {
     private final KeyPart[] parts;
@@ -19,18 +19,14 @@ public final class KeyReader {
     }
 
     /**
-     * Whether a key gives back a value of this type just as its row has it. A floating-point key has 0.0 for -0.0, and a
-     * TIMESTAMP WITH TIME ZONE no offset.
+     * Returns whether the key encoding of the type is lossless. Keys normalize -0.0 to 0.0 and drop the offset of a
+     * TIMESTAMP WITH TIME ZONE.
      */
     public static boolean isExact(SqlType type) {
         return !type.kind().isApproximate() && type.kind() != TypeKind.TIMESTAMP_WITH_TIME_ZONE;
     }
 
-    /**
-     * Where the part after this one starts, or the end of the last one.
-     *
-     * @param start where the part starts in the array
-     */
+    /** Returns the offset just after the part that begins at {@code start}. */
     public int next(int part, byte[] key, int start) {
         return KeyCodec.skip(parts[part], key, start);
     }
@@ -47,12 +43,12 @@ public final class KeyReader {
         return parts[part].descending() ? 0xFF : 0;
     }
 
-    /** The value of a part held as a long that is not NULL. */
+    /** Reads a non-null part whose type is represented as a long. */
     public long getLong(int part, byte[] key, int start) {
         int from = valueStart(part, start);
         int mask = mask(part);
         int width = KeyCodec.integerWidth(parts[part].type());
-        // The sign bit is flipped in a key; subtracting 0x80 gives the first byte its sign back.
+        // Keys store the sign bit flipped. Subtracting 0x80 restores the sign.
         long value = ((key[from] ^ mask) & 0xFF) - 0x80;
         for (int i = 1; i < width; i++) {
             value = value << 8 | (key[from + i] ^ mask) & 0xFF;
@@ -60,7 +56,7 @@ public final class KeyReader {
         return value;
     }
 
-    /** The value in internal form, null for NULL. */
+    /** Reads a part in internal form, or returns null for NULL. */
     public @Nullable Object get(int part, byte[] key, int start) {
         return KeyCodec.decode(parts[part], key, start, next(part, key, start));
     }

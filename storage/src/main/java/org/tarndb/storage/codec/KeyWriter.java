@@ -12,20 +12,21 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.Values;
 
 /**
- * Appends key parts to a growing buffer. Each part ends where its own bytes say, so no key part is a prefix of another
- * one and keys of several parts sort part by part. The encodings:
+ * A buffer for order-preserving key encoding. Each part is self-delimiting, so composite keys sort part by part when
+ * compared as unsigned bytes.
  *
  * <ul>
- *   <li>NULL: 0x00 where NULLs come first, 0x02 where last; a value of a nullable part starts with 0x01;
- *   <li>integers, dates, times: big-endian in the type's width, sign bit flipped;
- *   <li>floating point: IEEE 754 bits, all flipped if negative, else the sign bit; -0.0 is written as 0.0, NaN sorts last;
- *   <li>DECIMAL up to 18 digits: the unscaled value as a BIGINT; longer: 0x80 + length or 0x7F - length, then the
- *       magnitude (complemented if negative);
- *   <li>text as UTF-8 and binary: 0x00 becomes 0x00 0xFF, the end is 0x00 0x01;
- *   <li>descending: all bytes but the NULL byte are complemented.
+ *   <li>Nullable parts start with a marker: 0x01 for a value, 0x00 for NULLS FIRST, 0x02 for NULLS LAST.
+ *   <li>Integers, dates and times are big-endian with the sign bit flipped.
+ *   <li>Floating-point numbers use IEEE 754 bits, with all bits flipped if negative and only the sign bit otherwise.
+ *       -0.0 is written as 0.0, and NaN sorts last.
+ *   <li>A DECIMAL of up to 18 digits is its unscaled value as a BIGINT. Wider decimals are 0x80 + length and the
+ *       magnitude, or 0x7F - length and the complemented magnitude if negative.
+ *   <li>UTF-8 text and binary strings escape 0x00 as 0x00 0xFF and end with 0x00 0x01.
+ *   <li>Descending parts complement every byte except the NULL marker.
  * </ul>
  *
- * <p>Not thread-safe; reusable after {@link #reset()}.
+ * <p>Not thread-safe. Call {@link #reset()} to reuse a writer.
  */
 public final class KeyWriter {
     static final byte NULL_FIRST = 0;
@@ -42,7 +43,7 @@ public final class KeyWriter {
         this(64);
     }
 
-    /** @param capacity bytes expected; if there are just as many, {@link #takeBytes()} copies nothing */
+    /** Creates a writer. If the key fills the capacity exactly, {@link #takeBytes()} avoids a copy. */
     KeyWriter(int capacity) {
         this.buffer = new byte[capacity];
     }
@@ -55,7 +56,7 @@ public final class KeyWriter {
         return length;
     }
 
-    /** The array in which what was written lies, from 0 to {@link #length()}; another one after more is written. */
+    /** Returns the backing array, valid up to {@link #length()}. A later write may replace the array. */
     public byte[] buffer() {
         return buffer;
     }
@@ -64,14 +65,14 @@ public final class KeyWriter {
         return Arrays.copyOf(buffer, length);
     }
 
-    /** The bytes, perhaps without a copy: the writer is not to be used again. */
+    /** Returns the key, possibly without copying it. The writer must not be used afterward. */
     byte[] takeBytes() {
         return length == buffer.length ? buffer : toBytes();
     }
 
-    /** Appends bytes as they are. */
+    /** Appends bytes without encoding them. */
     public void raw(byte[] bytes) {
-        ensure(bytes.length);
+        ensureRemaining(bytes.length);
         System.arraycopy(bytes, 0, buffer, length, bytes.length);
         length += bytes.length;
     }
@@ -82,7 +83,7 @@ public final class KeyWriter {
      * @throws TarnException INTERNAL_ERROR for NULL in a part that is not nullable
      */
     public void value(KeyPart part, @Nullable Object value) {
-        if (startsNull(part, value == null) || value == null) {
+        if (putNullMarker(part, value == null) || value == null) {
             return;
         }
         int start = length;
@@ -95,9 +96,9 @@ public final class KeyWriter {
         complementIfDescending(part, start);
     }
 
-    /** Appends a column of a row without making objects of it where possible. */
+    /** Appends a column of an encoded row, avoiding boxing and string decoding where possible. */
     public void column(KeyPart part, RowReader reader, byte[] row, int column) {
-        if (startsNull(part, reader.isNull(row, column))) {
+        if (putNullMarker(part, reader.isNull(row, column))) {
             return;
         }
         int start = length;
@@ -118,8 +119,8 @@ public final class KeyWriter {
         complementIfDescending(part, start);
     }
 
-    /** Writes the NULL byte of a nullable part; true when the part is NULL and so complete. */
-    private boolean startsNull(KeyPart part, boolean isNull) {
+    /** Writes the NULL marker if the part is nullable. Returns true if no value follows. */
+    private boolean putNullMarker(KeyPart part, boolean isNull) {
         if (!part.nullable()) {
             if (isNull) {
                 throw TarnException.internal("NULL in a key part that is not nullable");
@@ -174,20 +175,20 @@ public final class KeyWriter {
         boolean negative = unscaled.signum() < 0;
         byte[] magnitude = unscaled.abs().toByteArray();
         int skip = magnitude[0] == 0 ? 1 : 0;
-        int digits = magnitude.length - skip;
-        if (digits >= 0x7F) {
+        int magnitudeLength = magnitude.length - skip;
+        if (magnitudeLength >= 0x7F) {
             throw new TarnException(
                     ErrorCode.NUMERIC_OUT_OF_RANGE, "numeric value " + value + " has too many digits for a key");
         }
-        put((byte) (negative ? 0x7F - digits : 0x80 + digits));
-        ensure(digits);
+        put((byte) (negative ? 0x7F - magnitudeLength : 0x80 + magnitudeLength));
+        ensureRemaining(magnitudeLength);
         for (int i = skip; i < magnitude.length; i++) {
             buffer[length++] = negative ? (byte) ~magnitude[i] : magnitude[i];
         }
     }
 
     private void putEscaped(byte[] bytes, int from, int to) {
-        ensure(2 * (to - from) + 2);
+        ensureRemaining(2 * (to - from) + 2);
         for (int i = from; i < to; i++) {
             byte b = bytes[i];
             buffer[length++] = b;
@@ -200,21 +201,21 @@ public final class KeyWriter {
     }
 
     private void putInt(int value) {
-        ensure(4);
+        ensureRemaining(4);
         for (int shift = 24; shift >= 0; shift -= 8) {
             buffer[length++] = (byte) (value >> shift);
         }
     }
 
     private void putLong(long value) {
-        ensure(8);
+        ensureRemaining(8);
         for (int shift = 56; shift >= 0; shift -= 8) {
             buffer[length++] = (byte) (value >> shift);
         }
     }
 
     private void put(byte b) {
-        ensure(1);
+        ensureRemaining(1);
         buffer[length++] = b;
     }
 
@@ -226,9 +227,9 @@ public final class KeyWriter {
         }
     }
 
-    private void ensure(int more) {
-        if (buffer.length - length < more) {
-            buffer = Arrays.copyOf(buffer, Math.max(buffer.length * 2, Math.addExact(length, more)));
+    private void ensureRemaining(int byteCount) {
+        if (buffer.length - length < byteCount) {
+            buffer = Arrays.copyOf(buffer, Math.max(buffer.length * 2, Math.addExact(length, byteCount)));
         }
     }
 }

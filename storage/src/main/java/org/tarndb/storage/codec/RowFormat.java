@@ -6,28 +6,31 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteOrder;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.Values;
 
 /**
- * How the rows of one schema are laid out in bytes: of one list of column types. A column is read without decoding the
- * others. Which schema a row is of is {@link RowLayout}'s to find out.
+ * The byte format of rows with one particular list of column types. Any column can be read without decoding the others.
+ * {@link RowLayout} selects the format by the row's schema ID.
  *
  * <pre>
- * 0        1         3             3+n          3+n+f             3+n+f+w*v
- * +--------+---------+-------------+------------+-----------------+----------------+
- * | w      | schema  | null bits   | fixed part | end offsets of  | variable part  |
- * | 1 byte | 2 bytes | n bytes     | f bytes    | v columns, w each|               |
- * +--------+---------+-------------+------------+-----------------+----------------+
+ * +--------+-----------+-------------+-------------+--------------+----------------+
+ * | w      | schema ID | null bitmap | fixed-width | end offsets  | variable-width |
+ * | 1 byte | 2 bytes   |             | values      | w bytes each | values         |
+ * +--------+-----------+-------------+-------------+--------------+----------------+
  * </pre>
  *
- * All numbers are big-endian. {@code w} is 1, 2 or 4: the width of an end offset, counted from the start of the variable
- * part. A NULL column keeps its place in the fixed part (zeros) or has an empty variable part. Immutable, thread-safe.
+ * <p>Numbers are big-endian. Each variable-width column has an end offset of {@code w} bytes (1, 2 or 4), relative to
+ * the first variable-width value. A NULL value is zero-filled if its width is fixed and empty otherwise. Immutable.
  */
 final class RowFormat implements RowReader {
     static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -36,35 +39,37 @@ final class RowFormat implements RowReader {
     static final int WIDTH_OFFSET = 0;
     static final int SCHEMA_OFFSET = 1;
     static final int NULLS_OFFSET = 3;
-    /** DECIMALs up to this many digits are a 64-bit unscaled value. */
+    /** The maximum precision of a DECIMAL that is stored as a 64-bit unscaled value. */
     static final int MAX_LONG_DECIMAL_DIGITS = 18;
 
+    private static final byte[] EMPTY = new byte[0];
+
     private final SqlType[] types;
-    /** Per column: its offset in the row if it is of fixed width, or ~(its number among the variable columns). */
-    private final int[] places;
+    /** The byte offset of each fixed-width column, or {@code ~i} for the i-th variable-width column. */
+    private final int[] positions;
 
     private final int variableColumns;
     private final int fixedEnd;
 
     RowFormat(List<SqlType> types) {
         this.types = types.toArray(new SqlType[0]);
-        this.places = new int[this.types.length];
+        this.positions = new int[this.types.length];
         int offset = NULLS_OFFSET + (this.types.length + 7) / 8;
         int variable = 0;
         for (int i = 0; i < this.types.length; i++) {
             int width = fixedWidth(this.types[i]);
             if (width > 0) {
-                places[i] = offset;
+                positions[i] = offset;
                 offset += width;
             } else {
-                places[i] = ~variable++;
+                positions[i] = ~variable++;
             }
         }
         this.fixedEnd = offset;
         this.variableColumns = variable;
     }
 
-    /** Bytes of a column in the fixed part; 0 for a variable one. */
+    /** Returns the width of a type in bytes, or 0 if it is variable. */
     private static int fixedWidth(SqlType type) {
         return switch (type.kind()) {
             case BOOLEAN, TINYINT -> 1;
@@ -87,20 +92,6 @@ final class RowFormat implements RowReader {
         return types[column];
     }
 
-    /** A column's offset in the row if it is of fixed width, or ~(its number among the variable columns). */
-    int place(int column) {
-        return places[column];
-    }
-
-    int variableColumns() {
-        return variableColumns;
-    }
-
-    /** Where the end offsets of the variable columns begin. */
-    int fixedEnd() {
-        return fixedEnd;
-    }
-
     @Override
     public boolean isNull(byte[] row, int column) {
         return (row[NULLS_OFFSET + (column >> 3)] >> (column & 7) & 1) != 0;
@@ -108,26 +99,26 @@ final class RowFormat implements RowReader {
 
     @Override
     public long getLong(byte[] row, int column) {
-        int at = places[column];
+        int offset = positions[column];
         return switch (types[column].kind()) {
-            case TINYINT -> row[at];
-            case SMALLINT -> (short) SHORT.get(row, at);
-            case INTEGER, DATE -> (int) INT.get(row, at);
-            default -> (long) LONG.get(row, at);
+            case TINYINT -> row[offset];
+            case SMALLINT -> (short) SHORT.get(row, offset);
+            case INTEGER, DATE -> (int) INT.get(row, offset);
+            default -> (long) LONG.get(row, offset);
         };
     }
 
     @Override
     public double getDouble(byte[] row, int column) {
-        int at = places[column];
+        int offset = positions[column];
         return types[column].kind() == TypeKind.REAL
-                ? Float.intBitsToFloat((int) INT.get(row, at))
-                : Double.longBitsToDouble((long) LONG.get(row, at));
+                ? Float.intBitsToFloat((int) INT.get(row, offset))
+                : Double.longBitsToDouble((long) LONG.get(row, offset));
     }
 
     @Override
     public boolean getBoolean(byte[] row, int column) {
-        return row[places[column]] != 0;
+        return row[positions[column]] != 0;
     }
 
     @Override
@@ -146,7 +137,7 @@ final class RowFormat implements RowReader {
 
     @Override
     public Object getObject(byte[] row, int column) {
-        int at = places[column];
+        int offset = positions[column];
         SqlType type = types[column];
         switch (type.kind()) {
             case CHAR, VARCHAR -> {
@@ -157,54 +148,51 @@ final class RowFormat implements RowReader {
                 return Arrays.copyOfRange(row, variableStart(row, column), variableEnd(row, column));
             }
             case DECIMAL -> {
-                if (at >= 0) {
-                    return BigDecimal.valueOf((long) LONG.get(row, at), type.scale());
+                if (offset >= 0) {
+                    return BigDecimal.valueOf((long) LONG.get(row, offset), type.scale());
                 }
                 int start = variableStart(row, column);
                 return new BigDecimal(new BigInteger(row, start, variableEnd(row, column) - start), type.scale());
             }
             case TIMESTAMP_WITH_TIME_ZONE -> {
-                long micros = (long) LONG.get(row, at);
+                long micros = (long) LONG.get(row, offset);
                 Instant instant = Instant.ofEpochSecond(
                         Math.floorDiv(micros, 1_000_000L), Math.floorMod(micros, 1_000_000L) * 1000);
-                return instant.atOffset(ZoneOffset.ofTotalSeconds((int) INT.get(row, at + 8)));
+                return instant.atOffset(ZoneOffset.ofTotalSeconds((int) INT.get(row, offset + 8)));
             }
             case UUID -> {
-                return new UUID((long) LONG.get(row, at), (long) LONG.get(row, at + 8));
+                return new UUID((long) LONG.get(row, offset), (long) LONG.get(row, offset + 8));
             }
             default -> throw new IllegalArgumentException(type + " is not represented as an object");
         }
     }
 
-    /** Offset of the first byte of a variable column. */
+    /** Returns the start offset of a variable-width column. */
     int variableStart(byte[] row, int column) {
-        int number = ~places[column];
-        return variablePart(row) + (number == 0 ? 0 : end(row, number - 1));
+        int variableIndex = ~positions[column];
+        return variablePart(row) + (variableIndex == 0 ? 0 : end(row, variableIndex - 1));
     }
 
-    /** Offset after the last byte of a variable column. */
+    /** Returns the end offset, exclusive, of a variable-width column. */
     int variableEnd(byte[] row, int column) {
-        return variablePart(row) + end(row, ~places[column]);
+        return variablePart(row) + end(row, ~positions[column]);
     }
 
     private int variablePart(byte[] row) {
         return fixedEnd + row[WIDTH_OFFSET] * variableColumns;
     }
 
-    private int end(byte[] row, int number) {
+    private int end(byte[] row, int variableIndex) {
         int width = row[WIDTH_OFFSET];
-        int at = fixedEnd + width * number;
+        int offset = fixedEnd + width * variableIndex;
         return switch (width) {
-            case 1 -> row[at] & 0xFF;
-            case 2 -> (short) SHORT.get(row, at) & 0xFFFF;
-            default -> (int) INT.get(row, at);
+            case 1 -> row[offset] & 0xFF;
+            case 2 -> (short) SHORT.get(row, offset) & 0xFFFF;
+            default -> (int) INT.get(row, offset);
         };
     }
 
-    /**
-     * Whether these bytes can be a row of this layout: lengths and offsets are consistent. Used where rows come from
-     * files, so that later reads stay in bounds.
-     */
+    /** Returns whether the row's length and offsets are consistent, so that reads stay in bounds. */
     boolean isWellFormed(byte[] row) {
         if (row.length < fixedEnd) {
             return false;
@@ -222,5 +210,96 @@ final class RowFormat implements RowReader {
             last = end;
         }
         return variablePart(row) + last == row.length;
+    }
+
+    /** Encodes a row. See {@link RowLayout#encode}. */
+    byte[] encode(int schemaId, @Nullable Object[] values) {
+        byte[][] variable = new byte[variableColumns][];
+        long variableBytes = 0;
+        for (int i = 0; i < types.length; i++) {
+            if (positions[i] < 0) {
+                byte[] bytes = variableBytes(types[i], values[i]);
+                variable[~positions[i]] = bytes;
+                variableBytes += bytes.length;
+            }
+        }
+        if (variableBytes > SqlType.MAX_LENGTH) {
+            throw new TarnException(
+                    ErrorCode.LIMIT_EXCEEDED,
+                    "row is too big: size " + variableBytes + ", maximum size " + SqlType.MAX_LENGTH);
+        }
+        int width = variableBytes < 1 << 8 ? 1 : variableBytes < 1 << 16 ? 2 : 4;
+        byte[] row = new byte[fixedEnd + width * variable.length + (int) variableBytes];
+        row[WIDTH_OFFSET] = (byte) width;
+        SHORT.set(row, SCHEMA_OFFSET, (short) schemaId);
+        for (int i = 0; i < types.length; i++) {
+            Object value = values[i];
+            if (value == null) {
+                row[NULLS_OFFSET + (i >> 3)] |= (byte) (1 << (i & 7));
+            } else if (positions[i] >= 0) {
+                putFixed(row, positions[i], types[i], value);
+            }
+        }
+        putVariable(row, fixedEnd, width, variable);
+        return row;
+    }
+
+    private static void putVariable(byte[] row, int fixedEnd, int width, byte[][] variable) {
+        int start = fixedEnd + width * variable.length;
+        int end = 0;
+        for (int i = 0; i < variable.length; i++) {
+            System.arraycopy(variable[i], 0, row, start + end, variable[i].length);
+            end += variable[i].length;
+            int offset = fixedEnd + width * i;
+            if (width == 1) {
+                row[offset] = (byte) end;
+            } else if (width == 2) {
+                SHORT.set(row, offset, (short) end);
+            } else {
+                INT.set(row, offset, end);
+            }
+        }
+    }
+
+    private static byte[] variableBytes(SqlType type, @Nullable Object value) {
+        if (value == null) {
+            return EMPTY;
+        }
+        return switch (type.kind()) {
+            case CHAR, VARCHAR -> Text.encode((String) value);
+            case BINARY, VARBINARY -> (byte[]) value;
+            case DECIMAL ->
+                ((BigDecimal) value).setScale(type.scale()).unscaledValue().toByteArray();
+            default -> throw new IllegalArgumentException(type + " is a fixed-width type");
+        };
+    }
+
+    private static void putFixed(byte[] row, int offset, SqlType type, Object value) {
+        switch (type.kind()) {
+            case BOOLEAN -> row[offset] = (byte) ((Boolean) value ? 1 : 0);
+            case TINYINT -> row[offset] = (byte) (long) (Long) value;
+            case SMALLINT -> SHORT.set(row, offset, (short) (long) (Long) value);
+            case INTEGER, DATE -> INT.set(row, offset, (int) (long) (Long) value);
+            case REAL -> INT.set(row, offset, Float.floatToIntBits((float) (double) (Double) value));
+            case DOUBLE_PRECISION -> LONG.set(row, offset, Double.doubleToLongBits((Double) value));
+            case DECIMAL ->
+                LONG.set(
+                        row,
+                        offset,
+                        ((BigDecimal) value)
+                                .setScale(type.scale())
+                                .unscaledValue()
+                                .longValueExact());
+            case TIMESTAMP_WITH_TIME_ZONE -> {
+                OffsetDateTime time = (OffsetDateTime) value;
+                LONG.set(row, offset, Values.toMicros(time.toInstant()));
+                INT.set(row, offset + 8, time.getOffset().getTotalSeconds());
+            }
+            case UUID -> {
+                LONG.set(row, offset, ((UUID) value).getMostSignificantBits());
+                LONG.set(row, offset + 8, ((UUID) value).getLeastSignificantBits());
+            }
+            default -> LONG.set(row, offset, (long) (Long) value);
+        }
     }
 }

@@ -7,27 +7,28 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * The rows of a table as bytes. Each row says by its schema id which of the table's {@link RowSchemas} it was written in;
- * rows of an earlier one are read as if they were of the current one, in which all new rows are written. A row of a later one
- * is never taken for one of these: reading it is SCHEMA_CHANGED. The bytes are {@link RowFormat}'s. Immutable, thread-safe.
+ * The encoder and decoder for the rows of a table, across all of its {@link RowSchemas}.
+ *
+ * <p>New rows use the current schema. Each row stores its schema ID, so rows of older schemas can be read as current
+ * rows. Reading a row with an unknown schema throws SCHEMA_CHANGED. {@link RowFormat} describes the bytes. Immutable.
  */
 public final class RowLayout implements RowReader {
     private static final EarlierRows[] NONE = {};
 
     private final RowFormat current;
     private final int schemaId;
-    /** By schema id; null where the table has no rows of it. */
-    private final @Nullable EarlierRows[] earlier;
+    /** Readers for old schemas, indexed by schema ID. Unused IDs map to null. */
+    private final @Nullable EarlierRows[] oldReaders;
 
-    /** The layout of a table whose columns have never changed. */
+    /** Creates the layout of a table that has never been altered. */
     public RowLayout(List<SqlType> types) {
         this(new RowFormat(types), 0, NONE);
     }
 
-    RowLayout(RowFormat current, int schemaId, @Nullable EarlierRows[] earlier) {
+    RowLayout(RowFormat current, int schemaId, @Nullable EarlierRows[] oldReaders) {
         this.current = current;
         this.schemaId = schemaId;
-        this.earlier = earlier;
+        this.oldReaders = oldReaders;
     }
 
     public int columns() {
@@ -38,36 +39,33 @@ public final class RowLayout implements RowReader {
         return current.type(column);
     }
 
-    /** The schema id of new rows. */
+    /** Returns the schema ID of new rows. */
     public int schemaId() {
         return schemaId;
     }
 
     /**
-     * Encodes a row, in the current schema.
+     * Encodes a row in the current schema.
      *
-     * @param values one per column in internal form, already of the column's type (in range, DECIMALs at its scale)
-     * @throws TarnException LIMIT_EXCEEDED when the row is larger than 1 GiB, INVALID_PARAMETER_VALUE for a string that
-     *     is not valid Unicode
+     * @param values one value per column in internal form, already cast to the column's type
+     * @throws TarnException LIMIT_EXCEEDED if the row exceeds 1 GiB; INVALID_PARAMETER_VALUE if a string is not valid
+     *     Unicode
      */
     public byte[] encode(@Nullable Object[] values) {
-        return RowEncoder.encode(current, schemaId, values);
+        return current.encode(schemaId, values);
     }
 
-    /** Whether a row is of a schema that the table has: not where all rows were written anew since. */
+    /** Returns whether this layout knows the row's schema. A table rewrite discards all older schemas. */
     public boolean reads(byte[] row) {
         return schemaId(row) == schemaId || find(schemaId(row)) != null;
     }
 
-    /**
-     * What reads this one row, and others of its schema: where several columns of a row are read its schema is looked for
-     * once.
-     */
+    /** Returns the reader for the row's schema, which avoids a schema lookup for every column. */
     public RowReader reader(byte[] row) {
-        return schemaId(row) == schemaId ? current : earlier(row);
+        return schemaId(row) == schemaId ? current : oldSchemaReader(row);
     }
 
-    /** What reads these rows: the current schema's reader, which tests no row, unless there are others among them. */
+    /** Returns a reader for a batch. If all rows use the current schema, the reader skips per-row schema checks. */
     public RowReader reader(byte[][] rows, int count) {
         for (int i = 0; i < count; i++) {
             if (schemaId(rows[i]) != schemaId) {
@@ -77,19 +75,19 @@ public final class RowLayout implements RowReader {
         return current;
     }
 
-    private EarlierRows earlier(byte[] row) {
-        EarlierRows found = find(schemaId(row));
-        if (found == null) {
+    private EarlierRows oldSchemaReader(byte[] row) {
+        EarlierRows reader = find(schemaId(row));
+        if (reader == null) {
             throw new TarnException(ErrorCode.SCHEMA_CHANGED, "table was altered concurrently")
                     .withDetail("The statement uses row schema " + schemaId + " but read a row with schema "
                             + schemaId(row) + ".")
                     .withHint("Retry the transaction.");
         }
-        return found;
+        return reader;
     }
 
     private @Nullable EarlierRows find(int id) {
-        return id < earlier.length ? earlier[id] : null;
+        return id < oldReaders.length ? oldReaders[id] : null;
     }
 
     @Override
@@ -122,7 +120,7 @@ public final class RowLayout implements RowReader {
         return reader(row).get(row, column);
     }
 
-    /** All values of a row in internal form. */
+    /** Decodes all columns of a row into internal form. */
     public @Nullable Object[] decode(byte[] row) {
         RowReader reader = reader(row);
         @Nullable Object[] values = new @Nullable Object[columns()];
@@ -133,8 +131,8 @@ public final class RowLayout implements RowReader {
     }
 
     /**
-     * Whether these bytes can be a row of this table: it is of a schema that the table has, lengths and offsets are
-     * consistent. Used where rows come from files, so that later reads stay in bounds.
+     * Returns whether the row has a known schema and consistent offsets. Rows loaded from files are checked with this
+     * method so that later reads stay in bounds.
      */
     public boolean isWellFormed(byte[] row) {
         if (row.length < RowFormat.NULLS_OFFSET) {
@@ -143,12 +141,78 @@ public final class RowLayout implements RowReader {
         if (schemaId(row) == schemaId) {
             return current.isWellFormed(row);
         }
-        EarlierRows found = find(schemaId(row));
-        return found != null && found.stored().isWellFormed(row);
+        EarlierRows reader = find(schemaId(row));
+        return reader != null && reader.stored().isWellFormed(row);
     }
 
-    /** The schema id the row was written with. */
+    /** Returns the ID of the schema in which the row was written. */
     public static int schemaId(byte[] row) {
         return (short) RowFormat.SHORT.get(row, RowFormat.SCHEMA_OFFSET) & 0xFFFF;
+    }
+
+    /**
+     * A reader that presents rows of an old schema as rows of the current schema. It skips dropped columns and supplies the
+     * recorded value for added columns. Immutable.
+     */
+    static final class EarlierRows implements RowReader {
+        private final RowFormat stored;
+        /** The stored position of each current column, or -1 if the column was added later. */
+        private final int[] sources;
+        /** The value of each current column in rows that do not contain it. */
+        private final @Nullable Object[] missingValues;
+
+        EarlierRows(RowFormat stored, int[] sources, @Nullable Object[] missingValues) {
+            this.stored = stored;
+            this.sources = sources;
+            this.missingValues = missingValues;
+        }
+
+        RowFormat stored() {
+            return stored;
+        }
+
+        @Override
+        public boolean isNull(byte[] row, int column) {
+            int source = sources[column];
+            return source < 0 ? missingValues[column] == null : stored.isNull(row, source);
+        }
+
+        @Override
+        public long getLong(byte[] row, int column) {
+            int source = sources[column];
+            return source < 0 ? (Long) missingValue(column) : stored.getLong(row, source);
+        }
+
+        @Override
+        public double getDouble(byte[] row, int column) {
+            int source = sources[column];
+            return source < 0 ? (Double) missingValue(column) : stored.getDouble(row, source);
+        }
+
+        @Override
+        public boolean getBoolean(byte[] row, int column) {
+            int source = sources[column];
+            return source < 0 ? (Boolean) missingValue(column) : stored.getBoolean(row, source);
+        }
+
+        @Override
+        public Object getObject(byte[] row, int column) {
+            int source = sources[column];
+            return source < 0 ? missingValue(column) : stored.getObject(row, source);
+        }
+
+        @Override
+        public @Nullable Object get(byte[] row, int column) {
+            int source = sources[column];
+            return source < 0 ? missingValues[column] : stored.get(row, source);
+        }
+
+        private Object missingValue(int column) {
+            Object value = missingValues[column];
+            if (value == null) {
+                throw new IllegalArgumentException("column " + column + " is NULL");
+            }
+            return value;
+        }
     }
 }

@@ -2,23 +2,23 @@ package org.tarndb.storage.codec;
 
 import org.jspecify.annotations.Nullable;
 
-/** Reads single columns of encoded rows. Immutable, thread-safe. */
+/** A reader for individual columns of encoded rows. Implementations are immutable. */
 public interface RowReader {
     boolean isNull(byte[] row, int column);
 
-    /** The value of a non-NULL column held as a long. */
+    /** Reads a non-null column whose type is represented as a long. */
     long getLong(byte[] row, int column);
 
-    /** The value of a non-NULL REAL or DOUBLE column. */
+    /** Reads a non-null REAL or DOUBLE PRECISION column. */
     double getDouble(byte[] row, int column);
 
-    /** The value of a non-NULL BOOLEAN column. */
+    /** Reads a non-null BOOLEAN column. */
     boolean getBoolean(byte[] row, int column);
 
-    /** The value of a non-NULL column held as an object. */
+    /** Reads a non-null column whose type is represented as an object. */
     Object getObject(byte[] row, int column);
 
-    /** The value in internal form, null for NULL. */
+    /** Reads a column in internal form, or returns null for NULL. */
     @Nullable
     Object get(byte[] row, int column);
 }

@@ -6,35 +6,36 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.codec.RowLayout.EarlierRows;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
- * The schemas that rows of one table may be of: the current one, in which rows are written, and the earlier ones, whose
- * rows stay as they are when a column is added or dropped. Columns have ids that last as long as the table, so a row's
- * columns are found again whatever came and went beside them. Immutable, thread-safe.
+ * The schema history of a table: the current row schema and the old schemas that stored rows may still use.
+ *
+ * <p>Adding or dropping a column creates a new schema without rewriting rows. Stable column IDs match the columns of
+ * different schemas. Immutable.
  */
 public final class RowSchemas {
-    /** Schema ids have 16 bits; the limit keeps catalogs small. */
+    /** The limit keeps catalogs small and is well below the number of 16-bit schema IDs. */
     static final int MAX_EARLIER = 1024;
 
     private static final int SCHEMA_IDS = 1 << 16;
 
     /**
-     * A current column.
+     * A column of the current schema.
      *
-     * @param id not used by any other column of the table, ever; a column has another one when rows that are written anew
-     *     give it a type as which its earlier values can't be read
-     * @param absent what it is, in internal form, in rows written before it was added
+     * @param id the column ID, which is never reused within the table
+     * @param absent the value, in internal form, for rows written before the column was added
      */
     public record Column(int id, SqlType type, @Nullable Object absent) {}
 
-    /** A column of an earlier schema; it may have been dropped since. */
+    /** A column of an old schema, which may since have been dropped. */
     public record StoredColumn(int id, SqlType type) {}
 
-    /** A schema that is no longer written. */
+    /** A schema that is no longer used for new rows. */
     public record Earlier(int schemaId, List<StoredColumn> columns) {
         public Earlier {
             columns = List.copyOf(columns);
@@ -47,17 +48,21 @@ public final class RowSchemas {
     private final List<Earlier> earlier;
     private final RowLayout layout;
 
-    /** @throws IllegalArgumentException when ids are given twice or are out of range */
+    /**
+     * Creates a schema history.
+     *
+     * @throws IllegalArgumentException if an ID is duplicated or out of range
+     */
     public RowSchemas(int schemaId, int lastColumnId, List<Column> columns, List<Earlier> earlier) {
         this.schemaId = schemaId;
         this.lastColumnId = lastColumnId;
         this.columns = List.copyOf(columns);
         this.earlier = List.copyOf(earlier);
         requireDistinct();
-        this.layout = makeLayout();
+        this.layout = createLayout();
     }
 
-    /** Those of a table whose columns have never changed. */
+    /** Returns the history of a newly created table. */
     public static RowSchemas initial(List<SqlType> types) {
         List<Column> columns = new ArrayList<>();
         for (SqlType type : types) {
@@ -68,35 +73,35 @@ public final class RowSchemas {
 
     private void requireDistinct() {
         Set<Integer> schemas = new HashSet<>();
-        require(schemas, schemaId, SCHEMA_IDS);
-        earlier.forEach(each -> require(schemas, each.schemaId(), SCHEMA_IDS));
+        requireUniqueId(schemas, schemaId, SCHEMA_IDS);
+        earlier.forEach(schema -> requireUniqueId(schemas, schema.schemaId(), SCHEMA_IDS));
         Set<Integer> ids = new HashSet<>();
-        columns.forEach(column -> require(ids, column.id(), lastColumnId + 1));
+        columns.forEach(column -> requireUniqueId(ids, column.id(), lastColumnId + 1));
     }
 
-    private static void require(Set<Integer> seen, int id, int end) {
+    private static void requireUniqueId(Set<Integer> seen, int id, int end) {
         if (id < 0 || id >= end || !seen.add(id)) {
             throw new IllegalArgumentException("duplicate or out-of-range ID " + id);
         }
     }
 
-    private RowLayout makeLayout() {
+    private RowLayout createLayout() {
         RowFormat current = new RowFormat(columns.stream().map(Column::type).toList());
         int ids = earlier.stream().mapToInt(Earlier::schemaId).max().orElse(-1) + 1;
         @Nullable EarlierRows[] readers = new @Nullable EarlierRows[ids];
-        @Nullable Object[] absent = columns.stream().map(Column::absent).toArray();
-        for (Earlier each : earlier) {
-            readers[each.schemaId()] = reader(each, absent);
+        @Nullable Object[] missingValues = columns.stream().map(Column::absent).toArray();
+        for (Earlier schema : earlier) {
+            readers[schema.schemaId()] = reader(schema, missingValues);
         }
         return new RowLayout(current, schemaId, readers);
     }
 
-    private EarlierRows reader(Earlier from, @Nullable Object[] absent) {
+    private EarlierRows reader(Earlier from, @Nullable Object[] missingValues) {
         List<StoredColumn> stored = from.columns();
         int[] sources = new int[columns.size()];
         Arrays.setAll(sources, i -> indexOf(stored, columns.get(i).id()));
         return new EarlierRows(
-                new RowFormat(stored.stream().map(StoredColumn::type).toList()), sources, absent);
+                new RowFormat(stored.stream().map(StoredColumn::type).toList()), sources, missingValues);
     }
 
     private static int indexOf(List<StoredColumn> columns, int id) {
@@ -108,12 +113,12 @@ public final class RowSchemas {
         return -1;
     }
 
-    /** The schema id of new rows. */
+    /** Returns the schema ID of new rows. */
     public int schemaId() {
         return schemaId;
     }
 
-    /** The highest column id that was ever given; -1 for none. */
+    /** Returns the highest column ID ever assigned, or -1 if there is none. */
     public int lastColumnId() {
         return lastColumnId;
     }
@@ -126,20 +131,19 @@ public final class RowSchemas {
         return earlier;
     }
 
-    /** How rows of all these schemas are read, and new ones are written. */
     public RowLayout layout() {
         return layout;
     }
 
     /**
-     * With a column added at the end.
+     * Returns a copy with a column appended.
      *
-     * @param absent what it is in all rows that there are, in internal form
-     * @throws TarnException LIMIT_EXCEEDED, as all that change the schema of new rows
+     * @param missingValue the column's value in existing rows, in internal form
+     * @throws TarnException LIMIT_EXCEEDED if the table has too many old schemas
      */
-    public RowSchemas with(SqlType type, @Nullable Object absent) {
+    public RowSchemas with(SqlType type, @Nullable Object missingValue) {
         List<Column> changed = new ArrayList<>(columns);
-        changed.add(new Column(lastColumnId + 1, type, absent));
+        changed.add(new Column(lastColumnId + 1, type, missingValue));
         return next(lastColumnId + 1, changed);
     }
 
@@ -149,10 +153,7 @@ public final class RowSchemas {
         return next(lastColumnId, changed);
     }
 
-    /**
-     * With another type of a column, as which the stored values can be read as they are: see
-     * {@link #isReadableAs(SqlType, SqlType)}.
-     */
+    /** Returns a copy with a column's type widened. The types must satisfy {@link #isReadableAs(SqlType, SqlType)}. */
     public RowSchemas withType(int ordinal, SqlType type) {
         List<Column> changed = new ArrayList<>(columns);
         Column column = columns.get(ordinal);
@@ -161,11 +162,10 @@ public final class RowSchemas {
     }
 
     /**
-     * For rows that are all written anew: no row of any schema so far is left. A column whose values would not have been
-     * readable as they were gets a new id: whoever knows columns by their ids, as published snapshots do, must not take
-     * the one's values for the other's.
+     * Returns the history after a full table rewrite, which has no old schemas. A column with an incompatible new type
+     * gets a new ID, because table snapshots match columns by ID and would otherwise misread old values.
      *
-     * @param types of the current columns, in their order
+     * @param types the new type of each current column
      */
     public RowSchemas rewritten(List<SqlType> types) {
         List<Column> changed = new ArrayList<>();
@@ -178,7 +178,7 @@ public final class RowSchemas {
         return new RowSchemas((schemaId + 1) % SCHEMA_IDS, lastId, changed, List.of());
     }
 
-    /** Whether rows written in another's current schema can be read with these. */
+    /** Returns whether this history can read rows written in the current schema of {@code other}. */
     public boolean include(RowSchemas other) {
         List<StoredColumn> written = other.stored();
         return schemaId == other.schemaId
@@ -199,14 +199,14 @@ public final class RowSchemas {
                     .withDetail("The maximum is " + MAX_EARLIER + ".")
                     .withHint("Copy the rows into a new table.");
         }
-        List<Earlier> more = new ArrayList<>(earlier);
-        more.add(new Earlier(schemaId, stored()));
-        return new RowSchemas(freeSchemaId(), lastId, changed, more);
+        List<Earlier> history = new ArrayList<>(earlier);
+        history.add(new Earlier(schemaId, stored()));
+        return new RowSchemas(freeSchemaId(), lastId, changed, history);
     }
 
     private int freeSchemaId() {
         Set<Integer> used = new HashSet<>();
-        earlier.forEach(each -> used.add(each.schemaId()));
+        earlier.forEach(schema -> used.add(schema.schemaId()));
         int id = schemaId;
         do {
             id = (id + 1) % SCHEMA_IDS;
@@ -214,7 +214,7 @@ public final class RowSchemas {
         return id;
     }
 
-    /** Whether every value of one type is, as it is stored, a value of another: what is written need not be touched. */
+    /** Returns whether stored values of type {@code from} can be read as type {@code to} without a rewrite. */
     public static boolean isReadableAs(SqlType from, SqlType to) {
         if (from.equals(to)) {
             return true;

@@ -4,11 +4,15 @@ import java.nio.charset.StandardCharsets;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Strings as UTF-8. */
+/** UTF-8 conversion that rejects invalid strings instead of replacing characters. */
 final class Text {
     private Text() {}
 
-    /** @throws TarnException INVALID_PARAMETER_VALUE when the string has half a surrogate pair, which UTF-8 can't hold */
+    /**
+     * Encodes a string.
+     *
+     * @throws TarnException INVALID_PARAMETER_VALUE if it contains an unpaired surrogate
+     */
     static byte[] encode(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length != text.length()) {

@@ -1,6 +1,6 @@
 /**
- * Rows and keys as bytes. The same row bytes go to the tree, the journal and the checkpoint; keys sort as their typed
- * values do, compared as unsigned bytes. The byte pictures are in docs/FILE_FORMAT.md.
+ * Binary encodings of rows and keys. Trees, the journal and checkpoints share one row encoding. Encoded keys sort in
+ * SQL order when compared as unsigned bytes. See docs/internals/file-format.md.
  */
 @NullMarked
 package org.tarndb.storage.codec;

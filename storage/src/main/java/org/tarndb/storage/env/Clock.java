@@ -2,21 +2,30 @@ package org.tarndb.storage.env;
 
 import java.time.Instant;
 
-/** Time. Thread-safe. */
+/** A source of monotonic and wall-clock time. Thread-safe. */
 public interface Clock {
-    /** Monotonic nanoseconds from an arbitrary origin; compare by subtraction, as for {@link System#nanoTime()}. */
+    /** Returns monotonic time in nanoseconds from an arbitrary origin, like {@link System#nanoTime()}. */
     long nanoTime();
 
-    /** The deadline for {@link Waits} that lies this far ahead; {@link Waits#NO_DEADLINE} for very long times. */
+    /** Converts a timeout to a deadline for {@link Waits}. Very long timeouts become {@link Waits#NO_DEADLINE}. */
     default long deadlineAfter(long nanos) {
         return nanos >= Waits.NO_DEADLINE / 2 ? Waits.NO_DEADLINE : nanoTime() + nanos;
     }
 
-    /** Wall-clock time; may jump when the machine's clock is set. */
+    /** Returns the wall-clock time, which can jump when the system clock is adjusted. */
     Instant now();
 
-    /** The machine's clock. */
     static Clock system() {
-        return SystemClock.INSTANCE;
+        return new Clock() {
+            @Override
+            public long nanoTime() {
+                return System.nanoTime();
+            }
+
+            @Override
+            public Instant now() {
+                return Instant.now();
+            }
+        };
     }
 }

@@ -1,13 +1,13 @@
 package org.tarndb.storage.env;
 
-/** The machine as a database sees it. */
+/** The operating system services that a database uses. Tests replace them with deterministic simulations. */
 public record Env(FileSystem files, Clock clock, Waits waits, Threads threads, Entropy entropy, Processors processors) {
-    /** One whose processors always have time. */
+    /** Creates an environment that always reports zero CPU load. */
     public Env(FileSystem files, Clock clock, Waits waits, Threads threads, Entropy entropy) {
         this(files, clock, waits, threads, entropy, Processors.idle());
     }
 
-    /** The real machine. */
+    /** Returns the production environment. */
     public static Env system() {
         Clock clock = Clock.system();
         return new Env(

@@ -1,29 +1,29 @@
 package org.tarndb.storage.env;
 
 /**
- * An open file, read and written by position. Thread-safe; operations on one handle may wait for each other. Failures
- * are as {@link FileSystem} says.
+ * An open file with positional reads and writes. Thread-safe, although concurrent calls may block each other.
+ * {@link FileSystem} defines the durability and error contract.
  */
 public interface FileHandle extends AutoCloseable {
     /**
-     * Reads until {@code length} bytes are there or the file ends.
+     * Reads up to {@code length} bytes.
      *
-     * @return the number of bytes read: less than {@code length} only at the end of the file, 0 at or behind it
+     * @return the number of bytes read, which is less than {@code length} only at the end of the file
      */
     int read(long position, byte[] target, int offset, int length);
 
-    /** Writes all bytes; written, not durable, on return. A failure may leave any part of them. */
+    /** Writes all the bytes without forcing them. A failed call may have written any part of them. */
     void write(long position, byte[] source, int offset, int length);
 
-    /** Makes all bytes written and the file's size durable on return. Says nothing about the file's name. */
+    /** Makes the file's contents and size durable (fsync). Does not make its directory entry durable. */
     void force();
 
     long size();
 
-    /** Cuts the file; written, not durable, on return. Does nothing when it is no longer than that. */
+    /** Truncates the file if it is longer than {@code size} bytes. The change is not durable until forced. */
     void truncate(long size);
 
-    /** Closes the file without forcing it. Does nothing when it is closed. */
+    /** Closes the file without forcing it. Idempotent. */
     @Override
     void close();
 }

@@ -1,8 +1,8 @@
 package org.tarndb.storage.env;
 
-/** A lock that is held; see {@link FileSystem#lock}. */
+/** An exclusive file lock acquired with {@link FileSystem#lock}. */
 public interface FileLease extends AutoCloseable {
-    /** Releases the lock. Does nothing when it is released. */
+    /** Releases the lock. Idempotent. */
     @Override
     void close();
 }

@@ -5,92 +5,85 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The files of a database. What an implementation must obey, and all that its users may count on:
+ * The file operations that Tarn uses. Crash safety relies only on the following guarantees:
  *
  * <ul>
- *   <li>Bytes written to a file survive a crash of the machine once {@link FileHandle#force} has returned. Until then
- *       any part of any write may survive, in any order, down to the single byte.
- *   <li>A file's name, made by {@link #open} with {@link OpenMode#CREATE} or by {@link #link}, changed by {@link #rename} or removed by
- *       {@link #delete}, is as it should be after a crash once {@link #syncDirectory} of its directory has returned.
- *       Until then each of these changes may or may not survive, in any order. Forcing the file does not do it.
- *   <li>{@link #rename} is atomic: at every moment, and after a crash, the new name stands for the old file or for the
- *       new one, whole; never for none, if there was one before.
- *   <li>After a failed {@code force} the bytes written since the last one count as lost; forcing again does not bring
- *       them back. Nobody may go on as if they were there.
- *   <li>The interrupt flag of the calling thread is neither looked at nor changed: no call fails or closes a file
- *       because of it.
- *   <li>Errors are {@link org.tarndb.storage.error.TarnException}: {@code DISK_FULL} where the disk or a quota is full,
- *       else {@code IO_ERROR}; the message names the file and what was tried.
+ *   <li>Written bytes survive a system crash once {@link FileHandle#force} returns. Before that, any subset of the
+ *       bytes may survive.
+ *   <li>Creating, linking, renaming or deleting a file is durable once {@link #syncDirectory} returns. Before that, any
+ *       subset of these changes may survive. Forcing the file is not sufficient.
+ *   <li>{@link #rename} is atomic, even across a crash: an existing target name always refers to either the old or the
+ *       new file.
+ *   <li>If {@code force} fails, all bytes written since the last successful force must be treated as lost. Forcing
+ *       again does not recover them.
+ *   <li>Interrupts never fail a call or close a file, and the thread's interrupt status is preserved.
+ *   <li>Failures throw {@link org.tarndb.storage.error.TarnException} with DISK_FULL if space or quota is exhausted,
+ *       and IO_ERROR otherwise. The message names the operation and the file.
  * </ul>
  *
- * Thread-safe. Paths are taken as they are given; use absolute ones.
+ * <p>Implementations are thread-safe. They do not normalize paths, so callers should pass absolute paths.
  */
 public interface FileSystem {
-    /** How a file is opened. */
     enum OpenMode {
-        /** An existing file, for reading. */
+        /** Opens an existing file for reading. */
         READ,
-        /** An existing file, for reading and writing. */
+        /** Opens an existing file for reading and writing. */
         READ_WRITE,
-        /** A new, empty file, for reading and writing; fails when the name is taken. */
+        /** Creates a file for reading and writing. Fails if it already exists. */
         CREATE
     }
 
     FileHandle open(Path file, OpenMode mode);
 
-    /** Whether there is a file or directory of this name. */
     boolean exists(Path path);
 
     boolean isDirectory(Path path);
 
-    /** What is known of a file or directory; empty only when there is none: what can't be found out is an error. */
+    /** Returns the attributes of a path, or an empty result if it does not exist. Any other failure throws. */
     Optional<FileStatus> status(Path path);
 
-    /** The names in a directory, files and directories, sorted; empty when there is no such directory. */
+    /** Returns the sorted entries of a directory, or an empty list if the directory does not exist. */
     List<Path> list(Path directory);
 
-    /** Makes a directory and those above it that are missing. Durable on return; does nothing when it is there. */
+    /** Durably creates a directory and any missing parents. Does nothing if the directory exists. */
     void createDirectories(Path directory);
 
     /**
-     * Makes a directory that nobody but this process's user may enter, where the machine knows such a thing. Not durable.
+     * Creates a directory with owner-only permissions, if the platform supports them. Does not sync the parent.
      *
-     * @throws org.tarndb.storage.error.TarnException {@code IO_ERROR} when the name is taken, or there is no directory above
+     * @throws org.tarndb.storage.error.TarnException IO_ERROR if the path exists or its parent does not
      */
     void createPrivateDirectory(Path directory);
 
-    /** Removes a directory, which must be empty. Not durable. */
+    /** Deletes an empty directory. Does not sync the parent. */
     void deleteDirectory(Path directory);
 
-    /** Gives a file a new name in the same directory, in place of the file that had it. See the class for a crash. */
+    /** Atomically renames a file within its directory, replacing the target if it exists. */
     void rename(Path from, Path to);
 
     /**
-     * Gives a file another name beside the one it has, in the same directory or in another one of the same volume, unless
-     * that is taken: atomic against all other creations of that name, by any process. See the class for a crash.
+     * Creates a hard link on the same volume. If several processes race to create the name, exactly one succeeds.
      *
-     * @return false when the name is taken
-     * @throws org.tarndb.storage.error.TarnException {@code IO_ERROR}, also where the volume knows no such names
+     * @return false if the name already exists
+     * @throws org.tarndb.storage.error.TarnException IO_ERROR on failure, including when hard links are not supported
      */
     boolean link(Path file, Path name);
 
-    /** Removes a file. No handle of it may be open. See the class for a crash. */
+    /** Deletes a file, which must not be open. */
     void delete(Path file);
 
-    /** Makes the names in a directory durable; see the class. Durable on return. */
+    /** Makes all changes to the directory's entries durable. */
     void syncDirectory(Path directory);
 
     /**
-     * Takes a lock that no other process and no other caller in this one can have at the same time. The lock file is
-     * made when it is missing and stays when the lock is released; the lock ends with the process, whatever kills it.
+     * Acquires a lock that excludes other processes and other callers in this process. The lock file is created if
+     * necessary and is not deleted on release. The lock is released automatically if the process dies.
      *
-     * @param owner one line that says who holds the lock, shown to others that want it
-     * @throws org.tarndb.storage.error.TarnException {@code DATABASE_IN_USE} when it is taken; the message names the
-     *     directory and its owner, as far as known
+     * @param owner a one-line description of the holder for error messages
+     * @throws org.tarndb.storage.error.TarnException DATABASE_IN_USE if the lock is held
      */
     FileLease lock(Path lockFile, String owner);
 
-    /** The files of this machine. */
     static FileSystem local() {
         return LocalFileSystem.INSTANCE;
     }

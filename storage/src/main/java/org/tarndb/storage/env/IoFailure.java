@@ -7,11 +7,11 @@ import java.util.Locale;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Turns the JDK's exceptions into ours. */
+/** Translation of {@link IOException} into {@link TarnException}. */
 final class IoFailure {
     private IoFailure() {}
 
-    /** @param action what was tried, to follow "cannot" */
+    /** Creates a DISK_FULL or IO_ERROR error. {@code action} completes the phrase "could not ...". */
     static TarnException of(String action, Path path, IOException cause) {
         String prefix = "could not " + action + " \"" + path + "\": ";
         if (isDiskFull(cause)) {
@@ -29,13 +29,13 @@ final class IoFailure {
             return new TarnException(ErrorCode.IO_ERROR, prefix + "permission denied", cause)
                     .withHint("Grant this process read and write access to the directory and its files.");
         }
-        // The file exceptions of java.nio.file carry the path alone; their class says what happened.
+        // The message of a java.nio.file exception is often just the path, so include the class name.
         String kind = cause.getClass().getSimpleName().replace("Exception", "");
         String reason = kind.equals("IO") ? cause.getMessage() : kind + " (" + cause.getMessage() + ")";
         return new TarnException(ErrorCode.IO_ERROR, prefix + reason, cause);
     }
 
-    /** The JDK has no exception for it: the message is the operating system's (Linux, macOS; quota; Windows). */
+    /** Matches the Linux, macOS and Windows messages, because the JDK has no exception class for a full disk. */
     private static boolean isDiskFull(IOException cause) {
         String message = lowerCase(cause);
         return message.contains("no space left")

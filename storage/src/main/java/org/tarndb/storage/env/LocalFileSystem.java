@@ -1,5 +1,7 @@
 package org.tarndb.storage.env;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.io.FileDescriptor;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -23,12 +25,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The files of this machine, by the JDK's calls that no interrupt disturbs. */
+/** The local file system, implemented with JDK calls that are unaffected by interrupts. */
 enum LocalFileSystem implements FileSystem {
     INSTANCE;
 
     private static final boolean WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
-    private static final Set<PosixFilePermission> OWNER_ALONE = PosixFilePermissions.fromString("rwx------");
+    private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
 
     @Override
     public FileHandle open(Path file, OpenMode mode) {
@@ -36,7 +38,7 @@ enum LocalFileSystem implements FileSystem {
             if (mode == OpenMode.CREATE) {
                 Files.createFile(file);
             } else if (!Files.isRegularFile(file)) {
-                // Opening for writing would create it.
+                // RandomAccessFile would create a missing file in "rw" mode.
                 throw new NoSuchFileException(file.toString());
             }
             return new LocalFile(file, new RandomAccessFile(file.toFile(), mode == OpenMode.READ ? "r" : "rw"));
@@ -58,23 +60,25 @@ enum LocalFileSystem implements FileSystem {
     @Override
     public Optional<FileStatus> status(Path path) {
         try {
-            BasicFileAttributes found = Files.readAttributes(path, BasicFileAttributes.class);
+            BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
             return Optional.of(new FileStatus(
-                    found.isDirectory(), found.size(), found.lastModifiedTime().toInstant()));
+                    attributes.isDirectory(),
+                    attributes.size(),
+                    attributes.lastModifiedTime().toInstant()));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
-            if (isBelowFile(path)) {
+            if (hasFileAncestor(path)) {
                 return Optional.empty();
             }
             throw IoFailure.of("get the status of", path, e);
         }
     }
 
-    /** Where a file stands in a directory's place there is nothing; the system's error for it has no class of its own. */
-    private static boolean isBelowFile(Path path) {
-        for (Path at = path.getParent(); at != null; at = at.getParent()) {
-            if (Files.isRegularFile(at)) {
+    /** Detects ENOTDIR (an ancestor is a regular file), for which readAttributes throws no specific exception. */
+    private static boolean hasFileAncestor(Path path) {
+        for (Path ancestor = path.getParent(); ancestor != null; ancestor = ancestor.getParent()) {
+            if (Files.isRegularFile(ancestor)) {
                 return true;
             }
         }
@@ -97,12 +101,14 @@ enum LocalFileSystem implements FileSystem {
     @Override
     public void createDirectories(Path directory) {
         Deque<Path> missing = new ArrayDeque<>();
-        for (Path at = directory; at != null && !Files.isDirectory(at); at = at.getParent()) {
-            missing.push(at);
+        for (Path ancestor = directory;
+                ancestor != null && !Files.isDirectory(ancestor);
+                ancestor = ancestor.getParent()) {
+            missing.push(ancestor);
         }
-        for (Path at : missing) {
-            createDirectory(at);
-            Path parent = at.getParent();
+        for (Path ancestor : missing) {
+            createDirectory(ancestor);
+            Path parent = ancestor.getParent();
             if (parent != null) {
                 syncDirectory(parent);
             }
@@ -125,7 +131,7 @@ enum LocalFileSystem implements FileSystem {
     public void createPrivateDirectory(Path directory) {
         try {
             if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                Files.createDirectory(directory, PosixFilePermissions.asFileAttribute(OWNER_ALONE));
+                Files.createDirectory(directory, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
             } else {
                 Files.createDirectory(directory);
             }
@@ -178,14 +184,14 @@ enum LocalFileSystem implements FileSystem {
         }
     }
 
-    /** Windows has no such call and makes names durable by itself. */
+    /** Does nothing on Windows, where Java cannot sync a directory. */
     @Override
     public void syncDirectory(Path directory) {
         if (WINDOWS) {
             return;
         }
-        // A directory can only be forced through a channel. This one is ours alone, so when an interrupt closes it,
-        // the answer is another one, with the flag put aside.
+        // Forcing a directory requires a channel, which an interrupt would close. Clear the interrupt status, retry
+        // with a new channel if another interrupt arrives, and restore the status afterward.
         boolean interrupted = Thread.interrupted();
         try {
             while (!trySyncDirectory(directory)) {
@@ -212,5 +218,93 @@ enum LocalFileSystem implements FileSystem {
     @Override
     public FileLease lock(Path lockFile, String owner) {
         return LocalLease.acquire(lockFile, owner);
+    }
+
+    /**
+     * A handle to a local file. It uses {@link RandomAccessFile} because interrupting one thread would close a
+     * {@link java.nio.channels.FileChannel} for all threads.
+     */
+    private static final class LocalFile implements FileHandle {
+        private final Path path;
+
+        /** Guarded because each read or write must be atomic with the preceding seek. */
+        @GuardedBy("this")
+        private final RandomAccessFile file;
+
+        LocalFile(Path path, RandomAccessFile file) {
+            this.path = path;
+            this.file = file;
+        }
+
+        @Override
+        public synchronized int read(long position, byte[] target, int offset, int length) {
+            try {
+                file.seek(position);
+                int done = 0;
+                while (done < length) {
+                    int count = file.read(target, offset + done, length - done);
+                    if (count < 0) {
+                        break;
+                    }
+                    done += count;
+                }
+                return done;
+            } catch (IOException e) {
+                throw IoFailure.of("read", path, e);
+            }
+        }
+
+        @Override
+        public synchronized void write(long position, byte[] source, int offset, int length) {
+            try {
+                file.seek(position);
+                file.write(source, offset, length);
+            } catch (IOException e) {
+                throw IoFailure.of("write to", path, e);
+            }
+        }
+
+        @Override
+        public void force() {
+            try {
+                descriptor().sync();
+            } catch (IOException e) {
+                throw IoFailure.of("sync", path, e);
+            }
+        }
+
+        /** Lets {@link #force} sync outside the lock, so that readers do not wait for the disk. */
+        private synchronized FileDescriptor descriptor() throws IOException {
+            return file.getFD();
+        }
+
+        @Override
+        public synchronized long size() {
+            try {
+                return file.length();
+            } catch (IOException e) {
+                throw IoFailure.of("get the size of", path, e);
+            }
+        }
+
+        @Override
+        public synchronized void truncate(long size) {
+            try {
+                if (size < file.length()) {
+                    file.setLength(size);
+                }
+            } catch (IOException e) {
+                throw IoFailure.of("truncate", path, e);
+            }
+        }
+
+        @Override
+        public synchronized void close() {
+            try {
+                file.close();
+            } catch (IOException e) {
+                throw IoFailure.of("close", path, e);
+            }
+        }
     }
 }

@@ -15,21 +15,23 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * A lock of the operating system on one byte, far behind the text that names the owner (on Windows nobody else can
- * read a locked byte). POSIX drops a process's locks on a file when <em>any</em> descriptor of it is closed, so within
- * this process the file must never be opened a second time: the map is asked first.
+ * An operating system file lock. It covers one byte far beyond the owner description, because Windows prevents other
+ * processes from reading locked bytes.
+ *
+ * <p>POSIX releases a process's locks when <em>any</em> descriptor for the file is closed. This process must therefore
+ * never open a locked file again, so {@link #HELD} is checked first.
  */
 final class LocalLease implements FileLease {
     private static final long LOCKED_BYTE = Long.MAX_VALUE - 1;
     private static final int MAX_OWNER_BYTES = 256;
 
-    /** By real path, so that a link to the directory does not lead around it. */
+    /** The locks of this process, keyed by real path so that symbolic links cannot bypass the check. */
     @GuardedBy("HELD")
     private static final Map<Path, LocalLease> HELD = new HashMap<>();
 
-    /** Files that must stay open, reachable so that no collection closes them; see {@link #lockedFile}. */
+    /** Strong references to files that the garbage collector must not close. See {@link #openAndLock}. */
     @GuardedBy("HELD")
-    private static final List<RandomAccessFile> KEPT_OPEN = new ArrayList<>();
+    private static final List<RandomAccessFile> LEAKED_FILES = new ArrayList<>();
 
     private final Path key;
     private final String owner;
@@ -49,7 +51,7 @@ final class LocalLease implements FileLease {
                 if (holder != null) {
                     throw inUse(lockFile, "this process (" + holder.owner + ")");
                 }
-                LocalLease lease = new LocalLease(key, owner, lockedFile(lockFile, owner));
+                LocalLease lease = new LocalLease(key, owner, openAndLock(lockFile, owner));
                 HELD.put(key, lease);
                 return lease;
             } catch (IOException e) {
@@ -67,9 +69,9 @@ final class LocalLease implements FileLease {
         return directory.toRealPath().resolve(name);
     }
 
-    /** The lock lives as long as the returned file is open. */
+    /** Opens and locks the file. The lock is held until the returned file is closed. */
     @GuardedBy("HELD")
-    private static RandomAccessFile lockedFile(Path lockFile, String owner) throws IOException {
+    private static RandomAccessFile openAndLock(Path lockFile, String owner) throws IOException {
         RandomAccessFile file = new RandomAccessFile(lockFile.toFile(), "rw");
         try {
             if (file.getChannel().tryLock(LOCKED_BYTE, 1, false) == null) {
@@ -81,9 +83,9 @@ final class LocalLease implements FileLease {
             file.write((owner + "\n").getBytes(UTF_8));
             return file;
         } catch (OverlappingFileLockException e) {
-            // Held by Tarn loaded a second time in this process, by another class loader. The file is left open on
-            // purpose: closing it would drop that holder's lock.
-            KEPT_OPEN.add(file);
+            // A copy of Tarn in another class loader holds the lock. Leak the file deliberately, because closing it
+            // would release that lock.
+            LEAKED_FILES.add(file);
             throw inUse(lockFile, "this process, through another class loader");
         } catch (IOException e) {
             file.close();

@@ -3,9 +3,9 @@ package org.tarndb.storage.env;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waits by {@link LockSupport#park}. */
+/** The production implementation of {@link Waits}, based on {@link LockSupport#park}. */
 final class ParkingWaits implements Waits {
-    /** Some transactions of one row: each takes a few microseconds. */
+    /** Long enough for several single-row transactions, which take a few microseconds each. */
     private static final long SPIN_NANOS = 100_000;
 
     private final Clock clock;
@@ -42,7 +42,7 @@ final class ParkingWaits implements Waits {
         }
     }
 
-    /** Gives way each time: with few processors the one who is waited for needs this one's. */
+    /** Yields before each attempt, because the thread being waited for may need this CPU. */
     @Override
     public boolean spin(BooleanSupplier attempt) {
         long startNanos = clock.nanoTime();

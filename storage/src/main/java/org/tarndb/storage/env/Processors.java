@@ -1,23 +1,32 @@
 package org.tarndb.storage.env;
 
-/** The machine's processors. Thread-safe. */
+/** A source of the CPU count and CPU load. Thread-safe. */
 public interface Processors {
-    /** How many this process may use, at least one. */
+    /** Returns the number of processors available to this process, at least 1. */
     int count();
 
     /**
-     * The share of them that this process used lately: 0 to 1; 0 while it is not known. Cheap enough to be asked every
-     * millisecond.
+     * Returns the recent CPU use of this process as a fraction of all processors, or 0 if unknown. Cheap enough to call
+     * every millisecond.
      */
     double load();
 
-    /** The machine's. */
     static Processors system() {
         return SystemProcessors.INSTANCE;
     }
 
-    /** One processor that always has time. */
+    /** Returns a stub with one processor and zero load. */
     static Processors idle() {
-        return IdleProcessors.INSTANCE;
+        return new Processors() {
+            @Override
+            public int count() {
+                return 1;
+            }
+
+            @Override
+            public double load() {
+                return 0;
+            }
+        };
     }
 }

@@ -5,16 +5,16 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Something that happens once, and that threads wait for through {@link Waits}. Once set it stays set. Thread-safe.
+ * A one-shot event that threads wait for through {@link Waits}. Thread-safe.
  *
- * <p>Memory: what a thread did before {@link #set()} is seen by every thread for which {@link #isSet()} is true.
+ * <p>Actions before {@link #set()} happen-before actions that follow a true result from {@link #isSet()}.
  */
 @ThreadSafe
 public final class Signal {
     private final ConcurrentLinkedQueue<Thread> waiters = new ConcurrentLinkedQueue<>();
     private volatile boolean set;
 
-    /** Sets the signal and wakes its waiters; does nothing when it is set already. Never blocks. */
+    /** Sets the signal and wakes all waiters. Idempotent and non-blocking. */
     public void set() {
         set = true;
         for (Thread waiter; (waiter = waiters.poll()) != null; ) {

@@ -7,21 +7,21 @@ import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** As the JVM's management interface counts them. A JVM without it never tells of a load. */
+/** CPU load measured through JMX. The load is always 0 if the JVM lacks the required MXBean. */
 @ThreadSafe
 final class SystemProcessors implements Processors {
     static final SystemProcessors INSTANCE = new SystemProcessors();
 
-    /** What is asked more often is answered with the last measurement; on Linux processor time has steps of 10 ms. */
+    /** The minimum time between samples. Linux reports CPU time in steps of 10 ms. */
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** A measurement over more than that tells nothing of now. */
-    private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** Samples that span a longer time are discarded, because they do not reflect the current load. */
+    private static final long MAX_SAMPLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private volatile long measuredNanos = System.nanoTime() - LONGEST_NANOS;
+    private volatile long lastSampleNanos = System.nanoTime() - MAX_SAMPLE_NANOS;
     private volatile double load;
 
     @GuardedBy("this")
-    private long usedNanos;
+    private long cpuTimeNanos;
 
     private SystemProcessors() {}
 
@@ -32,7 +32,7 @@ final class SystemProcessors implements Processors {
 
     @Override
     public double load() {
-        if (System.nanoTime() - measuredNanos >= INTERVAL_NANOS) {
+        if (System.nanoTime() - lastSampleNanos >= INTERVAL_NANOS) {
             measure();
         }
         return load;
@@ -40,33 +40,35 @@ final class SystemProcessors implements Processors {
 
     private synchronized void measure() {
         long now = System.nanoTime();
-        long sinceNanos = now - measuredNanos;
-        if (sinceNanos < INTERVAL_NANOS) {
-            return; // another thread was faster
+        long elapsedNanos = now - lastSampleNanos;
+        if (elapsedNanos < INTERVAL_NANOS) {
+            return; // Another thread has just taken a sample.
         }
-        measuredNanos = now;
-        OperatingSystemMXBean machine = Machine.BEAN;
-        if (machine == null) {
+        lastSampleNanos = now;
+        OperatingSystemMXBean bean = BeanHolder.BEAN;
+        if (bean == null) {
             return;
         }
-        long before = usedNanos;
-        usedNanos = machine.getProcessCpuTime();
-        if (sinceNanos > LONGEST_NANOS) {
+        long before = cpuTimeNanos;
+        cpuTimeNanos = bean.getProcessCpuTime();
+        if (elapsedNanos > MAX_SAMPLE_NANOS) {
             load = 0;
             return;
         }
-        load = before < 0 || usedNanos < 0 ? 0 : Math.min(1, (double) (usedNanos - before) / sinceNanos / count());
+        load = before < 0 || cpuTimeNanos < 0
+                ? 0
+                : Math.min(1, (double) (cpuTimeNanos - before) / elapsedNanos / count());
     }
 
-    /** Found when it is asked first: it takes some milliseconds. */
-    private static final class Machine {
+    /** A holder that defers the MXBean lookup, which takes several milliseconds. */
+    private static final class BeanHolder {
         static final @Nullable OperatingSystemMXBean BEAN = find();
 
         private static @Nullable OperatingSystemMXBean find() {
             try {
                 return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
             } catch (LinkageError | IllegalArgumentException e) {
-                return null; // a runtime image without the module, or another JVM
+                return null; // The jdk.management module is not available.
             }
         }
     }

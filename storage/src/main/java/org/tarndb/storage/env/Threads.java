@@ -1,24 +1,37 @@
 package org.tarndb.storage.env;
 
-/** Starts the background threads of a database: journal, checkpoint, index builds. Thread-safe. */
+/** A factory for background threads, such as the journal writer and index builds. Thread-safe. */
 public interface Threads {
     /**
      * Starts a thread.
      *
-     * @param name shown in thread dumps; names the database and the job
-     * @param body must not throw; a throwable that escapes reaches the thread's uncaught exception handler
-     * @return the running thread's handle
+     * @param name the thread name, which should identify the database and the task
+     * @param body the task; any exception goes to the thread's uncaught exception handler
      */
     Handle start(String name, Runnable body);
 
     /** A started thread. */
     interface Handle {
-        /** Set when the body has returned or thrown. */
+        /** Returns a signal that is set when the task returns or throws. */
         Signal ended();
     }
 
-    /** Daemon threads: a database never keeps its JVM alive. */
+    /** Returns a factory for daemon threads, so that an open database does not keep the JVM alive. */
     static Threads daemon() {
-        return DaemonThreads.INSTANCE;
+        return (name, body) -> {
+            Signal ended = new Signal();
+            Thread thread = new Thread(
+                    () -> {
+                        try {
+                            body.run();
+                        } finally {
+                            ended.set();
+                        }
+                    },
+                    name);
+            thread.setDaemon(true);
+            thread.start();
+            return () -> ended;
+        };
     }
 }

@@ -4,51 +4,52 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Lets other threads have the processor while this one works for long. An operating system lets a thread that computes run on for some
- * milliseconds where another one has just come to have work, and with more threads than processors (the JVM's compilers are such, too) that
- * is how long the other one waits. To yield helps those alone that wait for this thread's processor. So, where processors are few
- * and others work, this one rests for a third of the time: whoever wakes finds one that is free. For one thread.
+ * Cooperative CPU sharing for long-running background work. Not thread-safe.
+ *
+ * <p>When all processors are busy, a thread that wakes up can wait milliseconds for the operating system to preempt a
+ * CPU-bound thread. {@link Thread#yield} helps only threads queued on the same processor. So while foreground work is
+ * active and few processors are idle, the background thread sleeps for a third of the time.
  */
 public final class TimeSlice {
-    /** Much longer than a switch of threads takes, much shorter than what a statement may notice. */
+    /** The slice length: much longer than a context switch, but too short to delay a statement noticeably. */
     static final long WORK_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
-    /** Linux adds some 50 microseconds. */
+    /** The sleep after each slice. Linux timer slack adds about 50 microseconds. */
     static final long REST_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
-    /** Others work while they have done so no longer ago. */
+    /** How long the foreground counts as active after its last activity. */
     static final long RECENT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** Where more are free, this one's among them, whoever wakes finds one. */
-    private static final int FEW = 2;
+    /** Sleeping is unnecessary when more processors than this are idle. */
+    private static final int IDLE_PROCESSOR_THRESHOLD = 2;
 
     private final Clock clock;
     private final Waits waits;
     private final Processors processors;
-    private final LongSupplier othersWork;
+    private final LongSupplier foregroundActivity;
     private long startNanos;
-    private long seenWork;
-    private long seenNanos;
+    private long lastActivity;
+    private long lastActivityNanos;
 
     /**
-     * Begins with the first slice.
+     * Starts the first slice.
      *
-     * @param othersWork moves when the others have done something; cheap enough to be asked each slice
+     * @param foregroundActivity a cheap counter that changes whenever foreground threads do work
      */
-    public TimeSlice(Env env, LongSupplier othersWork) {
+    public TimeSlice(Env env, LongSupplier foregroundActivity) {
         this.clock = env.clock();
         this.waits = env.waits();
         this.processors = env.processors();
-        this.othersWork = othersWork;
+        this.foregroundActivity = foregroundActivity;
         this.startNanos = clock.nanoTime();
-        this.seenWork = othersWork.getAsLong();
-        this.seenNanos = startNanos - RECENT_NANOS;
+        this.lastActivity = foregroundActivity.getAsLong();
+        this.lastActivityNanos = startNanos - RECENT_NANOS;
     }
 
-    /** To be called between pieces of work, the shorter the better, while nobody waits for what this thread holds. */
+    /** Sleeps or yields if the slice has expired. Call frequently, and never while holding a contended lock. */
     public void pass() {
         long now = clock.nanoTime();
         if (now - startNanos < WORK_NANOS) {
             return;
         }
-        if (doOthersWork(now) && processors.count() * (1 - processors.load()) <= FEW) {
+        if (isForegroundActive(now) && processors.count() * (1 - processors.load()) <= IDLE_PROCESSOR_THRESHOLD) {
             waits.awaitUninterruptibly(new Signal(), now + REST_NANOS);
         } else {
             Thread.yield();
@@ -56,12 +57,12 @@ public final class TimeSlice {
         startNanos = clock.nanoTime();
     }
 
-    private boolean doOthersWork(long now) {
-        long work = othersWork.getAsLong();
-        if (work != seenWork) {
-            seenWork = work;
-            seenNanos = now;
+    private boolean isForegroundActive(long now) {
+        long activity = foregroundActivity.getAsLong();
+        if (activity != lastActivity) {
+            lastActivity = activity;
+            lastActivityNanos = now;
         }
-        return now - seenNanos < RECENT_NANOS;
+        return now - lastActivityNanos < RECENT_NANOS;
     }
 }

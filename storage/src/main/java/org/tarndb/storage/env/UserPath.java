@@ -2,14 +2,14 @@ package org.tarndb.storage.env;
 
 import java.nio.file.Path;
 
-/** Paths as people write them. */
+/** Parsing of user-supplied paths. */
 public final class UserPath {
     private UserPath() {}
 
     /**
-     * Reads a path; {@code ~/} is the home directory.
+     * Parses a path, expanding a leading {@code ~} to the home directory.
      *
-     * @throws java.nio.file.InvalidPathException when this file system can have no such path
+     * @throws java.nio.file.InvalidPathException if the path is invalid
      */
     public static Path of(String text) {
         if (text.equals("~") || text.startsWith("~/")) {

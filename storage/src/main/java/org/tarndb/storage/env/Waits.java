@@ -3,46 +3,44 @@ package org.tarndb.storage.env;
 import java.util.function.BooleanSupplier;
 
 /**
- * How a thread waits. Every wait that may last (for a lock, for a commit to become durable, for a build) goes through
- * here, so that a test can run its threads one at a time in an order drawn from a seed. Never call it with a latch held.
+ * The primitive for all potentially long waits, such as waiting for a lock, a commit or an index build. Tests replace
+ * it to schedule threads deterministically. Callers must not hold a latch.
  */
 public interface Waits {
-    /** A deadline that never comes. */
+    /** The deadline for waiting indefinitely. */
     long NO_DEADLINE = Long.MAX_VALUE;
 
     /**
-     * Waits until the signal is set, the deadline has passed, or the thread is interrupted.
+     * Waits until the signal is set or the deadline passes.
      *
-     * @param deadlineNanos on the scale of {@link Clock#nanoTime()}; {@link #NO_DEADLINE} waits without limit
+     * @param deadlineNanos a {@link Clock#nanoTime()} value, or {@link #NO_DEADLINE}
      * @return whether the signal is set
-     * @throws InterruptedException when the thread was interrupted before or while it waited; its flag is cleared
+     * @throws InterruptedException if the thread is interrupted before or during the wait; the interrupt status is
+     *     cleared
      */
     boolean await(Signal signal, long deadlineNanos) throws InterruptedException;
 
-    /**
-     * Waits until the signal is set, whatever comes: an interrupt is kept for later, the flag is set on return; when there
-     * is no memory to wait with, it is tried again.
-     */
+    /** Waits until the signal is set. Preserves the interrupt status and retries after {@link OutOfMemoryError}. */
     default void awaitUninterruptibly(Signal signal) {
         awaitUninterruptibly(signal, NO_DEADLINE);
     }
 
     /**
-     * Waits until the signal is set or the deadline has passed; an interrupt is kept for later, as above.
+     * Waits until the signal is set or the deadline passes. Preserves the interrupt status.
      *
-     * @param deadlineNanos as for {@link #await}
+     * @param deadlineNanos a {@link Clock#nanoTime()} value, or {@link #NO_DEADLINE}
      * @return whether the signal is set
      */
     default boolean awaitUninterruptibly(Signal signal, long deadlineNanos) {
         boolean interrupted = false;
-        boolean ended = signal.isSet();
-        while (!ended) {
+        boolean done = signal.isSet();
+        while (!done) {
             try {
-                ended = await(signal, deadlineNanos) || deadlineNanos != NO_DEADLINE;
+                done = await(signal, deadlineNanos) || deadlineNanos != NO_DEADLINE;
             } catch (InterruptedException e) {
                 interrupted = true;
             } catch (OutOfMemoryError e) {
-                Thread.yield(); // what the signal tells, the fate of a commit for instance, must not be lost for that
+                Thread.yield(); // Retry, because the caller must not miss a result such as a commit outcome.
             }
         }
         if (interrupted) {
@@ -52,16 +50,16 @@ public interface Waits {
     }
 
     /**
-     * Tries something for some microseconds that is likely to succeed soon, before the caller waits for it: parking a
-     * thread and waking it takes longer. By default it is not tried at all.
+     * Briefly retries an operation to avoid the cost of parking the thread. The default implementation makes no
+     * attempt.
      *
-     * @return whether it has succeeded
+     * @return whether an attempt succeeded
      */
     default boolean spin(BooleanSupplier attempt) {
         return false;
     }
 
-    /** Waits by parking the thread. */
+    /** Returns an implementation that parks the calling thread. */
     static Waits parking(Clock clock) {
         return new ParkingWaits(clock);
     }

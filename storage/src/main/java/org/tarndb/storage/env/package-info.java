@@ -1,7 +1,6 @@
 /**
- * The seams to the machine: files, time, waiting, threads, randomness. Nothing outside this package reads a clock,
- * blocks a thread for longer than a latch is held, starts a thread or draws an unseeded random number, so a test can
- * replace all of it and replay a schedule from its seed.
+ * Abstractions for files, time, blocking, threads and randomness. The engine uses these services only through this
+ * package, so tests can inject faults and replay a thread schedule from a seed.
  */
 @NullMarked
 package org.tarndb.storage.env;

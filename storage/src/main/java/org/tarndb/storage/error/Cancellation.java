@@ -7,56 +7,57 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells running work to stop, and why: a cancelled statement, a query that ran out of time, a transaction that can no
- * longer commit. It happens at most once; the first reason stays. A cancellation may lie inside an outer one (a
- * statement's inside its transaction's) and is cancelled when either is. Thread-safe.
+ * A cancellation token that tells running work to stop, for example after a query timeout or a transaction abort.
+ *
+ * <p>A token is canceled at most once and keeps the first reason. Tokens can be nested: canceling a transaction's token
+ * also cancels the tokens of its statements. Thread-safe.
  */
 @ThreadSafe
 public final class Cancellation {
     private static final Cancellation NEVER = new Cancellation();
-    private static final Registration NOTHING = () -> {};
+    private static final Registration NO_OP = () -> {};
 
-    private final @Nullable Cancellation outer;
+    private final @Nullable Cancellation parent;
     private volatile @Nullable TarnException reason;
 
     @GuardedBy("this")
     private final List<Runnable> listeners = new ArrayList<>(1);
 
-    /** One that stands alone. */
+    /** Creates a token without a parent. */
     public Cancellation() {
-        this.outer = null;
+        this.parent = null;
     }
 
-    private Cancellation(Cancellation outer) {
-        this.outer = outer;
+    private Cancellation(Cancellation parent) {
+        this.parent = parent;
     }
 
-    /** One that is never cancelled. */
+    /** Returns a token that cannot be canceled. */
     public static Cancellation never() {
         return NEVER;
     }
 
-    /** A new one that is also cancelled when this one is. Costs nothing to drop. */
+    /** Creates a child token that is canceled whenever this token is. The child needs no cleanup. */
     public Cancellation nested() {
         return new Cancellation(this);
     }
 
-    /** Cancels this one when the other is, for as long as the registration is open. */
+    /** Propagates cancellation from {@code other} to this token until the registration is closed. */
     public Registration follow(Cancellation other) {
         return other.onCancel(() -> {
-            TarnException why = other.reason();
-            if (why != null) {
-                cancel(why);
+            TarnException cause = other.reason();
+            if (cause != null) {
+                cancel(cause);
             }
         });
     }
 
     /**
-     * Cancels, and runs the listeners in the calling thread; does nothing when it is cancelled already.
+     * Cancels this token and runs its listeners in the calling thread. Later calls have no effect.
      *
-     * @param why what {@link #throwIfCancelled()} will report
+     * @param cause the error for {@link #throwIfCancelled()} to report
      */
-    public void cancel(TarnException why) {
+    public void cancel(TarnException cause) {
         if (this == NEVER) {
             throw new UnsupportedOperationException("Cancellation.never() cannot be canceled");
         }
@@ -65,67 +66,68 @@ public final class Cancellation {
             if (reason != null) {
                 return;
             }
-            reason = why;
+            reason = cause;
             toRun = List.copyOf(listeners);
             listeners.clear();
         }
         toRun.forEach(Runnable::run);
     }
 
-    /** Cheap enough for a loop over rows: one volatile read per level of nesting. */
+    /** Returns whether this token or an ancestor is canceled. Costs one volatile read per nesting level. */
     public boolean isCancelled() {
-        return reason != null || (outer != null && outer.isCancelled());
+        return reason != null || (parent != null && parent.isCancelled());
     }
 
-    /** The reason, or null while not cancelled. */
+    /** Returns the reason for cancellation, or null if the token is not canceled. */
     public @Nullable TarnException reason() {
-        TarnException own = reason;
-        return own != null || outer == null ? own : outer.reason();
+        TarnException ownReason = reason;
+        return ownReason != null || parent == null ? ownReason : parent.reason();
     }
 
     /**
-     * Throws when cancelled.
+     * Throws if the token is canceled.
      *
-     * @throws TarnException with the reason's code and message, the calling thread's stack, and the reason as its cause
+     * @throws TarnException a copy of the reason with the calling thread's stack trace
      */
     public void throwIfCancelled() {
         if (isCancelled()) {
-            TarnException why = reason();
-            if (why != null) {
-                throw why.wrap(why.code(), why.primaryMessage());
+            TarnException cause = reason();
+            if (cause != null) {
+                throw cause.wrap(cause.code(), cause.primaryMessage());
             }
         }
     }
 
     /**
-     * Runs a listener once this or an outer one is cancelled: at once, in this thread, if that is so already. It may run
-     * twice when both are cancelled, and may still run shortly after its registration was closed.
+     * Registers a listener for the cancellation of this token or an ancestor. If that has already happened, the
+     * listener runs immediately. It may run once per canceled token, and may run shortly after its registration is
+     * closed.
      *
-     * @param listener must neither block nor throw; runs in the thread that cancels
+     * @param listener a callback that runs in the canceling thread and must not block or throw
      */
     public Registration onCancel(Runnable listener) {
         if (this == NEVER) {
-            return NOTHING;
+            return NO_OP;
         }
-        Registration outerRegistration = outer == null ? NOTHING : outer.onCancel(listener);
+        Registration parentRegistration = parent == null ? NO_OP : parent.onCancel(listener);
         synchronized (this) {
             if (reason == null) {
                 listeners.add(listener);
                 return () -> {
                     remove(listener);
-                    outerRegistration.close();
+                    parentRegistration.close();
                 };
             }
         }
         listener.run();
-        return outerRegistration;
+        return parentRegistration;
     }
 
     private synchronized void remove(Runnable listener) {
         listeners.remove(listener);
     }
 
-    /** A listener's place; closing it takes the listener out. */
+    /** A handle that removes a listener when closed. */
     @FunctionalInterface
     public interface Registration extends AutoCloseable {
         @Override

@@ -1,4 +1,4 @@
-/** The table of error codes and the exception that carries one. */
+/** Error codes and the exception that reports them. */
 @NullMarked
 package org.tarndb.storage.error;
 

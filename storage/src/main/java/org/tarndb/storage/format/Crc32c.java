@@ -2,7 +2,7 @@ package org.tarndb.storage.format;
 
 import java.util.zip.CRC32C;
 
-/** CRC-32C (Castagnoli; RFC 3720, appendix B.4), which processors compute by themselves. */
+/** The CRC-32C (Castagnoli) checksum of RFC 3720, which is hardware-accelerated on common CPUs. */
 public final class Crc32c {
     private Crc32c() {}
 

@@ -4,16 +4,18 @@ import java.nio.file.Path;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** The errors for files that are not what they should be. */
+/** Factory methods for errors about corrupted, missing or incompatible files. */
 public final class Damage {
     private Damage() {}
 
     /**
-     * @param offset of the first byte that is known to be in a damaged part
-     * @param what what is wrong there, a clause
+     * Creates the FILE_CORRUPTED error for invalid data.
+     *
+     * @param offset the start of the corrupted region
+     * @param problem a lower-case phrase that describes the problem
      */
-    public static TarnException at(Path file, long offset, String what) {
-        return corrupted("file \"" + file + "\" is corrupted at offset " + offset + ": " + what);
+    public static TarnException at(Path file, long offset, String problem) {
+        return corrupted("file \"" + file + "\" is corrupted at offset " + offset + ": " + problem);
     }
 
     /** Creates the FILE_CORRUPTED error for a missing file. The detail is a sentence that explains why it is needed. */

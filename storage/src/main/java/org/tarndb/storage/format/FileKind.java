@@ -3,11 +3,11 @@ package org.tarndb.storage.format;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /**
- * What a sealed section is.
+ * The type of a {@link Sealed}.
  *
- * @param magic eight Latin-1 characters, the first bytes of the section
- * @param version the version of the format that this release reads and writes
- * @param description for messages, such as "journal segment"
+ * @param magic the eight Latin-1 characters that start the section
+ * @param version the format version that this release reads and writes
+ * @param description a name for error messages, such as "journal segment"
  */
 public record FileKind(String magic, int version, String description) {
     static final int MAGIC_BYTES = 8;

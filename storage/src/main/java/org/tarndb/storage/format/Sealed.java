@@ -6,18 +6,17 @@ import java.util.Arrays;
 import org.tarndb.storage.env.FileHandle;
 
 /**
- * A section of a file that says what it is and proves that it is whole. Big-endian:
+ * A versioned, checksummed section of a file. Numbers are big-endian, and the length includes all fields.
  *
  * <pre>
- *    0        8         12            16                    length - 4
- *   +--------+---------+-------------+---------------------+--------+
- *   | magic  | version | length      | body                | CRC32C |
- *   | 8      | 4       | 4 (of all)  | length - 20         | 4      |
- *   +--------+---------+-------------+---------------------+--------+
+ *   0       8         12       16            length - 4
+ *   +-------+---------+--------+-------------+--------+
+ *   | magic | version | length | body        | CRC32C |
+ *   +-------+---------+--------+-------------+--------+
  * </pre>
  *
- * The checksum covers all before it. It is checked before the version is looked at, so these places stay the same in
- * every version and a flipped bit is never taken for a newer format.
+ * <p>The checksum covers all preceding bytes. It is verified before the version, so corruption is never reported as an
+ * unsupported version. This framing must therefore stay the same in all versions.
  */
 public final class Sealed {
     private static final int VERSION_OFFSET = 8;
@@ -25,7 +24,7 @@ public final class Sealed {
     private static final int BODY_OFFSET = 16;
     private static final int CRC_BYTES = 4;
 
-    /** What a section takes besides its body. */
+    /** The size of a section excluding its body. */
     public static final int OVERHEAD_BYTES = BODY_OFFSET + CRC_BYTES;
 
     private Sealed() {}
@@ -38,16 +37,16 @@ public final class Sealed {
         return section.array();
     }
 
-    /** The checksum of a section made by {@link #seal}: it stands for the whole content. */
+    /** Returns the checksum stored in an encoded section. */
     public static int checksum(byte[] section) {
         return ByteBuffer.wrap(section).getInt(section.length - CRC_BYTES);
     }
 
     /**
-     * Reads a section of known length.
+     * Reads and verifies a section of known length.
      *
-     * @return the whole section, checked; see {@link #body}
-     * @throws org.tarndb.storage.error.TarnException {@code FILE_CORRUPTED} or {@code FILE_FORMAT_UNKNOWN}
+     * @return the entire section; use {@link #body} to extract the body
+     * @throws org.tarndb.storage.error.TarnException FILE_CORRUPTED or FILE_FORMAT_UNKNOWN if verification fails
      */
     public static byte[] read(FileKind kind, Path path, FileHandle file, long offset, int length) {
         byte[] section = new byte[Math.max(length, 0)];
@@ -59,7 +58,7 @@ public final class Sealed {
         return section;
     }
 
-    /** The body of a section that was read. */
+    /** Returns a view of an encoded section's body. */
     public static ByteBuffer body(byte[] section) {
         return ByteBuffer.wrap(section, BODY_OFFSET, section.length - OVERHEAD_BYTES)
                 .slice();
@@ -71,7 +70,7 @@ public final class Sealed {
             throw Damage.at(path, offset, "invalid magic number in " + kind.description());
         }
         ByteBuffer fields = ByteBuffer.wrap(section);
-        // A newer version may be longer: then the checksum is at the place that its own length gives.
+        // Another version may have a different length, so locate the checksum by the stored length.
         int length = fields.getInt(LENGTH_OFFSET);
         if (length < OVERHEAD_BYTES || length > section.length) {
             throw Damage.at(path, offset + LENGTH_OFFSET, "invalid length of " + kind.description());

@@ -9,16 +9,17 @@ import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** What callers want of the journal's thread. Thread-safe; nothing but {@link #await} waits. */
+/** The request queue of the journal thread. Thread-safe; only {@link #await} blocks. */
 final class AppendQueue {
-    /** A record that waits. */
+    /** A record waiting to be written. */
     record Entry(long csn, JournalRecord record, Durability durability) {}
 
     /**
-     * All that is wanted at one moment.
+     * The requests taken from the queue in one call.
      *
-     * @param releasedCsn {@code Long.MIN_VALUE} for nothing new
-     * @param closing whether this is the last
+     * @param releasedCsn the CSN up to which records may be deleted, or {@code Long.MIN_VALUE} if there is no such
+     *     request
+     * @param closing whether the journal must close after this batch
      */
     record Work(List<Entry> entries, long releasedCsn, boolean closing) {
         long bytes() {
@@ -44,18 +45,22 @@ final class AppendQueue {
     @GuardedBy("this")
     private boolean closing;
 
-    /** Why nobody takes what is added any more. */
+    /** The error that terminated the journal thread, or null. */
     @GuardedBy("this")
-    private @Nullable TarnException ended;
+    private @Nullable TarnException terminationCause;
 
-    /** Set by the next caller; null when nobody waits. */
+    /** The signal that the journal thread is waiting for, or null if it is not waiting. */
     @GuardedBy("this")
     private @Nullable Signal wakeUp;
 
-    /** @throws TarnException DATABASE_CLOSED; what the journal's thread ended with */
+    /**
+     * Enqueues a record.
+     *
+     * @throws TarnException DATABASE_CLOSED, or the error that terminated the journal thread
+     */
     synchronized void add(long csn, JournalRecord record, Durability durability) {
-        if (ended != null) {
-            throw ended.wrap(ended.code(), ended.primaryMessage());
+        if (terminationCause != null) {
+            throw terminationCause.wrap(terminationCause.code(), terminationCause.primaryMessage());
         }
         if (closing) {
             throw new TarnException(ErrorCode.DATABASE_CLOSED, "cannot append CSN " + csn + ": journal is closed");
@@ -75,22 +80,22 @@ final class AppendQueue {
         wake();
     }
 
-    /** Refuses what is added from now on. */
+    /** Makes all future calls to {@link #add} fail with the specified cause. */
     synchronized void end(TarnException cause) {
-        if (ended == null) {
-            ended = cause;
+        if (terminationCause == null) {
+            terminationCause = cause;
             closing = true;
         }
     }
 
-    /** Forgets what waits, without taking memory; returns the first CSN of it, or {@code Long.MAX_VALUE}. */
+    /** Discards queued records without allocating. Returns the first discarded CSN, or {@code Long.MAX_VALUE}. */
     synchronized long drop() {
         long first = entries.isEmpty() ? Long.MAX_VALUE : entries.get(0).csn();
         entries.clear();
         return first;
     }
 
-    /** As {@link #drop}, but if nothing waits that is the {@link #end}. */
+    /** Behaves like {@link #drop}, but atomically terminates the queue if it is already empty. */
     synchronized long dropOrEnd(TarnException cause) {
         if (entries.isEmpty()) {
             end(cause);
@@ -110,12 +115,12 @@ final class AppendQueue {
         return bytes;
     }
 
-    /** Says that this many bytes taken before are no longer queued. */
+    /** Subtracts a processed batch from the queued byte count. */
     synchronized void done(long count) {
         bytes -= count;
     }
 
-    /** Waits until there is work or the deadline has passed, and takes what there is. */
+    /** Waits for a request or the deadline, then removes and returns all pending requests. */
     Work await(Waits waits, long deadlineNanos) throws InterruptedException {
         Signal signal = beginWait();
         if (signal != null) {
@@ -133,10 +138,10 @@ final class AppendQueue {
     }
 
     private synchronized Work take() {
-        Work work = new Work(entries, releasedCsn, closing);
+        Work batch = new Work(entries, releasedCsn, closing);
         entries = new ArrayList<>();
         releasedCsn = Long.MIN_VALUE;
         wakeUp = null;
-        return work;
+        return batch;
     }
 }

@@ -1,19 +1,19 @@
 package org.tarndb.storage.journal;
 
-/** When a record counts as durable. */
+/** The condition under which the journal acknowledges a record as durable. */
 public enum Durability {
-    /** As the journal's policy says. */
+    /** Uses the journal's {@link SyncPolicy}. */
     DEFAULT,
 
-    /** When it has been forced to disk: it survives a crash of the machine. */
+    /** Acknowledges after fsync. The record survives a system crash. */
     SYNC,
 
     /**
-     * When the operating system has it: it survives the process. It is forced within the policy's interval, so a crash of
-     * the machine takes no more than the last of them.
+     * Acknowledges after the write and forces within the policy's interval. The record survives a process crash, but a
+     * system crash can lose the most recent records.
      */
     INTERVAL,
 
-    /** When the operating system has it. It is forced with the next record that is, or when a segment is complete. */
+    /** Acknowledges after the write. The record is forced along with a later record or when its segment ends. */
     OFF
 }

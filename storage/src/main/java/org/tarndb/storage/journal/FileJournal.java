@@ -2,18 +2,22 @@ package org.tarndb.storage.journal;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.FileHandle;
+import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.env.Threads;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.Damage;
 
 /**
- * The local write-ahead log: a {@link Journal} in segment files.
+ * A {@link Journal} that is stored as a write-ahead log in local segment files.
  *
- * <p>One thread does all writing and syncing; it takes all records that wait and writes them together, with one force
- * (group commit). After a failed write or sync nothing more is written, what was written and not reported is cut off
- * again, and every record from there on is refused.
+ * <p>A dedicated thread writes all queued records as a batch and forces them once (group commit). After a write or sync
+ * fails, the journal truncates unacknowledged records and rejects all further records.
  */
 public final class FileJournal implements Journal {
     private final Env env;
@@ -31,11 +35,11 @@ public final class FileJournal implements Journal {
     }
 
     /**
-     * Opens a journal for writing, after all of it was read. Cuts the torn tail. What was read is durable on return,
-     * also if the process that wrote it was killed before it was forced.
+     * Opens a journal for writing after recovery has read it. Truncates a torn tail and makes all recovered records
+     * durable, including those that a killed process never forced.
      *
-     * @param directory the journal's; is there
-     * @param end where reading found the end
+     * @param directory the existing journal directory
+     * @param end the result of {@link JournalReader#end}
      */
     public static FileJournal open(Env env, Path directory, UUID databaseId, JournalOptions options, JournalEnd end) {
         SegmentSequence segments = SegmentSequence.open(env, directory, databaseId, options.segmentBytes(), end);
@@ -91,6 +95,41 @@ public final class FileJournal implements Journal {
         if (running != null) {
             env.waits().awaitUninterruptibly(running.ended());
             worker.throwCloseFailure();
+        }
+    }
+
+    /**
+     * Durably creates a journal with one empty segment, deleting any files left by an interrupted creation.
+     *
+     * @param directory an existing directory
+     * @param csn the CSN of the initial checkpoint, or 0 for an empty database
+     */
+    public static void create(Env env, Path directory, UUID databaseId, long csn) {
+        FileSystem files = env.files();
+        files.list(directory).forEach(files::delete);
+        SegmentHeader header =
+                new SegmentHeader(databaseId, 1, csn + 1, env.entropy().nextLong(), 0, 0, csn);
+        SegmentWriter.create(files, directory, header).close();
+    }
+
+    /** Throws FILE_CORRUPTED if the directory has no segment. A journal always keeps at least one. */
+    public static void requireSegment(FileSystem files, Path directory) {
+        if (SegmentName.list(files, directory).isEmpty()) {
+            throw Damage.missing(directory.resolve("*.journal"), "Every database has at least one journal segment.");
+        }
+    }
+
+    /** Returns whether the directory contains only files that a complete or interrupted {@link #create} leaves. */
+    public static boolean isUnused(FileSystem files, Path directory) {
+        List<SegmentName> segments = SegmentName.list(files, directory);
+        int temporary = SegmentName.listTemporary(files, directory).size();
+        return segments.size() + temporary == files.list(directory).size()
+                && segments.stream().allMatch(segment -> isEmpty(files, segment.path()));
+    }
+
+    private static boolean isEmpty(FileSystem files, Path segment) {
+        try (FileHandle file = files.open(segment, OpenMode.READ)) {
+            return file.size() == JournalLayout.HEADER_BYTES;
         }
     }
 }

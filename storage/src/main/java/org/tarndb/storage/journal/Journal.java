@@ -3,83 +3,79 @@ package org.tarndb.storage.journal;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * What makes transactions durable. Nothing above may assume that it is a local file.
+ * An ordered log that makes transactions durable. Callers must not assume that it is a local file.
  *
- * <p>Threads: callers of {@link #append} order themselves; everything else may be called from any thread. No method
- * waits for I/O but {@link #close}.
+ * <p>Callers must serialize calls to {@link #append}. Other methods can be called from any thread. Only {@link #close}
+ * waits for I/O.
  */
 public interface Journal extends AutoCloseable {
     /**
-     * Hears what becomes of the records. Called on the journal's thread, one call at a time, never with a lock of the
-     * journal held; it must not throw.
+     * A callback for the outcomes of appended records. Calls are made one at a time on the journal thread, with no
+     * journal lock held. Implementations must not throw.
      */
     interface Listener {
         /**
-         * Every record with a CSN up to this one is as durable as it asked to be. If one of them asked for {@code SYNC},
-         * all before it have been forced as well.
-         *
-         * @param csn greater than in every call before
+         * Reports that all records up to {@code csn} have reached their requested durability. If a record requested
+         * SYNC, all earlier records have also been forced. The CSN increases with every call.
          */
         void durable(long csn);
 
         /**
-         * Records are refused: none with {@code fromCsn} or a later CSN that was appended before this call is durable
-         * or ever will be.
+         * Reports that the records appended so far with a CSN of at least {@code fromCsn} will never be durable.
          *
-         * <p>Where even that cannot be promised, since what was written could not be taken back, the cause's code is
-         * {@code OUTCOME_UNKNOWN}: those records may or may not be found when the database is opened again.
+         * <p>If the journal could not undo a failed write, the cause has the code OUTCOME_UNKNOWN, and recovery may or
+         * may not find those records.
          *
-         * @param fromCsn the CSN of the first record that is refused; {@link Long#MAX_VALUE} when the journal failed while
-         *     none was waiting
-         * @param permanent whether later records are refused as well, each with another call; if not, the journal can
-         *     be used again, from {@code fromCsn} on
+         * @param fromCsn the first rejected CSN, or {@link Long#MAX_VALUE} if no record was pending
+         * @param permanent true if future records will also be rejected, through further calls; false if appending can
+         *     resume at {@code fromCsn}
          */
         void failed(long fromCsn, boolean permanent, TarnException cause);
     }
 
-    /** Begins; called once, before all else. */
+    /** Starts the journal. Must be called exactly once, before any other method. */
     void start(Listener listener);
 
     /**
-     * Takes a record; buffered on return, and its arrays belong to the journal. Never waits, whatever is queued. After
-     * a permanent failure the record is refused to the listener, or by an exception.
+     * Queues a record without blocking and takes ownership of its arrays. After a permanent failure, the record is
+     * rejected either through the listener or with an exception.
      *
-     * @param csn greater than that of every record before, refused ones aside
-     * @param durability what it takes for the record to be reported durable; since reports are in the order of CSNs, a
-     *     record also waits for what the ones before it need
-     * @throws TarnException when the journal was closed, or when its thread has ended; the record is not taken then, and
-     *     every earlier one was reported
+     * @param csn a CSN greater than that of every earlier record that was not rejected
+     * @param durability the requested durability. Records are acknowledged in CSN order, so a record also waits for its
+     *     predecessors.
+     * @throws TarnException if the journal is closed or its thread has terminated; the record is not queued, and the
+     *     listener receives the outcomes of all earlier records
      */
     void append(long csn, JournalRecord record, Durability durability);
 
-    /** The bytes of records appended and not yet reported to the listener: what a caller may throttle by. */
+    /** Returns the size of the records whose outcome is pending, for use in backpressure. */
     long queuedBytes();
 
     /**
-     * Says that a durable checkpoint holds all that records up to this CSN do, so they may be forgotten. That happens
-     * later, on the journal's thread. If forgetting fails the journal goes on; a failed sync is a failure, as always.
+     * Allows records up to {@code csn} to be deleted because a durable checkpoint includes them. Deletion is
+     * asynchronous. A failed deletion does not fail the journal, but a failed sync does.
      */
     void releaseUpTo(long csn);
 
-    /** The bytes that a recovery would have to read, for deciding when to make a checkpoint. */
+    /** Returns the number of bytes that recovery would read, for use in scheduling checkpoints. */
     long sizeBytes();
 
     /**
-     * Says at which size of the journal the next checkpoint is due. What is forgotten piece by piece is best kept in
-     * pieces that are small against that, so that what is left does not make the next one due at once.
+     * Announces the journal size that triggers the next checkpoint. A segmented journal should keep its segments much
+     * smaller, so that a partly released segment does not trigger another checkpoint immediately.
      */
     default void expectCheckpointAt(long bytes) {}
 
-    /** What was done since the journal was opened; nothing where a journal does not count. */
+    /** Returns the counters since the journal was opened, or zeros if the implementation keeps none. */
     default JournalStatistics statistics() {
         return JournalStatistics.NONE;
     }
 
     /**
-     * Writes and syncs what is queued, reports it, and ends the journal. Durable on return, under every policy. An
-     * interrupt does not cut it short and stays pending. Does nothing when the journal is closed.
+     * Writes, forces and acknowledges all queued records regardless of the sync policy, then stops the journal.
+     * Idempotent and uninterruptible; the interrupt status is preserved.
      *
-     * @throws TarnException when that fails; the listener was told before
+     * @throws TarnException if writing fails, after the listener has been notified
      */
     @Override
     void close();

@@ -3,7 +3,7 @@ package org.tarndb.storage.journal;
 import java.util.List;
 import java.util.Optional;
 
-/** Where a journal ends, as a {@link JournalReader} found it: what a {@link FileJournal} needs to go on. */
+/** The end of a journal as found by {@link JournalReader}, from which {@link FileJournal} resumes writing. */
 public final class JournalEnd {
     private final long lastCsn;
     private final List<SegmentInfo> segments;
@@ -12,9 +12,11 @@ public final class JournalEnd {
     private final Optional<TornTail> tornTail;
 
     /**
-     * @param segments those that are needed, the last with its valid size
-     * @param lastSalt of the last segment, 0 when there is none
-     * @param forcedTo the offset in the last segment up to which it says that it was forced
+     * Creates an end position.
+     *
+     * @param segments the segments still needed, with sizes that exclude a torn tail
+     * @param lastSalt the salt of the last segment, or 0 if there is none
+     * @param forcedTo the offset up to which the last segment is known to have been forced
      */
     JournalEnd(long lastCsn, List<SegmentInfo> segments, long lastSalt, long forcedTo, Optional<TornTail> tornTail) {
         this.lastCsn = lastCsn;
@@ -24,12 +26,12 @@ public final class JournalEnd {
         this.tornTail = tornTail;
     }
 
-    /** The CSN of the last record, or that after which reading began, whichever is greater. */
+    /** Returns the CSN of the last record, or the checkpoint CSN if that is greater. */
     public long lastCsn() {
         return lastCsn;
     }
 
-    /** What a crash left, and what is cut when writing starts again. */
+    /** Returns the incomplete write, if any, that will be truncated when writing resumes. */
     public Optional<TornTail> tornTail() {
         return tornTail;
     }
@@ -45,4 +47,12 @@ public final class JournalEnd {
     long forcedTo() {
         return forcedTo;
     }
+
+    /**
+     * A segment that is no longer written to.
+     *
+     * @param previousCsn the last CSN covered by earlier segments
+     * @param sizeBytes the end offset of the last valid frame
+     */
+    record SegmentInfo(SegmentName name, long previousCsn, long sizeBytes) {}
 }

@@ -6,34 +6,32 @@ import org.tarndb.storage.format.FileKind;
 import org.tarndb.storage.format.Sealed;
 
 /**
- * The bytes of a journal segment, big-endian. A segment is a sealed header, then frames to the end of the file. A
- * record is one frame, or several if it is long; all of them are in one segment.
+ * The format of a journal segment: a header followed by frames. A record consists of one or more frames in the same
+ * segment. Numbers are big-endian, and sizes are in bytes.
  *
  * <pre>
- *   header, sealed:
- *     database id                                                  16
- *     sequence number: one more than the segment's before           8
- *     CSN of the first record that may be in it                     8
- *     salt: random, this segment's own                              8
- *     salt of the segment before, 0 for none                        8
- *     offset at which the segment before ends, 0 for none           8
- *     CSN up to which all is in segments before or a checkpoint     8
- *     zero                                                          4
+ *   header (body of a FileSection):
+ *     database ID                                           16
+ *     segment sequence number                                8
+ *     lowest CSN that the segment may contain                8
+ *     random salt                                            8
+ *     salt of the previous segment, or 0                     8
+ *     end offset of the previous segment, or 0               8
+ *     last CSN covered by earlier segments or a checkpoint   8
+ *     padding                                                4
  *
- *   frame, at a multiple of 8:
- *      0        4        8        12       16       24        32
- *     +--------+--------+--------+--------+--------+---------+---------+---------+
- *     | magic  | CRC32C | length | flags  | CSN    | synced  | payload | zeros   |
- *     |        |        |        |        |        | to      |         | up to 8 |
- *     +--------+--------+--------+--------+--------+---------+---------+---------+
- *       4        4        4        4        8        8         length    0-7
+ *   frame (aligned to 8 bytes):
+ *     0       4        8        12      16    24         32
+ *     +-------+--------+--------+-------+-----+----------+---------+---------+
+ *     | magic | CRC32C | length | flags | CSN | syncedTo | payload | padding |
+ *     +-------+--------+--------+-------+-----+----------+---------+---------+
  * </pre>
  *
- * The checksum covers the salt, the frame's offset in the file, and all of the frame behind the checksum. So a frame is
- * valid in one place of one segment only: what an older file left on the disk is never taken for it.
+ * <p>The checksum covers the salt, the frame's file offset and the rest of the frame. A frame is therefore valid at
+ * only one position in one segment, and stale disk contents cannot be mistaken for a frame.
  *
- * <p><em>Synced to</em> is an offset: all before it was forced to disk before this frame was written. It tells a torn
- * tail from a damaged middle, see {@link TailCheck}.
+ * <p>{@code syncedTo} is the offset up to which the segment had been forced when the frame was written.
+ * {@link JournalReader} uses it to distinguish a torn tail from corruption.
  */
 final class JournalLayout {
     static final FileKind SEGMENT = new FileKind("TARN-JNL", 2, "journal segment");
@@ -60,7 +58,7 @@ final class JournalLayout {
     static final int FLAG_FIRST = 1;
     /** The frame ends a record. */
     static final int FLAG_LAST = 2;
-    /** The journal was closed here; the frame holds no part of a record. */
+    /** The frame marks a clean shutdown and has no payload. */
     static final int FLAG_CLOSED = 4;
 
     private JournalLayout() {}
@@ -71,15 +69,15 @@ final class JournalLayout {
     }
 
     /**
-     * The checksum of a frame.
+     * Computes a frame's checksum.
      *
-     * @param at where the frame begins in the buffer
-     * @param offset where it begins in the file
+     * @param offset the frame's position in the file
+     * @param start the frame's position in the buffer
      */
-    static int frameChecksum(long salt, long offset, byte[] buffer, int at, int frameBytes) {
+    static int frameChecksum(long salt, long offset, byte[] buffer, int start, int frameBytes) {
         CRC32C crc = new CRC32C();
         crc.update(ByteBuffer.allocate(16).putLong(salt).putLong(offset).flip());
-        crc.update(buffer, at + LENGTH_OFFSET, frameBytes - LENGTH_OFFSET);
+        crc.update(buffer, start + LENGTH_OFFSET, frameBytes - LENGTH_OFFSET);
         return (int) crc.getValue();
     }
 }

@@ -10,28 +10,29 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.format.Damage;
+import org.tarndb.storage.journal.JournalEnd.SegmentInfo;
 import org.tarndb.storage.journal.SegmentReader.Frame;
 
 /**
- * Reads a journal that nobody writes, in the order of CSNs. Changes nothing: a torn tail is passed over here, reported
- * by {@link #end}, and cut when a {@link FileJournal} goes on from there. For one thread.
+ * A reader that returns journal records in CSN order. The journal must not be open for writing. Not thread-safe.
  *
- * <p>Damage anywhere else is {@code FILE_CORRUPTED} with file and offset: an invalid frame that is followed by a later
- * segment, or that was once forced ({@link TailCheck}); a segment that is missing, cut, or another's.
+ * <p>The reader never modifies files. It skips a torn tail and reports it through {@link #end}. Any other inconsistency
+ * throws FILE_CORRUPTED: an invalid frame in forced data, or a segment that is missing, truncated or from another
+ * database.
  */
 public final class JournalReader implements AutoCloseable {
     private final FileSystem files;
     private final UUID databaseId;
     private final long afterCsn;
 
-    /** Those still to be read, the first being open in {@code segment}. */
+    /** The unfinished segments. The first is the currently open segment. */
     private final Deque<SegmentName> remaining;
 
     private final List<SegmentInfo> finished = new ArrayList<>();
     private @Nullable SegmentReader segment;
     private long offset;
     private long lastCsn;
-    /** In the current segment: all before it was forced once. */
+    /** The offset up to which the current segment is known to have been forced. */
     private long forcedTo;
 
     private long csn;
@@ -49,36 +50,36 @@ public final class JournalReader implements AutoCloseable {
     /**
      * Opens a journal for reading.
      *
-     * @param directory the journal's; may be empty where nothing was ever written
-     * @param afterCsn the records wanted are those with a greater CSN; what is up to it is in a checkpoint; 0 for none
+     * @param directory the journal directory, which may be empty only if there is no checkpoint
+     * @param afterCsn the checkpoint CSN, or 0 if there is none; only later records are returned
      */
     public static JournalReader open(FileSystem files, Path directory, UUID databaseId, long afterCsn) {
-        List<SegmentName> all = SegmentName.list(files, directory);
-        if (all.isEmpty() && afterCsn > 0) {
+        List<SegmentName> segments = SegmentName.list(files, directory);
+        if (segments.isEmpty() && afterCsn > 0) {
             throw Damage.missing(
                     directory.resolve("*.journal"),
                     "A checkpoint exists at CSN " + afterCsn + ", but the journal has no segments.");
         }
-        int first = firstNeeded(files, all, databaseId, afterCsn);
-        JournalReader reader = new JournalReader(files, databaseId, afterCsn, all.subList(first, all.size()));
+        int first = firstNeeded(files, segments, databaseId, afterCsn);
+        JournalReader reader = new JournalReader(files, databaseId, afterCsn, segments.subList(first, segments.size()));
         reader.openFirst();
         return reader;
     }
 
     /**
-     * The newest segment before which nothing is wanted. Those before it were released, and are looked at no more: a
-     * crash may have undone the deletion of any of them.
+     * Returns the index of the first segment to read. Earlier segments were released and may have gaps, because a crash
+     * can undo any of their deletions.
      */
-    private static int firstNeeded(FileSystem files, List<SegmentName> all, UUID databaseId, long afterCsn) {
-        for (int i = all.size() - 1; i >= 0; i--) {
-            try (SegmentReader candidate = SegmentReader.open(files, all.get(i), databaseId)) {
+    private static int firstNeeded(FileSystem files, List<SegmentName> segments, UUID databaseId, long afterCsn) {
+        for (int i = segments.size() - 1; i >= 0; i--) {
+            try (SegmentReader candidate = SegmentReader.open(files, segments.get(i), databaseId)) {
                 long previousCsn = candidate.header().previousCsn();
                 if (previousCsn <= afterCsn) {
                     return i;
                 }
-                if (i == 0 || all.get(i - 1).sequence() != all.get(i).sequence() - 1) {
+                if (i == 0 || segments.get(i - 1).sequence() != segments.get(i).sequence() - 1) {
                     throw Damage.missing(
-                            all.get(i).neighbour(-1),
+                            segments.get(i).neighbour(-1),
                             "Recovery needs the journal records after CSN " + afterCsn + " up to " + previousCsn + ".");
                 }
             }
@@ -95,7 +96,7 @@ public final class JournalReader implements AutoCloseable {
         }
     }
 
-    /** Moves to the next record. */
+    /** Advances to the next record. Returns false at the end of the journal. */
     public boolean next() {
         while (segment != null) {
             if (!nextInSegment(segment)) {
@@ -107,17 +108,16 @@ public final class JournalReader implements AutoCloseable {
         return false;
     }
 
-    /** The CSN of the current record. */
+    /** Returns the CSN of the current record. */
     public long csn() {
         return csn;
     }
 
-    /** The current record. */
     public JournalRecord record() {
         return record;
     }
 
-    /** Where the journal ends; known when {@link #next} has returned false. */
+    /** Returns the end of the journal. Valid only after {@link #next} has returned false. */
     public JournalEnd end() {
         if (end == null && segment == null) {
             end = new JournalEnd(afterCsn, List.of(), 0, 0, Optional.empty());
@@ -128,35 +128,35 @@ public final class JournalReader implements AutoCloseable {
         return end;
     }
 
-    /** Reads one record; false where the segment's complete records end, with {@code offset} there. */
-    private boolean nextInSegment(SegmentReader reading) {
-        Frame frame = reading.frameAt(offset);
+    /** Reads one record. If no complete record remains, returns false and leaves {@code offset} after the last one. */
+    private boolean nextInSegment(SegmentReader reader) {
+        Frame frame = reader.frameAt(offset);
         if (frame != null && frame.has(JournalLayout.FLAG_CLOSED)) {
             forcedTo = frame.syncedTo();
             offset = frame.endOffset();
-            frame = reading.frameAt(offset);
+            frame = reader.frameAt(offset);
         }
         if (frame == null) {
-            requireEnd(reading, offset);
+            requireEnd(reader, offset);
             return false;
         }
-        checkOrder(reading, frame);
+        checkOrder(reader, frame);
         List<byte[]> parts = new ArrayList<>();
         parts.add(frame.payload());
         Frame last = frame;
         while (!last.has(JournalLayout.FLAG_LAST)) {
-            Frame continued = reading.frameAt(last.endOffset());
-            if (continued == null) {
-                requireEnd(reading, last.endOffset());
+            Frame continuation = reader.frameAt(last.endOffset());
+            if (continuation == null) {
+                requireEnd(reader, last.endOffset());
                 return false;
             }
-            if (continued.has(JournalLayout.FLAG_FIRST)
-                    || continued.has(JournalLayout.FLAG_CLOSED)
-                    || continued.csn() != frame.csn()) {
-                throw Damage.at(reading.name().path(), last.endOffset(), "invalid continuation frame");
+            if (continuation.has(JournalLayout.FLAG_FIRST)
+                    || continuation.has(JournalLayout.FLAG_CLOSED)
+                    || continuation.csn() != frame.csn()) {
+                throw Damage.at(reader.name().path(), last.endOffset(), "invalid continuation frame");
             }
-            parts.add(continued.payload());
-            last = continued;
+            parts.add(continuation.payload());
+            last = continuation;
         }
         csn = frame.csn();
         lastCsn = csn;
@@ -166,51 +166,51 @@ public final class JournalReader implements AutoCloseable {
         return true;
     }
 
-    private void checkOrder(SegmentReader reading, Frame frame) {
+    private void checkOrder(SegmentReader reader, Frame frame) {
         if (!frame.has(JournalLayout.FLAG_FIRST)) {
-            throw Damage.at(reading.name().path(), offset, "unexpected continuation frame");
+            throw Damage.at(reader.name().path(), offset, "unexpected continuation frame");
         }
         if (frame.csn() <= lastCsn) {
-            throw Damage.at(reading.name().path(), offset, "out-of-order CSN " + frame.csn() + " after CSN " + lastCsn);
+            throw Damage.at(reader.name().path(), offset, "out-of-order CSN " + frame.csn() + " after CSN " + lastCsn);
         }
     }
 
-    /** In the last segment the end may be torn; another one ends where the next one's header says. */
-    private void requireEnd(SegmentReader reading, long invalidOffset) {
+    /** Checks the tail of the last segment. {@link #checkLink} verifies the end of every other segment. */
+    private void requireEnd(SegmentReader reader, long invalidOffset) {
         if (remaining.size() == 1) {
-            TailCheck.requireTorn(reading, invalidOffset);
+            requireTornTail(reader, invalidOffset);
         }
     }
 
-    private void nextSegment(SegmentReader done) {
-        finished.add(new SegmentInfo(done.name(), done.header().previousCsn(), offset));
+    private void nextSegment(SegmentReader previous) {
+        finished.add(new SegmentInfo(previous.name(), previous.header().previousCsn(), offset));
         remaining.removeFirst();
         if (remaining.isEmpty()) {
-            finish(done);
+            finish(previous);
             return;
         }
         SegmentName name = remaining.getFirst();
-        if (name.sequence() != done.header().sequence() + 1) {
+        if (name.sequence() != previous.header().sequence() + 1) {
             throw Damage.missing(
-                    done.name().neighbour(1), "Recovery needs the journal records after CSN " + lastCsn + ".");
+                    previous.name().neighbour(1), "Recovery needs the journal records after CSN " + lastCsn + ".");
         }
         SegmentReader following = SegmentReader.open(files, name, databaseId);
-        done.close();
+        previous.close();
         segment = following;
-        checkLink(done, following);
+        checkLink(previous, following);
         offset = JournalLayout.HEADER_BYTES;
         forcedTo = JournalLayout.HEADER_BYTES;
         lastCsn = following.header().previousCsn();
     }
 
-    private void checkLink(SegmentReader done, SegmentReader following) {
+    private void checkLink(SegmentReader previous, SegmentReader following) {
         SegmentHeader header = following.header();
-        if (header.previousSalt() != done.header().salt()) {
-            throw Damage.at(done.name().path(), 0, "salt does not match the header of the next segment");
+        if (header.previousSalt() != previous.header().salt()) {
+            throw Damage.at(previous.name().path(), 0, "salt does not match the header of the next segment");
         }
         if (header.previousEnd() != offset) {
             throw Damage.at(
-                    done.name().path(),
+                    previous.name().path(),
                     offset,
                     "invalid record before the end of the segment at byte " + header.previousEnd());
         }
@@ -234,6 +234,33 @@ public final class JournalReader implements AutoCloseable {
     public void close() {
         if (segment != null) {
             segment.close();
+        }
+    }
+
+    /**
+     * Checks that invalid data in the last segment is a torn tail rather than corruption.
+     *
+     * <p>A crash can preserve any subset of the unforced bytes, so a valid frame after an invalid one proves nothing by
+     * itself. However, each frame records how far the segment had been forced when it was written. If a later frame
+     * shows that the invalid region had been forced, then durable data has changed and the file is corrupted. Otherwise
+     * the region contains no acknowledged SYNC record and can be truncated.
+     *
+     * <p>After an unclean shutdown, corruption in the very last forced write is indistinguishable from a torn write.
+     * After a clean shutdown, this ambiguity affects only the close marker.
+     */
+    private static void requireTornTail(SegmentReader segment, long invalidOffset) {
+        long offset = invalidOffset + JournalLayout.ALIGNMENT_BYTES;
+        while (offset < segment.size()) {
+            Frame frame = segment.frameAt(offset);
+            if (frame == null) {
+                offset += JournalLayout.ALIGNMENT_BYTES;
+            } else if (frame.syncedTo() > invalidOffset) {
+                throw Damage.at(segment.name().path(), invalidOffset, "invalid frame in a synced part of the journal")
+                        .withDetail("The record with CSN " + frame.csn() + " at byte " + offset
+                                + " was written after this part had been forced to disk.");
+            } else {
+                offset = frame.endOffset();
+            }
         }
     }
 }

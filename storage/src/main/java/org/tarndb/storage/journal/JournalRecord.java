@@ -6,11 +6,10 @@ import java.util.List;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The content of a record, in parts, so that a large one needs no array of its size. Where the parts are divided means
- * nothing: a record read back may be divided elsewhere. Immutable, as long as nobody changes its arrays.
+ * The payload of a journal record, split into parts so that large records need no contiguous array. Part boundaries are
+ * not significant and may differ when the record is read back. The arrays must not be modified.
  */
 public final class JournalRecord {
-    /** The bytes of the largest part. */
     public static final int MAX_PART_BYTES = JournalLayout.MAX_PAYLOAD_BYTES;
 
     private final List<byte[]> parts;
@@ -28,12 +27,12 @@ public final class JournalRecord {
         this.sizeBytes = size;
     }
 
-    /** @param parts each of at most {@link #MAX_PART_BYTES}; the arrays belong to the record */
+    /** Creates a record that takes ownership of the arrays, each of at most {@link #MAX_PART_BYTES} bytes. */
     public static JournalRecord ofParts(List<byte[]> parts) {
         return new JournalRecord(parts.isEmpty() ? List.of(new byte[0]) : List.copyOf(parts));
     }
 
-    /** A record of these bytes; copied where they do not fit into one part. */
+    /** Creates a record from one array, which is copied only if it must be split. */
     public static JournalRecord of(byte[] bytes) {
         if (bytes.length <= MAX_PART_BYTES) {
             return new JournalRecord(List.of(bytes));
@@ -45,12 +44,11 @@ public final class JournalRecord {
         return new JournalRecord(parts);
     }
 
-    /** At least one; nobody may change the arrays. */
+    /** Returns the parts. The list is never empty. */
     public List<byte[]> parts() {
         return parts;
     }
 
-    /** The sum of the parts. */
     public long sizeBytes() {
         return sizeBytes;
     }

@@ -1,12 +1,12 @@
 package org.tarndb.storage.journal;
 
 /**
- * What a journal has done since it was opened. Forces per record tell how many commits share one (group commit).
+ * Journal counters since startup. The ratio of records to forces shows the effect of group commit.
  *
- * @param records written
- * @param bytes of those records, without what the journal adds
- * @param batches the records of a batch were taken together
- * @param forces how often written records were forced to disk; making a segment is not counted
+ * @param records the number of records written
+ * @param bytes the payload size of those records, excluding framing
+ * @param batches the number of write batches
+ * @param forces the number of fsync calls for records, excluding those for segment creation
  */
 public record JournalStatistics(long records, long bytes, long batches, long forces) {
     public static final JournalStatistics NONE = new JournalStatistics(0, 0, 0, 0);

@@ -8,7 +8,10 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.AppendQueue.Entry;
 import org.tarndb.storage.journal.AppendQueue.Work;
 
-/** What the thread of a {@link FileJournal} does. All is that thread's but where it says otherwise. */
+/**
+ * The main loop of the {@link FileJournal} thread. Other threads access only the volatile fields and the segment size
+ * setting.
+ */
 final class JournalWorker {
     private static final String OUTCOME_UNKNOWN_DETAIL =
             "Commits that were in progress may or may not be present when the database is reopened.";
@@ -20,28 +23,28 @@ final class JournalWorker {
     /** The last CSN that was reported durable. */
     private long reportedCsn;
 
-    /** When what was written has to be forced; {@code NO_DEADLINE} while nothing written waits for that. */
+    /** The deadline for forcing INTERVAL records, or {@code NO_DEADLINE} if none are pending. */
     private long forceDeadlineNanos = Waits.NO_DEADLINE;
 
-    /** Why nothing more is written. */
+    /** The error that stopped writing, or null while the journal is healthy. */
     private @Nullable TarnException failure;
 
-    /** Set before the thread ends, read after. */
+    /** An error raised during shutdown. The closing thread reads it after the journal thread ends. */
     private volatile @Nullable TarnException closeFailure;
 
     private volatile long sizeBytes;
     private volatile JournalStatistics statistics = JournalStatistics.NONE;
 
-    /** What was taken from the queue and is not dealt with. */
-    private Work inHand = AppendQueue.NO_WORK;
+    /** The batch being processed. */
+    private Work currentBatch = AppendQueue.NO_WORK;
 
-    /** Made before it is needed, which may be when there is no memory. */
+    /** Preallocated, because allocation may be impossible when this error is needed. */
     private final TarnException outOfMemory = new TarnException(
                     ErrorCode.OUTCOME_UNKNOWN, "journal thread ran out of memory")
             .withDetail(OUTCOME_UNKNOWN_DETAIL)
             .withHint("Close the database, increase the JVM heap size and reopen the database.");
 
-    /** @param lastCsn of what was read, which is durable */
+    /** Creates a worker. All records up to {@code lastCsn} must already be durable. */
     JournalWorker(Env env, SyncPolicy policy, SegmentSequence segments, long lastCsn) {
         this.env = env;
         this.policy = policy;
@@ -50,22 +53,19 @@ final class JournalWorker {
         this.sizeBytes = segments.sizeBytes();
     }
 
-    /** Any thread may call it. */
     long sizeBytes() {
         return sizeBytes;
     }
 
-    /** For segments that begin later. Any thread may call it. */
     void setSegmentBytes(long bytes) {
         segments.setSegmentBytes(bytes);
     }
 
-    /** Any thread may call it. */
     JournalStatistics statistics() {
         return statistics;
     }
 
-    /** Throws what went wrong while the journal was closed. */
+    /** Rethrows the error raised during shutdown, if any. */
     void throwCloseFailure() {
         TarnException thrown = closeFailure;
         if (thrown != null) {
@@ -75,61 +75,61 @@ final class JournalWorker {
 
     void run(AppendQueue queue, Journal.Listener listener) {
         try (segments) {
-            serve(queue, listener);
+            processQueue(queue, listener);
         } catch (RuntimeException | Error e) {
-            queue.end(outOfMemory); // does nothing unless ending threw too
+            queue.end(outOfMemory); // Has no effect unless rejectAllPending() also failed.
             throw e;
         }
     }
 
-    private void serve(AppendQueue queue, Journal.Listener listener) {
+    private void processQueue(AppendQueue queue, Journal.Listener listener) {
         try {
-            while (!inHand.closing()) {
-                inHand = await(queue);
+            while (!currentBatch.closing()) {
+                currentBatch = await(queue);
                 boolean healthy = failure == null;
-                perform(inHand, listener);
-                queue.done(inHand.bytes());
+                process(currentBatch, listener);
+                queue.done(currentBatch.bytes());
                 sizeBytes = segments.sizeBytes();
-                if (inHand.closing() && healthy) {
+                if (currentBatch.closing() && healthy) {
                     closeFailure = failure;
                 }
             }
         } catch (RuntimeException | Error e) {
-            end(queue, listener, e);
+            rejectAllPending(queue, listener, e);
             throw e;
         }
     }
 
-    /** The last act of a thread that something unforeseen ends: no record may wait for a thread that is gone. */
-    private void end(AppendQueue queue, Journal.Listener listener, Throwable thrown) {
-        TarnException cause = causeOfEnd(thrown);
-        if (failure == null && inHand.closing()) {
+    /** Rejects all pending records before the thread dies unexpectedly, so that no commit waits forever. */
+    private void rejectAllPending(AppendQueue queue, Journal.Listener listener, Throwable thrown) {
+        TarnException cause = terminationCause(thrown);
+        if (failure == null && currentBatch.closing()) {
             closeFailure = cause;
         }
-        long refusedFrom = Math.min(firstRefused(inHand), queue.drop());
+        long rejectedFrom = Math.min(firstRejectedCsn(currentBatch), queue.drop());
         do {
-            listener.failed(refusedFrom, true, cause);
-            refusedFrom = queue.dropOrEnd(cause);
-        } while (refusedFrom != Long.MAX_VALUE);
+            listener.failed(rejectedFrom, true, cause);
+            rejectedFrom = queue.dropOrEnd(cause);
+        } while (rejectedFrom != Long.MAX_VALUE);
     }
 
-    private TarnException causeOfEnd(Throwable thrown) {
-        TarnException earlier = failure;
-        if (earlier != null) {
-            return earlier;
+    private TarnException terminationCause(Throwable thrown) {
+        TarnException previousFailure = failure;
+        if (previousFailure != null) {
+            return previousFailure;
         }
         try {
-            return takeBack(ended(thrown));
+            return undoWrites(threadFailure(thrown));
         } catch (OutOfMemoryError e) {
             return outOfMemory;
         }
     }
 
-    private static TarnException ended(Throwable thrown) {
+    private static TarnException threadFailure(Throwable thrown) {
         return new TarnException(ErrorCode.INTERNAL_ERROR, "journal thread failed: " + thrown, thrown);
     }
 
-    /** Nobody has a reason to interrupt the journal's thread, so an interrupt is dropped. */
+    /** Waits for the next batch. Interrupts are ignored, because the thread is stopped through the queue. */
     private Work await(AppendQueue queue) {
         while (true) {
             try {
@@ -140,44 +140,44 @@ final class JournalWorker {
         }
     }
 
-    private void perform(Work work, Journal.Listener listener) {
+    private void process(Work batch, Journal.Listener listener) {
         try {
             if (failure != null) {
-                refuse(work, listener);
+                reject(batch, listener);
                 return;
             }
-            write(work, listener);
+            write(batch, listener);
             forceIfDue();
-            release(work.releasedCsn());
-            if (work.closing()) {
-                writeClosing();
+            release(batch.releasedCsn());
+            if (batch.closing()) {
+                writeCloseMarker();
             }
         } catch (TarnException e) {
-            fail(e, work, listener);
+            fail(e, batch, listener);
         } catch (RuntimeException | Error e) {
-            fail(ended(e), work, listener);
+            fail(threadFailure(e), batch, listener);
         }
     }
 
-    private void refuse(Work work, Journal.Listener listener) {
+    private void reject(Work batch, Journal.Listener listener) {
         TarnException cause = failure;
-        if (cause != null && !work.entries().isEmpty()) {
-            listener.failed(work.entries().get(0).csn(), true, cause);
+        if (cause != null && !batch.entries().isEmpty()) {
+            listener.failed(batch.entries().get(0).csn(), true, cause);
         }
     }
 
-    private void write(Work work, Journal.Listener listener) {
-        if (work.entries().isEmpty()) {
+    private void write(Work batch, Journal.Listener listener) {
+        if (batch.entries().isEmpty()) {
             return;
         }
-        statistics = statistics.withBatch(work.entries().size(), work.bytes());
+        statistics = statistics.withBatch(batch.entries().size(), batch.bytes());
         boolean sync = false;
-        for (Entry entry : work.entries()) {
+        for (Entry entry : batch.entries()) {
             if (segments.isFull()) {
                 completeSegment(listener);
             }
             segments.forAppend(entry.csn()).append(entry.csn(), entry.record());
-            sync |= asksForForce(policy.resolve(entry.durability()));
+            sync |= scheduleForce(policy.resolve(entry.durability()));
         }
         SegmentWriter segment = segments.current();
         if (segment != null) {
@@ -189,15 +189,14 @@ final class JournalWorker {
         }
     }
 
-    /** Whether a record has to be forced now; if it may wait, notes until when. */
-    private boolean asksForForce(Durability durability) {
+    /** Returns whether a record must be forced now. For an INTERVAL record, starts the deadline if none is set. */
+    private boolean scheduleForce(Durability durability) {
         if (durability == Durability.INTERVAL && forceDeadlineNanos == Waits.NO_DEADLINE) {
             forceDeadlineNanos = env.clock().nanoTime() + policy.intervalNanos();
         }
         return durability == Durability.SYNC;
     }
 
-    /** Durable on return: all that was written. */
     private void force(SegmentWriter segment) {
         if (!segment.isForced()) {
             segment.force();
@@ -214,7 +213,10 @@ final class JournalWorker {
         }
     }
 
-    /** Under every policy: of a segment that is not the last, all is durable. */
+    /**
+     * Forces and closes the current segment under any sync policy. Recovery allows a torn tail only in the last
+     * segment.
+     */
     private void completeSegment(Journal.Listener listener) {
         SegmentWriter segment = segments.current();
         if (segment != null) {
@@ -240,13 +242,13 @@ final class JournalWorker {
         }
         SegmentWriter segment = segments.current();
         if (segment != null && segments.holdsOnlyUpTo(csn)) {
-            force(segment); // may fail as any other force does, which the journal does not survive
+            force(segment); // Unlike a failed deletion, a failed force is fatal.
             segments.completeCurrent(segment);
         }
         segments.releaseUpTo(csn);
     }
 
-    private void writeClosing() {
+    private void writeCloseMarker() {
         SegmentWriter segment = segments.current();
         if (segment != null) {
             segment.writeClosing();
@@ -254,16 +256,19 @@ final class JournalWorker {
         }
     }
 
-    private void fail(TarnException cause, Work work, Journal.Listener listener) {
-        TarnException reported = takeBack(cause);
+    private void fail(TarnException cause, Work batch, Journal.Listener listener) {
+        TarnException reported = undoWrites(cause);
         failure = reported;
         forceDeadlineNanos = Waits.NO_DEADLINE;
-        listener.failed(firstRefused(work), true, reported);
+        listener.failed(firstRejectedCsn(batch), true, reported);
     }
 
-    /** Not the CSN after the last reported one: that may be of something confirmed that needed no record. */
-    private long firstRefused(Work work) {
-        for (Entry entry : work.entries()) {
+    /**
+     * Returns the first unacknowledged CSN in the batch. Using {@code reportedCsn + 1} would be wrong, because that CSN
+     * may belong to a confirmed commit that needed no record.
+     */
+    private long firstRejectedCsn(Work batch) {
+        for (Entry entry : batch.entries()) {
             if (entry.csn() > reportedCsn) {
                 return entry.csn();
             }
@@ -271,7 +276,8 @@ final class JournalWorker {
         return Long.MAX_VALUE;
     }
 
-    private TarnException takeBack(TarnException cause) {
+    /** Truncates unacknowledged records. Returns {@code cause}, or an OUTCOME_UNKNOWN error if truncation fails. */
+    private TarnException undoWrites(TarnException cause) {
         SegmentWriter segment = segments.current();
         if (segment == null) {
             return cause;

@@ -7,7 +7,7 @@ import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.format.Damage;
 import org.tarndb.storage.format.Sealed;
 
-/** The header of a segment; {@link JournalLayout} says what the fields are. */
+/** The header of a journal segment. {@link JournalLayout} describes the fields. */
 record SegmentHeader(
         UUID databaseId,
         long sequence,
@@ -25,7 +25,7 @@ record SegmentHeader(
         return Sealed.seal(JournalLayout.SEGMENT, body.array());
     }
 
-    /** Reads the header and checks that the segment is this database's and has the name that it should. */
+    /** Reads a header and checks it against the database ID and the file name. */
     static SegmentHeader read(SegmentName name, FileHandle file, UUID databaseId) {
         Path path = name.path();
         byte[] section = Sealed.read(JournalLayout.SEGMENT, path, file, 0, JournalLayout.HEADER_BYTES);

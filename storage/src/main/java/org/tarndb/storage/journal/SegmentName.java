@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tarndb.storage.env.FileSystem;
 
-/** The name of a segment's file: its sequence number and the CSN of the first record that may be in it. */
+/** A segment's file name, which contains its sequence number and the lowest CSN that it may hold. */
 record SegmentName(Path path, long sequence, long firstCsn) {
     private static final Pattern PATTERN = Pattern.compile("(\\d{10,19})-(\\d{1,19})\\.journal");
     private static final String TEMPORARY_SUFFIX = ".tmp";
@@ -21,17 +21,17 @@ record SegmentName(Path path, long sequence, long firstCsn) {
                 firstCsn);
     }
 
-    /** The segment before or after it by so many, whatever its CSN, for messages. */
+    /** Returns a glob for the segment numbered {@code sequence + offset}, for use in error messages. */
     Path neighbour(int offset) {
         return path.resolveSibling(String.format(Locale.ROOT, "%010d-*.journal", sequence + offset));
     }
 
-    /** The name it has until its header is durable. */
+    /** Returns the path that is used until the segment's header is durable. */
     Path temporaryPath() {
         return path.resolveSibling(path.getFileName() + TEMPORARY_SUFFIX);
     }
 
-    /** The segments in a directory, by sequence number; other files are left out. */
+    /** Lists the segments in sequence order, ignoring other files. */
     static List<SegmentName> list(FileSystem files, Path directory) {
         return files.list(directory).stream()
                 .flatMap(SegmentName::parse)
@@ -39,7 +39,7 @@ record SegmentName(Path path, long sequence, long firstCsn) {
                 .toList();
     }
 
-    /** The files that never became segments. */
+    /** Lists the temporary files left by interrupted segment creation. */
     static List<Path> listTemporary(FileSystem files, Path directory) {
         return files.list(directory).stream()
                 .filter(path -> path.toString().endsWith(".journal" + TEMPORARY_SUFFIX))

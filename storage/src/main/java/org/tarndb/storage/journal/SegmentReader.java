@@ -8,10 +8,10 @@ import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 
-/** Reads the frames of one segment, wherever a caller thinks that there is one. For one thread. */
+/** A random-access reader for the frames of one segment. Not thread-safe. */
 final class SegmentReader implements AutoCloseable {
-    /** A valid frame. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    /** A frame whose checksum has been verified. */
+    @SuppressWarnings("ArrayRecordComponent") // equals() is not used.
     record Frame(long csn, int flags, long syncedTo, byte[] payload, long endOffset) {
         boolean has(int flag) {
             return (flags & flag) != 0;
@@ -23,7 +23,7 @@ final class SegmentReader implements AutoCloseable {
     private final SegmentHeader header;
     private final long size;
 
-    /** A part of the file, from {@code windowOffset} on. */
+    /** A read buffer that holds the file contents starting at {@code windowOffset}. */
     private final byte[] window = new byte[JournalLayout.MAX_FRAME_BYTES];
 
     private final ByteBuffer fields = ByteBuffer.wrap(window);
@@ -59,7 +59,7 @@ final class SegmentReader implements AutoCloseable {
         return size;
     }
 
-    /** The frame that begins at the offset, or null when there is no valid one. */
+    /** Returns the frame at the offset, or null if no valid frame starts there. */
     @Nullable
     Frame frameAt(long offset) {
         int start = load(offset, JournalLayout.FRAME_HEADER_BYTES);
@@ -87,9 +87,9 @@ final class SegmentReader implements AutoCloseable {
     }
 
     /**
-     * Brings a part of the file into the window.
+     * Loads a byte range into the window.
      *
-     * @return where it begins in the window, or -1 when the file ends before it does
+     * @return the range's start in the window, or -1 if the range extends beyond the end of the file
      */
     private int load(long offset, int length) {
         if (offset + length > size) {

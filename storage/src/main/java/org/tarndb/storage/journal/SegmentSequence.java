@@ -10,10 +10,11 @@ import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.JournalEnd.SegmentInfo;
 
 /**
- * The segments of a journal that is written: one being written or none, and complete ones before it. For the journal's
- * thread.
+ * The segments of an open journal: the completed segments and at most one that is being written. Confined to the
+ * journal thread.
  */
 final class SegmentSequence implements AutoCloseable {
     private static final int REWRITE_BYTES = 1 << 20;
@@ -23,11 +24,11 @@ final class SegmentSequence implements AutoCloseable {
     private final Path directory;
     private final UUID databaseId;
 
-    /** Any thread may set it. */
+    /** Volatile because other threads can change it. */
     private volatile long segmentBytes;
 
-    /** Complete segments, the oldest first. The last is kept, released or not: the next one continues its numbers. */
-    private final Deque<SegmentInfo> complete;
+    /** Completed segments, oldest first. The newest segment is kept even if released, to continue the numbering. */
+    private final Deque<SegmentInfo> completed;
 
     private @Nullable SegmentWriter current;
     private long lastSequence;
@@ -42,17 +43,17 @@ final class SegmentSequence implements AutoCloseable {
         this.directory = directory;
         this.databaseId = databaseId;
         this.segmentBytes = segmentBytes;
-        this.complete = new ArrayDeque<>(end.segments());
+        this.completed = new ArrayDeque<>(end.segments());
         this.lastCsn = end.lastCsn();
         this.lastSalt = end.lastSalt();
-        SegmentInfo last = complete.peekLast();
+        SegmentInfo last = completed.peekLast();
         this.lastSequence = last == null ? 0 : last.name().sequence();
         this.lastEnd = last == null ? 0 : last.sizeBytes();
     }
 
     /**
-     * Goes on where a reader found the end. The torn tail is cut, all that was read is durable on return, and what a
-     * crash left of released segments is deleted. The next record begins a new segment.
+     * Prepares to resume writing: truncates a torn tail, makes the recovered records durable and deletes leftover
+     * files. The next record starts a new segment.
      */
     static SegmentSequence open(Env env, Path directory, UUID databaseId, long segmentBytes, JournalEnd end) {
         SegmentSequence sequence = new SegmentSequence(env, directory, databaseId, segmentBytes, end);
@@ -62,37 +63,37 @@ final class SegmentSequence implements AutoCloseable {
     }
 
     /**
-     * A process that was killed may have written records and not forced them. They are about to be taken for durable,
-     * so they have to be. They are written again first: if a force of that process failed, what is read is in the operating
-     * system's cache alone, and counts as forced there.
+     * Forces the records that the previous process may not have forced, because recovery treats them as durable. They
+     * are rewritten first: after a failed fsync, the page cache can hold pages that are marked clean but never reached
+     * the disk.
      */
     private void makeDurable(long forcedTo) {
-        SegmentInfo last = complete.peekLast();
+        SegmentInfo last = completed.peekLast();
         if (last != null) {
             try (FileHandle file = files.open(last.name().path(), OpenMode.READ_WRITE)) {
                 file.truncate(last.sizeBytes());
-                writeAgain(file, forcedTo, last.sizeBytes());
+                rewrite(file, forcedTo, last.sizeBytes());
                 file.force();
             }
         }
         files.syncDirectory(directory);
     }
 
-    private static void writeAgain(FileHandle file, long from, long to) {
-        byte[] part = new byte[(int) Math.min(REWRITE_BYTES, Math.max(0, to - from))];
-        for (long at = from; at < to; ) {
-            int length = file.read(at, part, 0, (int) Math.min(part.length, to - at));
+    private static void rewrite(FileHandle file, long from, long to) {
+        byte[] buffer = new byte[(int) Math.min(REWRITE_BYTES, Math.max(0, to - from))];
+        for (long offset = from; offset < to; ) {
+            int length = file.read(offset, buffer, 0, (int) Math.min(buffer.length, to - offset));
             if (length == 0) {
-                throw TarnException.internal("journal segment ends at offset " + at + ", expected " + to);
+                throw TarnException.internal("journal segment ends at offset " + offset + ", expected " + to);
             }
-            file.write(at, part, 0, length);
-            at += length;
+            file.write(offset, buffer, 0, length);
+            offset += length;
         }
     }
 
     private void deleteLeftovers() {
         SegmentName.listTemporary(files, directory).forEach(files::delete);
-        SegmentInfo first = complete.peekFirst();
+        SegmentInfo first = completed.peekFirst();
         if (first != null) {
             SegmentName.list(files, directory).stream()
                     .filter(name -> name.sequence() < first.name().sequence())
@@ -104,12 +105,12 @@ final class SegmentSequence implements AutoCloseable {
         segmentBytes = bytes;
     }
 
-    /** Whether the next record begins a new segment. */
+    /** Returns whether the current segment has reached its size limit. */
     boolean isFull() {
         return current != null && current.size() >= segmentBytes;
     }
 
-    /** The segment that the next record goes to, made if needed. */
+    /** Returns the current segment, creating one if necessary. */
     SegmentWriter forAppend(long csn) {
         if (current == null) {
             SegmentHeader header = new SegmentHeader(
@@ -126,17 +127,17 @@ final class SegmentSequence implements AutoCloseable {
         return current;
     }
 
-    /** Ends the current segment, of which all must be reported. Durable before: a segment before the last is whole. */
-    void completeCurrent(SegmentWriter ending) {
-        complete.addLast(ending.info());
-        lastSalt = ending.header().salt();
-        lastEnd = ending.info().sizeBytes();
-        lastCsn = ending.lastCsn();
+    /** Closes the current segment. All its records must already be forced and acknowledged. */
+    void completeCurrent(SegmentWriter segment) {
+        completed.addLast(segment.info());
+        lastSalt = segment.header().salt();
+        lastEnd = segment.info().sizeBytes();
+        lastCsn = segment.lastCsn();
         current = null;
-        closeFile(ending);
+        closeFile(segment);
     }
 
-    /** What is in the file is forced or given up, so nothing is lost if closing fails. */
+    /** Closes a segment and ignores errors, because its contents are already forced or abandoned. */
     private static void closeFile(SegmentWriter segment) {
         try {
             segment.close();
@@ -145,31 +146,31 @@ final class SegmentSequence implements AutoCloseable {
         }
     }
 
-    /** The bytes of segments that hold records not released. */
+    /** Returns the total size of the segments, excluding a last segment that is fully released. */
     long sizeBytes() {
         long size = current == null ? 0 : current.size();
-        for (SegmentInfo segment : complete) {
+        for (SegmentInfo segment : completed) {
             size += segment.sizeBytes();
         }
-        SegmentInfo last = complete.peekLast();
+        SegmentInfo last = completed.peekLast();
         boolean lastReleased = current == null && last != null && lastCsn <= releasedCsn;
         return lastReleased ? size - last.sizeBytes() : size;
     }
 
-    /** Notes what is released and deletes what can be; see {@link #deleteReleased}. */
+    /** Records the checkpoint CSN and deletes the segments that are no longer needed. */
     void releaseUpTo(long csn) {
         releasedCsn = Math.max(releasedCsn, csn);
         deleteReleased();
     }
 
-    /** Whether the current segment holds only records up to this CSN: then it is better ended. */
+    /** Returns whether a segment is open and contains no record after {@code csn}. */
     boolean holdsOnlyUpTo(long csn) {
         return current != null && current.lastCsn() <= csn;
     }
 
     /**
-     * Deletes the segments of which the one after says that all before is released. One that can't be deleted is in
-     * nobody's way: the next release, the next segment or the next opening tries again.
+     * Deletes segments whose records are all released. Errors are ignored, because the next release, segment switch or
+     * startup retries the deletion.
      */
     private void deleteReleased() {
         try {
@@ -180,19 +181,19 @@ final class SegmentSequence implements AutoCloseable {
     }
 
     private void tryDeleteReleased() {
-        while (complete.size() > (current == null ? 1 : 0)) {
-            SegmentInfo oldest = complete.getFirst();
+        while (completed.size() > (current == null ? 1 : 0)) {
+            SegmentInfo oldest = completed.getFirst();
             if (previousCsnOfSecond() > releasedCsn) {
                 return;
             }
             files.delete(oldest.name().path());
-            complete.removeFirst();
+            completed.removeFirst();
         }
     }
 
     private long previousCsnOfSecond() {
-        if (complete.size() > 1) {
-            return complete.stream().skip(1).findFirst().orElseThrow().previousCsn();
+        if (completed.size() > 1) {
+            return completed.stream().skip(1).findFirst().orElseThrow().previousCsn();
         }
         return current == null ? Long.MAX_VALUE : current.header().previousCsn();
     }

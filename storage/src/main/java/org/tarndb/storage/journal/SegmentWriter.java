@@ -1,14 +1,17 @@
 package org.tarndb.storage.journal;
 
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.JournalEnd.SegmentInfo;
 
-/** Writes one segment. For the journal's thread. */
+/** A writer for one segment. Confined to the journal thread. */
 final class SegmentWriter implements AutoCloseable {
-    /** Frames are written when there are this many bytes of them, so that a long batch, or record, takes bounded memory. */
+    /** The buffer size that triggers a write, which bounds memory use for large batches and records. */
     private static final int WRITE_BYTES = 1 << 20;
 
     private final SegmentName name;
@@ -16,16 +19,16 @@ final class SegmentWriter implements AutoCloseable {
     private final FileHandle file;
     private final FrameBuffer buffer = new FrameBuffer();
 
-    /** All before it has been given to the operating system; the buffer's frames begin here. */
-    private long written = JournalLayout.HEADER_BYTES;
+    /** The end of the data passed to the operating system. Buffered frames start here. */
+    private long writtenOffset = JournalLayout.HEADER_BYTES;
 
-    /** All before it is on disk. */
-    private long forced = JournalLayout.HEADER_BYTES;
+    /** The end of the data forced to disk. */
+    private long forcedOffset = JournalLayout.HEADER_BYTES;
 
-    /** All before it was reported durable. */
-    private long reported = JournalLayout.HEADER_BYTES;
+    /** The end of the data acknowledged to the listener. */
+    private long reportedOffset = JournalLayout.HEADER_BYTES;
 
-    /** Whether bytes may be in the file behind {@code written}: a write was tried. */
+    /** Whether a failed write may have left bytes beyond {@code writtenOffset}. */
     private boolean writeFailed;
 
     private long lastCsn;
@@ -38,8 +41,8 @@ final class SegmentWriter implements AutoCloseable {
     }
 
     /**
-     * Makes a new segment; durable on return. The header is made durable under another name: so a segment with a bad
-     * header is always damage, never a crash.
+     * Durably creates a segment. The header is forced under a temporary name first, so an invalid header always
+     * indicates corruption rather than a crash.
      */
     static SegmentWriter create(FileSystem files, Path directory, SegmentHeader header) {
         SegmentName name = SegmentName.of(directory, header.sequence(), header.firstCsn());
@@ -57,7 +60,7 @@ final class SegmentWriter implements AutoCloseable {
         return new SegmentWriter(name, header, files.open(name.path(), OpenMode.READ_WRITE));
     }
 
-    /** Buffered, or written, on return: a frame for each part. */
+    /** Buffers one frame for each part of the record, writing the buffer whenever it fills. */
     void append(long csn, JournalRecord record) {
         if (csn <= lastCsn) {
             throw TarnException.internal("cannot append CSN " + csn + " to the journal after CSN " + lastCsn);
@@ -71,53 +74,56 @@ final class SegmentWriter implements AutoCloseable {
     }
 
     private void addFrame(long csn, int flags, byte[] payload) {
-        buffer.add(header.salt(), written, forced, csn, flags, payload);
+        buffer.add(header.salt(), writtenOffset, forcedOffset, csn, flags, payload);
         if (buffer.length() >= WRITE_BYTES) {
             write();
         }
     }
 
-    /** Written on return. */
+    /** Writes the buffered frames without forcing them. */
     void write() {
         if (buffer.length() > 0) {
             writeFailed = true;
-            file.write(written, buffer.bytes(), 0, buffer.length());
+            file.write(writtenOffset, buffer.bytes(), 0, buffer.length());
             writeFailed = false;
-            written += buffer.length();
+            writtenOffset += buffer.length();
             buffer.clear();
         }
     }
 
-    /** Durable on return: all that was written. */
+    /** Makes all written frames durable. */
     void force() {
-        if (forced < written) {
+        if (forcedOffset < writtenOffset) {
             file.force();
-            forced = written;
+            forcedOffset = writtenOffset;
         }
     }
 
     boolean isForced() {
-        return forced == written;
+        return forcedOffset == writtenOffset;
     }
 
-    /** Notes that the listener was told of all that is written. */
+    /** Marks all written frames as acknowledged. */
     void markReported() {
-        reported = written;
+        reportedOffset = writtenOffset;
     }
 
     /**
-     * Takes back what was written and never reported, after a failure; gone for good on return.
+     * Durably truncates unacknowledged data after a failure.
      *
-     * @throws TarnException when even that fails, and the records may be found again
+     * @throws TarnException if truncation fails, in which case recovery may still find the records
      */
     void cutToReported() {
-        if (writeFailed || written > reported) {
-            file.truncate(reported);
+        if (writeFailed || writtenOffset > reportedOffset) {
+            file.truncate(reportedOffset);
             file.force();
         }
     }
 
-    /** Says in the file that it ends here, so that later damage to it is known as such. Durable on return. */
+    /**
+     * Durably appends the close marker, which lets recovery distinguish corruption of the last record from a torn
+     * write.
+     */
     void writeClosing() {
         write();
         force();
@@ -127,7 +133,7 @@ final class SegmentWriter implements AutoCloseable {
     }
 
     long size() {
-        return written + buffer.length();
+        return writtenOffset + buffer.length();
     }
 
     long lastCsn() {
@@ -139,12 +145,57 @@ final class SegmentWriter implements AutoCloseable {
     }
 
     SegmentInfo info() {
-        return new SegmentInfo(name, header.previousCsn(), written);
+        return new SegmentInfo(name, header.previousCsn(), writtenOffset);
     }
 
     /** Closes the file without writing or forcing anything. */
     @Override
     public void close() {
         file.close();
+    }
+
+    /** A buffer that encodes frames so that several can be written in one call. */
+    private static final class FrameBuffer {
+        private byte[] bytes = new byte[64 * 1024];
+        private int length;
+
+        /** Appends a frame. {@code bufferOffset} is the file offset at which the buffer will be written. */
+        void add(long salt, long bufferOffset, long syncedTo, long csn, int flags, byte[] payload) {
+            int frameBytes = JournalLayout.frameBytes(payload.length);
+            int start = length;
+            reserve(frameBytes);
+            ByteBuffer frame = ByteBuffer.wrap(bytes);
+            frame.putInt(start + JournalLayout.MAGIC_OFFSET, JournalLayout.FRAME_MAGIC);
+            frame.putInt(start + JournalLayout.LENGTH_OFFSET, payload.length);
+            frame.putInt(start + JournalLayout.FLAGS_OFFSET, flags);
+            frame.putLong(start + JournalLayout.CSN_OFFSET, csn);
+            frame.putLong(start + JournalLayout.SYNCED_TO_OFFSET, syncedTo);
+            int payloadStart = start + JournalLayout.FRAME_HEADER_BYTES;
+            System.arraycopy(payload, 0, bytes, payloadStart, payload.length);
+            Arrays.fill(bytes, payloadStart + payload.length, start + frameBytes, (byte) 0);
+            int checksum = JournalLayout.frameChecksum(salt, bufferOffset + start, bytes, start, frameBytes);
+            frame.putInt(start + JournalLayout.CHECKSUM_OFFSET, checksum);
+            length += frameBytes;
+        }
+
+        private void reserve(int extraBytes) {
+            int needed = Math.addExact(length, extraBytes);
+            if (needed > bytes.length) {
+                bytes = Arrays.copyOf(
+                        bytes, (int) Math.min(Math.max(needed, 2L * bytes.length), Integer.MAX_VALUE - 8));
+            }
+        }
+
+        byte[] bytes() {
+            return bytes;
+        }
+
+        int length() {
+            return length;
+        }
+
+        void clear() {
+            length = 0;
+        }
     }
 }

@@ -3,21 +3,21 @@ package org.tarndb.storage.journal;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a journal promises of records that ask for nothing else.
+ * The default durability of a journal.
  *
- * @param durability of those records; not {@code DEFAULT}
- * @param intervalNanos how long a record of durability {@code INTERVAL} may wait to be forced; positive
+ * @param durability the durability of records that request DEFAULT; must not itself be DEFAULT
+ * @param intervalNanos the maximum delay before an INTERVAL record is forced; must be positive
  */
 public record SyncPolicy(Durability durability, long intervalNanos) {
     public static final long DEFAULT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A commit that returned survives a crash of the machine. */
+    /** Acknowledged commits survive a system crash. */
     public static final SyncPolicy SYNC = new SyncPolicy(Durability.SYNC, DEFAULT_INTERVAL_NANOS);
 
-    /** A commit that returned survives the process; the machine may lose what the operating system has not written. */
+    /** Acknowledged commits survive a process crash but may be lost in a system crash. */
     public static final SyncPolicy OFF = new SyncPolicy(Durability.OFF, DEFAULT_INTERVAL_NANOS);
 
-    /** As {@link #OFF}, but a crash of the machine loses no more than this time's commits and those being forced. */
+    /** Returns a policy under which a system crash loses at most the last interval's commits and those being forced. */
     public static SyncPolicy interval(long nanos) {
         return new SyncPolicy(Durability.INTERVAL, nanos);
     }
@@ -31,8 +31,7 @@ public record SyncPolicy(Durability durability, long intervalNanos) {
         }
     }
 
-    /** What this policy makes of what a record asks for. */
-    Durability resolve(Durability asked) {
-        return asked == Durability.DEFAULT ? durability : asked;
+    Durability resolve(Durability requested) {
+        return requested == Durability.DEFAULT ? durability : requested;
     }
 }

@@ -3,13 +3,13 @@ package org.tarndb.storage.journal;
 import java.nio.file.Path;
 
 /**
- * The end of a journal that a crash left incomplete.
+ * An incomplete write that a crash left at the end of the journal.
  *
- * @param offset from where on the file is cut when writing starts again
- * @param bytes what is cut
+ * @param offset the offset at which the file is truncated when writing resumes
+ * @param bytes the number of bytes discarded
  */
 public record TornTail(Path file, long offset, long bytes) {
-    /** A line for the log. */
+    /** Returns a description for the log. */
     public String note() {
         return "The journal ends in an incomplete write: discarding " + bytes + " bytes at offset " + offset + " of \""
                 + file + "\"";

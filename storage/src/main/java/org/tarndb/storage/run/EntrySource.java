@@ -1,13 +1,13 @@
 package org.tarndb.storage.run;
 
-/** Entries in the order of {@link java.util.Arrays#compareUnsigned(byte[], byte[])} of their keys, read once. */
+/** A single-pass cursor over entries in ascending unsigned key order. It starts before the first entry. */
 public interface EntrySource {
-    /** Moves to the next entry; before the first at the start. */
+    /** Advances to the next entry. Returns false at the end. */
     boolean next();
 
-    /** The key of the current entry; nobody may change it. */
+    /** Returns the current key, which must not be modified. */
     byte[] key();
 
-    /** The value of the current entry; nobody may change it. */
+    /** Returns the current value, which must not be modified. */
     byte[] value();
 }

@@ -4,33 +4,30 @@ import org.tarndb.storage.format.FileKind;
 import org.tarndb.storage.format.Sealed;
 
 /**
- * The bytes of a run, big-endian.
+ * The format of a run file. Numbers are big-endian, and sizes are in bytes. The header, index and footer are each a
+ * {@link Sealed}.
  *
  * <pre>
- *   header  sealed, empty body
- *   block   one after the other, each about 32 KiB:
- *             entries                                  4
- *             per entry:
- *               bytes shared with the key before       varint (0 for the first of a block)
- *               bytes of the key that follow           varint
- *               bytes of the value                     varint
- *               the rest of the key, the value
- *   index   sealed:
- *             last key of the run: length, bytes       4 + n
- *             per block:
- *               offset in the file                     8
+ *   header  empty body
+ *   blocks  about 32 KiB each:
+ *             entry count                              4
+ *             for each entry:
+ *               prefix shared with the previous key    varint (0 for the first entry)
+ *               key suffix length                      varint
+ *               value length                           varint
+ *               key suffix, value
+ *   index     last key of the run: length, bytes       4 + n
+ *             for each block:
+ *               file offset                            8
  *               length                                 4
  *               CRC32C of the block                    4
  *               first key: length, bytes               4 + n
- *   footer  sealed, of fixed length, the end of the file:
- *             entries in the run                       8
- *             blocks                                   4
- *             offset of the index                      8
- *             length of the index                      4
+ *   footer    entry count                              8
+ *             block count                              4
+ *             index offset                             8
+ *             index length                             4
  *             CRC32C of the index                      4
  * </pre>
- *
- * A varint has seven bits per byte, the lowest first, and the top bit set on all but the last.
  */
 final class RunLayout {
     static final FileKind HEADER = new FileKind("TARN-RUN", 1, "run header");
@@ -41,13 +38,17 @@ final class RunLayout {
     static final int FOOTER_BODY_BYTES = 8 + 4 + 8 + 4 + 4;
     static final int FOOTER_BYTES = FOOTER_BODY_BYTES + Sealed.OVERHEAD_BYTES;
 
-    /** The fixed part of a block's line in the index: offset, length, checksum, length of the first key. */
+    /** The fixed part of an index entry: offset, length, checksum and key length. */
     static final int INDEX_LINE_BYTES = 8 + 4 + 4 + 4;
 
-    /** A block is closed when it has reached this length; one entry more may go beyond it. */
+    /** The size at which a block is finished. Its last entry may extend beyond this size. */
     static final int BLOCK_TARGET_BYTES = 32 * 1024;
 
     static final int BLOCK_HEADER_BYTES = 4;
 
     private RunLayout() {}
+
+    /** An entry in the block index. */
+    @SuppressWarnings("ArrayRecordComponent") // equals() is not used.
+    record BlockHandle(long offset, int length, int checksum, byte[] firstKey) {}
 }

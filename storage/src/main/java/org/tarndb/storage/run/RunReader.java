@@ -6,16 +6,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.codec.Varint;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.format.Crc32c;
 import org.tarndb.storage.format.Damage;
 import org.tarndb.storage.format.Sealed;
+import org.tarndb.storage.run.RunLayout.BlockHandle;
 
 /**
- * Reads one run. The index of its blocks is in memory, the blocks are read as they are needed. Thread-safe; a cursor is
- * for one thread. Every damaged byte that is met is {@code FILE_CORRUPTED} with file and offset.
+ * A reader for a run file. It keeps the block index in memory and loads blocks on demand. Invalid data throws
+ * FILE_CORRUPTED. The reader is thread-safe, but its cursors are not.
  */
 public final class RunReader implements AutoCloseable {
     private final Path path;
@@ -63,10 +66,10 @@ public final class RunReader implements AutoCloseable {
         if (Sealed.checksum(index) != fields.getInt()) {
             throw Damage.at(path, indexOffset, "run index does not match the checksum in the footer");
         }
-        return withIndex(path, file, summary, blockCount, indexOffset, Sealed.body(index));
+        return readIndex(path, file, summary, blockCount, indexOffset, Sealed.body(index));
     }
 
-    private static RunReader withIndex(
+    private static RunReader readIndex(
             Path path, FileHandle file, RunSummary summary, int blockCount, long indexOffset, ByteBuffer index) {
         try {
             byte[] lastKey = readKey(index);
@@ -94,27 +97,27 @@ public final class RunReader implements AutoCloseable {
         return summary;
     }
 
-    /** The smallest key; empty in an empty run. */
+    /** Returns the smallest key, or an empty array if the run is empty. */
     public byte[] firstKey() {
         return blocks.isEmpty() ? lastKey : blocks.get(0).firstKey();
     }
 
-    /** The greatest key; empty in an empty run. */
+    /** Returns the largest key, or an empty array if the run is empty. */
     public byte[] lastKey() {
         return lastKey;
     }
 
-    /** All entries. */
+    /** Returns a cursor over all entries. */
     public EntrySource cursor() {
         return new RunCursor(this, 0, null);
     }
 
-    /** The entries from this key on, the first of them found through the index. */
+    /** Returns a cursor over the entries at or after the key, using the index to skip earlier blocks. */
     public EntrySource cursorFrom(byte[] key) {
         return new RunCursor(this, blockFor(key), key);
     }
 
-    /** The last block that begins at or before the key: the only one that can hold it. */
+    /** Returns the only block that can contain the key: the last block whose first key is not greater. */
     private int blockFor(byte[] key) {
         int low = 0;
         int high = blocks.size() - 1;
@@ -146,5 +149,108 @@ public final class RunReader implements AutoCloseable {
     @Override
     public void close() {
         file.close();
+    }
+
+    /** A cursor that loads one block at a time. */
+    private static final class RunCursor implements EntrySource {
+        private final RunReader run;
+        private int nextBlock;
+        private byte @Nullable [] from;
+        private @Nullable BlockCursor block;
+
+        /** Creates a cursor that skips keys less than {@code from}, unless it is null. */
+        RunCursor(RunReader run, int firstBlock, byte @Nullable [] from) {
+            this.run = run;
+            this.nextBlock = firstBlock;
+            this.from = from;
+        }
+
+        @Override
+        public boolean next() {
+            while (advance()) {
+                if (from == null || Arrays.compareUnsigned(key(), from) >= 0) {
+                    from = null;
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        private boolean advance() {
+            while (block == null || !block.next()) {
+                if (nextBlock >= run.blockCount()) {
+                    return false;
+                }
+                block = run.block(nextBlock++);
+            }
+            return true;
+        }
+
+        @Override
+        public byte[] key() {
+            return current().key();
+        }
+
+        @Override
+        public byte[] value() {
+            return current().value();
+        }
+
+        private BlockCursor current() {
+            if (block == null) {
+                throw new IllegalStateException("next() was not called");
+            }
+            return block;
+        }
+    }
+
+    /** A cursor over a block whose checksum has been verified. */
+    private static final class BlockCursor implements EntrySource {
+        private static final byte[] EMPTY = new byte[0];
+
+        private final byte[] bytes;
+        private int remaining;
+        private int position = RunLayout.BLOCK_HEADER_BYTES;
+        private byte[] key = EMPTY;
+        private byte[] value = EMPTY;
+
+        BlockCursor(byte[] bytes) {
+            this.bytes = bytes;
+            this.remaining = ByteBuffer.wrap(bytes).getInt(0);
+        }
+
+        @Override
+        public boolean next() {
+            if (remaining == 0) {
+                return false;
+            }
+            remaining--;
+            int shared = readVarint();
+            int suffixLength = readVarint();
+            int valueLength = readVarint();
+            byte[] nextKey = Arrays.copyOf(key, shared + suffixLength);
+            System.arraycopy(bytes, position, nextKey, shared, suffixLength);
+            position += suffixLength;
+            key = nextKey;
+            value = valueLength == 0 ? EMPTY : Arrays.copyOfRange(bytes, position, position + valueLength);
+            position += valueLength;
+            return true;
+        }
+
+        private int readVarint() {
+            int result = Varint.getInt(bytes, position);
+            position = Varint.end(bytes, position);
+            return result;
+        }
+
+        @Override
+        public byte[] key() {
+            return key;
+        }
+
+        @Override
+        public byte[] value() {
+            return value;
+        }
     }
 }

@@ -1,9 +1,8 @@
 package org.tarndb.storage.run;
 
 /**
- * What the manifest keeps of a run.
+ * The metadata by which a manifest identifies a run.
  *
- * @param fingerprint the checksum of the footer, which covers the index's checksum, which covers those of all blocks:
- *     two runs with the same fingerprint, size and count hold the same bytes
+ * @param fingerprint the footer checksum, which covers the index checksum and therefore every block checksum
  */
 public record RunSummary(long entries, long sizeBytes, int fingerprint) {}

@@ -6,15 +6,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.codec.Varint;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.Crc32c;
 import org.tarndb.storage.format.Sealed;
+import org.tarndb.storage.run.RunLayout.BlockHandle;
 
-/** Writes one run from front to back. For one thread. */
+/** A sequential writer for a run file. Not thread-safe. */
 public final class RunWriter implements AutoCloseable {
-    /** One force of a whole file would keep the journal's forces, on the same disk, waiting for as long as it takes. */
+    /** The run is forced incrementally, because one large fsync would stall journal fsyncs on the same disk. */
     private static final int FORCE_BYTES = 1 << 20;
 
     private final FileHandle file;
@@ -29,7 +32,7 @@ public final class RunWriter implements AutoCloseable {
         this.file = file;
     }
 
-    /** Begins a new file; buffered. */
+    /** Creates a run file, which must not already exist. */
     public static RunWriter create(FileSystem files, Path path) {
         RunWriter writer = new RunWriter(files.open(path, OpenMode.CREATE));
         try {
@@ -41,11 +44,7 @@ public final class RunWriter implements AutoCloseable {
         }
     }
 
-    /**
-     * Adds an entry; buffered. The arrays are kept for a while and must not change.
-     *
-     * @param key greater than every key before
-     */
+    /** Adds an entry. Keys must be strictly ascending. The writer retains the key, so it must not be modified. */
     public void add(byte[] key, byte[] value) {
         if (lastKey != null && Arrays.compareUnsigned(lastKey, key) >= 0) {
             throw TarnException.internal("run entry " + entries + " is out of key order");
@@ -71,8 +70,8 @@ public final class RunWriter implements AutoCloseable {
     }
 
     /**
-     * Completes the file. Its bytes are durable on return; its name is when its directory has been synced. Nothing may
-     * be added after.
+     * Writes the index and footer and forces the file. The caller must sync the directory and must not add more
+     * entries.
      */
     public RunSummary finish() {
         if (!block.isEmpty()) {
@@ -117,9 +116,73 @@ public final class RunWriter implements AutoCloseable {
         position += bytes.length;
     }
 
-    /** Closes the file; if it was not finished, it is no run, and the caller deletes it. */
+    /** Closes the file. The caller must delete it unless {@link #finish} succeeded. */
     @Override
     public void close() {
         file.close();
+    }
+
+    /** A buffer that encodes one block with prefix-compressed keys. */
+    private static final class BlockBuilder {
+        private byte[] bytes = new byte[RunLayout.BLOCK_TARGET_BYTES + 4096];
+        private int length = RunLayout.BLOCK_HEADER_BYTES;
+        private int entries;
+        private byte @Nullable [] firstKey;
+        private byte[] lastKey = new byte[0];
+
+        void add(byte[] key, byte[] value) {
+            int shared = entries == 0 ? 0 : sharedBytes(lastKey, key);
+            int suffixLength = key.length - shared;
+            reserve(3L * Varint.MAX_INT_BYTES + suffixLength + value.length);
+            length = Varint.put(bytes, length, shared);
+            length = Varint.put(bytes, length, suffixLength);
+            length = Varint.put(bytes, length, value.length);
+            System.arraycopy(key, shared, bytes, length, suffixLength);
+            System.arraycopy(value, 0, bytes, length + suffixLength, value.length);
+            length += suffixLength + value.length;
+            if (firstKey == null) {
+                firstKey = key;
+            }
+            lastKey = key;
+            entries++;
+        }
+
+        private static int sharedBytes(byte[] left, byte[] right) {
+            int mismatch = Arrays.mismatch(left, right);
+            return mismatch < 0 ? left.length : mismatch;
+        }
+
+        private void reserve(long extraBytes) {
+            int needed = Math.toIntExact(length + extraBytes);
+            if (needed > bytes.length) {
+                bytes = Arrays.copyOf(bytes, Math.max(needed, (int)
+                        Math.min(2L * bytes.length, Integer.MAX_VALUE - 8)));
+            }
+        }
+
+        boolean isEmpty() {
+            return entries == 0;
+        }
+
+        boolean isFull() {
+            return length >= RunLayout.BLOCK_TARGET_BYTES;
+        }
+
+        /** Finishes the block. Its bytes remain valid until {@link #reset}. */
+        BlockHandle complete(long offset) {
+            ByteBuffer.wrap(bytes).putInt(0, entries);
+            byte[] first = firstKey == null ? new byte[0] : firstKey;
+            return new BlockHandle(offset, length, Crc32c.of(bytes, 0, length), first);
+        }
+
+        byte[] bytes() {
+            return bytes;
+        }
+
+        void reset() {
+            length = RunLayout.BLOCK_HEADER_BYTES;
+            entries = 0;
+            firstKey = null;
+        }
     }
 }

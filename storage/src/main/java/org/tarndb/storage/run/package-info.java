@@ -1,7 +1,6 @@
 /**
- * Sorted runs: immutable files of one tree's entries in key order. A run is written once from front to back and read
- * block by block, through an index of its blocks; every byte is covered by a checksum. Knows byte arrays only: which
- * tree a run belongs to is written in the checkpoint's manifest.
+ * Runs: immutable files that store the entries of one tree in key order, similar to SSTables. A run is written
+ * sequentially and read through a block index, and every byte is checksummed. Keys and values are opaque.
  */
 @NullMarked
 package org.tarndb.storage.run;

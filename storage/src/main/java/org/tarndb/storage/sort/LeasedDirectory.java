@@ -11,34 +11,33 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * A directory of its own inside one that many processes share, there as long as it has files. A lock in it ends with the
- * process; so a directory whose lock is free is what a killed process has left, and the next one that needs a directory
- * takes it away.
+ * A private subdirectory of a shared temporary directory. It exists only while it contains spill files.
  *
- * <p>Who makes a directory may lose it to one who takes it for a dead one, until its lock is taken: it looks whether the
- * lock file is still there, and makes another one if not.
+ * <p>The owner holds a file lock in the subdirectory. An unlocked subdirectory is therefore stale, and the next process
+ * that spills removes it. A new subdirectory can be mistaken for a stale one before it is locked, so its creator checks
+ * that the lock file still exists after locking and retries otherwise.
  */
 final class LeasedDirectory implements SpillDirectory {
-    private static final String NAME = "tarn-sort-";
-    private static final String LOCK = "tarn-sort.lock";
-    private static final int MOST_ATTEMPTS = 5;
+    private static final String DIRECTORY_PREFIX = "tarn-sort-";
+    private static final String LOCK_FILE_NAME = "tarn-sort.lock";
+    private static final int MAX_ATTEMPTS = 5;
 
     private final FileSystem files;
     private final Path parent;
     private final Supplier<UUID> names;
 
     @GuardedBy("this")
-    private int entered;
+    private int referenceCount;
 
     @GuardedBy("this")
-    private @Nullable Held held;
+    private @Nullable LockedDirectory directory;
 
     @GuardedBy("this")
-    private boolean removedDead;
+    private boolean staleRemoved;
 
-    private record Held(Path path, FileLease lease) {}
+    private record LockedDirectory(Path path, FileLease lease) {}
 
-    /** @param names gives names that nobody else has */
+    /** Creates an instance that takes unique directory names from {@code names}. */
     LeasedDirectory(FileSystem files, Path parent, Supplier<UUID> names) {
         this.files = files;
         this.parent = parent;
@@ -47,26 +46,26 @@ final class LeasedDirectory implements SpillDirectory {
 
     @Override
     public synchronized Path enter() {
-        Held current = held;
+        LockedDirectory current = directory;
         if (current == null) {
-            if (!removedDead) {
-                removedDead = true;
-                removeDead();
+            if (!staleRemoved) {
+                staleRemoved = true;
+                removeStale();
             }
-            current = take();
-            held = current;
+            current = createAndLock();
+            directory = current;
         }
-        entered++;
+        referenceCount++;
         return current.path;
     }
 
-    private Held take() {
-        for (int i = 0; i < MOST_ATTEMPTS; i++) {
-            Path path = parent.resolve(NAME + names.get());
+    private LockedDirectory createAndLock() {
+        for (int i = 0; i < MAX_ATTEMPTS; i++) {
+            Path path = parent.resolve(DIRECTORY_PREFIX + names.get());
             files.createPrivateDirectory(path);
-            Held taken = takeIfStillThere(path);
-            if (taken != null) {
-                return taken;
+            LockedDirectory locked = tryLock(path);
+            if (locked != null) {
+                return locked;
             }
         }
         throw new TarnException(ErrorCode.IO_ERROR, "could not create a temporary sort directory in \"" + parent + "\"")
@@ -74,12 +73,12 @@ final class LeasedDirectory implements SpillDirectory {
                 .withHint("Set java.io.tmpdir to a different directory.");
     }
 
-    private @Nullable Held takeIfStillThere(Path path) {
-        Path lock = path.resolve(LOCK);
+    private @Nullable LockedDirectory tryLock(Path path) {
+        Path lock = path.resolve(LOCK_FILE_NAME);
         try {
             FileLease lease = files.lock(lock, "in-memory database sort");
             if (files.exists(lock)) {
-                return new Held(path, lease);
+                return new LockedDirectory(path, lease);
             }
             lease.close();
             return null;
@@ -93,28 +92,31 @@ final class LeasedDirectory implements SpillDirectory {
 
     @Override
     public synchronized void leave() {
-        entered--;
-        Held current = held;
-        if (entered == 0 && current != null) {
-            held = null;
+        referenceCount--;
+        LockedDirectory current = directory;
+        if (referenceCount == 0 && current != null) {
+            directory = null;
             remove(current.path, current.lease);
         }
     }
 
-    /** What another process has left, and can't be removed, keeps nobody from sorting: the next one tries again. */
-    private void removeDead() {
-        attempt(() -> {
+    /** Removes directories left by dead processes. Errors are ignored, because the next process retries. */
+    private void removeStale() {
+        tryCleanup(() -> {
             for (Path path : files.list(parent)) {
-                if (String.valueOf(path.getFileName()).startsWith(NAME) && files.isDirectory(path)) {
-                    attempt(() -> removeIfDead(path));
+                if (String.valueOf(path.getFileName()).startsWith(DIRECTORY_PREFIX) && files.isDirectory(path)) {
+                    tryCleanup(() -> removeIfStale(path));
                 }
             }
         });
     }
 
-    /** A directory without a lock file is removed if it is empty: its process was killed, or will make another one. */
-    private void removeIfDead(Path path) {
-        Path lock = path.resolve(LOCK);
+    /**
+     * Removes a directory unless it is locked. An empty directory without a lock file is also safe to remove, because
+     * its creator is dead or will retry.
+     */
+    private void removeIfStale(Path path) {
+        Path lock = path.resolve(LOCK_FILE_NAME);
         if (files.exists(lock)) {
             FileLease lease = files.lock(lock, "stale directory cleanup");
             remove(path, lease);
@@ -124,15 +126,15 @@ final class LeasedDirectory implements SpillDirectory {
     }
 
     /**
-     * Not under the lease to the end: Windows deletes no file that is open. As long as there are temporary files the lock file
-     * stays, by which the next one knows that they are nobody's.
+     * Removes a locked directory. The lock is released before its file is deleted, because Windows cannot delete open
+     * files. If spill files remain, the lock file is kept so that another process can recognize them as stale.
      */
     private void remove(Path path, FileLease lease) {
         boolean emptied = deleteTemporary(path);
-        attempt(lease::close);
+        tryCleanup(lease::close);
         if (emptied) {
-            attempt(() -> files.delete(path.resolve(LOCK)));
-            attempt(() -> files.deleteDirectory(path));
+            tryCleanup(() -> files.delete(path.resolve(LOCK_FILE_NAME)));
+            tryCleanup(() -> files.deleteDirectory(path));
         }
     }
 
@@ -140,7 +142,7 @@ final class LeasedDirectory implements SpillDirectory {
         try {
             boolean deleted = true;
             for (Path file : files.list(path)) {
-                deleted &= !SortFiles.isTemporary(file) || attempt(() -> files.delete(file));
+                deleted &= !SortFiles.isTemporary(file) || tryCleanup(() -> files.delete(file));
             }
             return deleted;
         } catch (TarnException e) {
@@ -148,8 +150,8 @@ final class LeasedDirectory implements SpillDirectory {
         }
     }
 
-    /** False when it failed: the directory stays, and is a dead one's from now on. */
-    private static boolean attempt(Runnable step) {
+    /** Runs a cleanup step and returns whether it succeeded. */
+    private static boolean tryCleanup(Runnable step) {
         try {
             step.run();
             return true;

@@ -4,75 +4,77 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorts the places of a buffer's entries: a radix sort from the highest byte on ("American flag sort", McIlroy, Bostic and
- * McIlroy 1993) over eight bytes of each entry at a time, in place. Where eight bytes are equal it goes on with the next
- * ones in which the entries differ. Parts of a few entries are sorted by insertion. Not thread-safe.
+ * An in-place MSD radix sort of the entry addresses in a {@link SortBuffer} ("American flag sort": McIlroy, Bostic and
+ * McIlroy, <i>Engineering Radix Sort</i>, 1993).
+ *
+ * <p>Each round caches an 8-byte prefix of every entry and sorts by it. Entries with equal prefixes go through another
+ * round that starts where they first differ. Small buckets use insertion sort. Not thread-safe.
  */
 final class PrefixSort {
     private static final int INSERTION_LIMIT = 24;
     private static final int RADIX = 256;
     private static final int HIGHEST_SHIFT = Long.SIZE - Byte.SIZE;
-    /** Longer rows of equal prefixes within equal prefixes are sorted by comparison, which needs no stack. */
+    /** The recursion limit, beyond which the sort falls back to heapsort. */
     private static final int MAX_ROUNDS = 16;
-    /** Moves between two checks: well below 50 milliseconds. */
+    /** The work between cancellation checks, which takes well under 50 milliseconds. */
     private static final int MOVES_BETWEEN_CHECKS = 1 << 16;
-    /** To compare so many takes longer than a move. */
+    /** The number of compared bytes that count as one move. */
     private static final int BYTES_PER_MOVE = 256;
 
     private final SortBuffer buffer;
-    private final int[] places;
+    private final int[] addresses;
     private final long[] prefixes;
-    private final Runnable check;
-    private final int[][] ends = new int[MAX_ROUNDS * Long.BYTES][];
+    private final Runnable cancellationCheck;
+    private final int[][] bucketEnds = new int[MAX_ROUNDS * Long.BYTES][];
     private int moves;
 
-    private PrefixSort(SortBuffer buffer, Runnable check) {
+    private PrefixSort(SortBuffer buffer, Runnable cancellationCheck) {
         this.buffer = buffer;
-        this.places = buffer.places();
+        this.addresses = buffer.places();
         this.prefixes = new long[buffer.count()];
-        this.check = check;
+        this.cancellationCheck = cancellationCheck;
     }
 
-    /** Brings the places into the order of their entries; calls the check now and then, which may throw to end it. */
-    static void sort(SortBuffer buffer, Runnable check) {
+    /** Sorts the buffer. Periodically runs the cancellation check, which can throw to abort the sort. */
+    static void sort(SortBuffer buffer, Runnable cancellationCheck) {
         if (buffer.count() > 1) {
-            PrefixSort sort = new PrefixSort(buffer, check);
+            PrefixSort sort = new PrefixSort(buffer, cancellationCheck);
             sort.sortFrom(buffer.commonLength(), 0, buffer.count(), 0);
         }
     }
 
-    /** Sorts entries that are the same up to an offset. */
+    /** Sorts a range of entries whose first {@code offset} bytes are equal. */
     private void sortFrom(int offset, int from, int to, int round) {
         for (int i = from; i < to; i++) {
-            int place = places[i];
-            byte[] bytes = buffer.bytes(place);
-            int start = buffer.start(place);
-            prefixes[i] = prefix(bytes, start + offset, start + buffer.length(place));
-            moved();
+            int address = addresses[i];
+            byte[] bytes = buffer.bytes(address);
+            int start = buffer.start(address);
+            prefixes[i] = prefix(bytes, start + offset, start + buffer.length(address));
+            countMove();
         }
         sortByte(HIGHEST_SHIFT, offset, from, to, round);
     }
 
-    /** Sorts entries whose prefixes are the same above a byte. */
-    private void sortByte(int highest, int offset, int from, int to, int round) {
-        int shift = highest;
+    /** Sorts a range by prefix, starting with the byte at bit position {@code startShift}. Higher bytes are equal. */
+    private void sortByte(int startShift, int offset, int from, int to, int round) {
+        int shift = startShift;
         int[] end = null;
         while (end == null) {
             if (to - from <= INSERTION_LIMIT) {
-                insert(from, to);
+                insertionSort(from, to);
                 return;
             }
             if (shift < 0) {
                 sortEqual(offset, from, to, round);
                 return;
             }
-            end = countInto(level(round, shift), shift, from, to);
+            end = computeBucketEnds(bucketArray(round, shift), shift, from, to);
             shift -= end == null ? Byte.SIZE : 0;
         }
         permute(end, shift, from);
         int start = from;
-        for (int value = 0; value < RADIX; value++) {
-            int next = end[value];
+        for (int bucket = 0; bucket < RADIX; bucket++) {
+            int next = end[bucket];
             if (next - start > 1) {
                 sortByte(shift - Byte.SIZE, offset, start, next, round);
             }
@@ -80,57 +82,57 @@ final class PrefixSort {
         }
     }
 
-    private int[] level(int round, int shift) {
+    private int[] bucketArray(int round, int shift) {
         int index = round * Long.BYTES + shift / Byte.SIZE;
-        if (ends[index] == null) {
-            ends[index] = new int[RADIX];
+        if (bucketEnds[index] == null) {
+            bucketEnds[index] = new int[RADIX];
         }
-        return ends[index];
+        return bucketEnds[index];
     }
 
-    /** Where the part of each value of the byte will end; null when all have one value. */
-    private int @Nullable [] countInto(int[] end, int shift, int from, int to) {
+    /** Computes the end index of each bucket. Returns null if all entries fall into one bucket. */
+    private int @Nullable [] computeBucketEnds(int[] end, int shift, int from, int to) {
         Arrays.fill(end, 0);
         for (int i = from; i < to; i++) {
             end[(int) (prefixes[i] >>> shift) & 0xFF]++;
-            moved();
+            countMove();
         }
         if (end[(int) (prefixes[from] >>> shift) & 0xFF] == to - from) {
             return null;
         }
         int sum = from;
-        for (int value = 0; value < RADIX; value++) {
-            sum += end[value];
-            end[value] = sum;
+        for (int bucket = 0; bucket < RADIX; bucket++) {
+            sum += end[bucket];
+            end[bucket] = sum;
         }
         return end;
     }
 
-    /** Moves each entry into the part of its byte's value. */
+    /** Moves each entry into its bucket. */
     private void permute(int[] end, int shift, int from) {
         int[] next = new int[RADIX];
         next[0] = from;
         System.arraycopy(end, 0, next, 1, RADIX - 1);
-        for (int value = 0; value < RADIX; value++) {
-            while (next[value] < end[value]) {
-                int at = next[value];
-                long prefix = prefixes[at];
-                int place = places[at];
+        for (int bucket = 0; bucket < RADIX; bucket++) {
+            while (next[bucket] < end[bucket]) {
+                int position = next[bucket];
+                long prefix = prefixes[position];
+                int address = addresses[position];
                 int target;
-                while ((target = (int) (prefix >>> shift) & 0xFF) != value) {
+                while ((target = (int) (prefix >>> shift) & 0xFF) != bucket) {
                     int to = next[target]++;
                     long otherPrefix = prefixes[to];
-                    int otherPlace = places[to];
+                    int otherAddress = addresses[to];
                     prefixes[to] = prefix;
-                    places[to] = place;
+                    addresses[to] = address;
                     prefix = otherPrefix;
-                    place = otherPlace;
-                    moved();
+                    address = otherAddress;
+                    countMove();
                 }
-                prefixes[at] = prefix;
-                places[at] = place;
-                next[value]++;
-                moved();
+                prefixes[position] = prefix;
+                addresses[position] = address;
+                next[bucket]++;
+                countMove();
             }
         }
     }
@@ -139,48 +141,49 @@ final class PrefixSort {
     private void sortEqual(int offset, int from, int to, int round) {
         int common = Integer.MAX_VALUE;
         int shortest = Integer.MAX_VALUE;
-        int first = places[from];
+        int first = addresses[from];
         int firstStart = buffer.start(first);
         for (int i = from; i < to; i++) {
-            int start = buffer.start(places[i]);
-            int length = buffer.length(places[i]);
+            int start = buffer.start(addresses[i]);
+            int length = buffer.length(addresses[i]);
             shortest = Math.min(shortest, length);
             common = Math.min(common, shortest);
             int mismatch = Arrays.mismatch(
                     buffer.bytes(first),
                     firstStart,
                     firstStart + common,
-                    buffer.bytes(places[i]),
+                    buffer.bytes(addresses[i]),
                     start,
                     start + common);
             common = mismatch < 0 ? common : mismatch;
             moves += common / BYTES_PER_MOVE;
-            moved();
+            countMove();
         }
-        // One that has ended has zeros in its prefix, as one that goes on may have.
+        // Prefixes are zero-padded, so they cannot distinguish the end of an entry from zero bytes.
         if (common < offset + Long.BYTES || common == shortest || round + 1 == MAX_ROUNDS) {
-            sortByComparison(from, to);
+            heapSort(from, to);
         } else {
             sortFrom(common, from, to, round + 1);
         }
     }
 
     /**
-     * By prefix and place first, which needs no look at an entry. Places are in the order in which the entries came: those of
-     * one key come in the order of their row keys, most often, so what is left is one comparison for each.
+     * Sorts by prefix and address first, which does not touch the entries, and then resolves ties. Addresses follow
+     * insertion order, and entries with equal index keys usually arrive in row key order. Most ties therefore need only
+     * one full comparison.
      */
-    private void insert(int from, int to) {
+    private void insertionSort(int from, int to) {
         for (int i = from + 1; i < to; i++) {
             long prefix = prefixes[i];
-            int place = places[i];
-            int at = i;
-            while (at > from && isAfter(at - 1, prefix, place)) {
-                prefixes[at] = prefixes[at - 1];
-                places[at] = places[at - 1];
-                at--;
+            int address = addresses[i];
+            int position = i;
+            while (position > from && isAfter(position - 1, prefix, address)) {
+                prefixes[position] = prefixes[position - 1];
+                addresses[position] = addresses[position - 1];
+                position--;
             }
-            prefixes[at] = prefix;
-            places[at] = place;
+            prefixes[position] = prefix;
+            addresses[position] = address;
         }
         for (int i = from + 1; i < to; i++) {
             if (prefixes[i] == prefixes[i - 1]) {
@@ -188,73 +191,72 @@ final class PrefixSort {
             }
         }
         moves += to - from;
-        moved();
+        countMove();
     }
 
-    private boolean isAfter(int index, long prefix, int place) {
+    private boolean isAfter(int index, long prefix, int address) {
         int order = Long.compareUnsigned(prefixes[index], prefix);
-        return order > 0 || (order == 0 && places[index] > place);
+        return order > 0 || (order == 0 && addresses[index] > address);
     }
 
-    /** Moves an entry to its place among those before it that have its prefix, which are in order. */
+    /** Inserts an entry among the preceding sorted entries that have the same prefix. */
     private void insertAmongEqual(int from, int index) {
         long prefix = prefixes[index];
-        int place = places[index];
-        int at = index;
-        while (at > from && prefixes[at - 1] == prefix && compare(places[at - 1], place) > 0) {
-            places[at] = places[at - 1];
-            at--;
+        int address = addresses[index];
+        int position = index;
+        while (position > from && prefixes[position - 1] == prefix && compare(addresses[position - 1], address) > 0) {
+            addresses[position] = addresses[position - 1];
+            position--;
         }
-        places[at] = place;
+        addresses[position] = address;
     }
 
-    /** Heap sort: in place and without a stack. */
-    private void sortByComparison(int from, int to) {
+    private void heapSort(int from, int to) {
         int size = to - from;
         for (int i = size / 2 - 1; i >= 0; i--) {
-            sink(from, i, size);
+            siftDown(from, i, size);
         }
         for (int last = size - 1; last > 0; last--) {
-            int largest = places[from];
-            places[from] = places[from + last];
-            places[from + last] = largest;
-            sink(from, 0, last);
+            int largest = addresses[from];
+            addresses[from] = addresses[from + last];
+            addresses[from + last] = largest;
+            siftDown(from, 0, last);
         }
     }
 
-    private void sink(int from, int index, int size) {
-        int place = places[from + index];
-        int at = index;
-        while (2 * at + 1 < size) {
-            int child = 2 * at + 1;
-            if (child + 1 < size && compare(places[from + child + 1], places[from + child]) > 0) {
+    private void siftDown(int from, int index, int size) {
+        int address = addresses[from + index];
+        int position = index;
+        while (2 * position + 1 < size) {
+            int child = 2 * position + 1;
+            if (child + 1 < size && compare(addresses[from + child + 1], addresses[from + child]) > 0) {
                 child++;
             }
-            if (compare(place, places[from + child]) >= 0) {
+            if (compare(address, addresses[from + child]) >= 0) {
                 break;
             }
-            places[from + at] = places[from + child];
-            at = child;
+            addresses[from + position] = addresses[from + child];
+            position = child;
         }
-        places[from + at] = place;
+        addresses[from + position] = address;
         moves += Long.SIZE;
-        moved();
+        countMove();
     }
 
-    private int compare(int place, int other) {
-        moves += Math.min(buffer.length(place), buffer.length(other)) / BYTES_PER_MOVE;
-        moved();
-        return buffer.compare(place, other);
+    private int compare(int address, int other) {
+        moves += Math.min(buffer.length(address), buffer.length(other)) / BYTES_PER_MOVE;
+        countMove();
+        return buffer.compare(address, other);
     }
 
-    private void moved() {
+    private void countMove() {
         if (++moves >= MOVES_BETWEEN_CHECKS) {
             moves = 0;
-            check.run();
+            cancellationCheck.run();
         }
     }
 
-    /** Eight bytes as an unsigned number, zeros behind the end. */
+    /** Returns the first eight bytes as an unsigned big-endian number, padded with zeros. */
     static long prefix(byte[] bytes, int start, int end) {
         long prefix = 0;
         int count = Math.min(Long.BYTES, end - start);

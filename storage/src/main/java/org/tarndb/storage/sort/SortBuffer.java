@@ -4,28 +4,31 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.codec.Varint;
 
 /**
- * Entries in memory, one behind the other in slabs, and an array that says where each begins: no object for an entry. At
- * a place there are the length of the entry, its bytes, and in a sort with values the length of its value plus one, zero
- * for none, and the value. Not thread-safe.
+ * An in-memory buffer that packs sort entries into large byte arrays (slabs), with no object per entry. Not
+ * thread-safe.
  *
- * <p>A slab takes a whole region of G1 where regions are of 1 MiB, which is so for heaps below 4 GiB: the collector never
- * copies it. In larger regions it is an ordinary object without references, copied in one go.
+ * <p>An entry's address combines its slab number and offset. An entry is stored as a varint length and its bytes. If
+ * the sort has values, the value length plus one (0 for no value) and the value follow.
+ *
+ * <p>With 1 MiB regions, which G1 uses for small heaps, a slab fills one humongous region and is never copied. With
+ * larger regions it is still cheap to copy, because it contains no references.
  */
 final class SortBuffer {
-    /** A mebibyte with the header of the array. */
+    /** Exactly 1 MiB including the array header. */
     static final int SLAB_BYTES = (1 << 20) - 16;
 
-    /** What an entry takes beside its bytes: place and prefix. */
+    /** The overhead of an entry: its address and its sort prefix. */
     static final int BYTES_PER_ENTRY = Integer.BYTES + Long.BYTES;
 
     private static final int OFFSET_BITS = 20;
     private static final int OFFSET_MASK = (1 << OFFSET_BITS) - 1;
     private static final int MAX_SLABS = 1 << (Integer.SIZE - 1 - OFFSET_BITS);
-    private static final int FIRST_CAPACITY = 256;
-    private static final int SMALLEST_SLAB_BYTES = 1 << 10;
-    private static final int SLABS_OF_A_BUDGET = 8;
+    private static final int INITIAL_CAPACITY = 256;
+    private static final int MIN_SLAB_BYTES = 1 << 10;
+    private static final int SLABS_PER_BUDGET = 8;
 
     private final long budgetBytes;
     private final int slabSize;
@@ -36,15 +39,15 @@ final class SortBuffer {
     private int used;
     private long slabBytes;
 
-    private int[] places = new int[FIRST_CAPACITY];
+    private int[] addresses = new int[INITIAL_CAPACITY];
     private int count;
-    /** The number of bytes that all entries begin with. */
+    /** The length of the prefix that all entries share. */
     private int commonLength;
 
-    /** @param expectedEntries at most; may be a guess */
+    /** Creates a buffer. {@code expectedEntries} is an estimated upper bound that limits allocations. */
     SortBuffer(long budgetBytes, long expectedEntries, boolean withValues) {
         this.budgetBytes = budgetBytes;
-        this.slabSize = (int) Math.max(SMALLEST_SLAB_BYTES, Math.min(SLAB_BYTES, budgetBytes / SLABS_OF_A_BUDGET));
+        this.slabSize = (int) Math.max(MIN_SLAB_BYTES, Math.min(SLAB_BYTES, budgetBytes / SLABS_PER_BUDGET));
         this.expectedEntries = expectedEntries;
         this.withValues = withValues;
     }
@@ -58,22 +61,22 @@ final class SortBuffer {
     }
 
     int[] places() {
-        return places;
+        return addresses;
     }
 
-    /** Adds an entry; false, and nothing is done, when there is no room for it. An empty buffer takes any. */
+    /** Adds an entry, or returns false if the buffer is full. An empty buffer accepts an entry of any size. */
     boolean add(byte[] bytes, int start, int end, byte @Nullable [] value) {
         int length = end - start;
-        long needed = (long) length + Lengths.MAX_BYTES;
+        long needed = (long) length + Varint.MAX_INT_BYTES;
         if (withValues) {
-            needed += Lengths.MAX_BYTES + (value == null ? 0 : value.length);
+            needed += Varint.MAX_INT_BYTES + (value == null ? 0 : value.length);
         }
-        if (!makeRoom(needed)) {
+        if (!reserve(needed)) {
             return false;
         }
         byte[] target = slabs.get(slab);
-        places[count] = slab << OFFSET_BITS | used;
-        used = Lengths.put(target, used, length);
+        addresses[count] = slab << OFFSET_BITS | used;
+        used = Varint.put(target, used, length);
         System.arraycopy(bytes, start, target, used, length);
         if (count == 0) {
             commonLength = length;
@@ -92,27 +95,27 @@ final class SortBuffer {
         if (value == null) {
             target[used++] = 0;
         } else {
-            used = Lengths.put(target, used, value.length + 1);
+            used = Varint.put(target, used, value.length + 1);
             System.arraycopy(value, 0, target, used, value.length);
             used += value.length;
         }
     }
 
     private int commonLengthWithFirst(byte[] bytes, int start, int length) {
-        byte[] first = slabs.get(places[0] >>> OFFSET_BITS);
-        int firstStart = start(places[0]);
+        byte[] first = slabs.get(addresses[0] >>> OFFSET_BITS);
+        int firstStart = start(addresses[0]);
         int shared = Math.min(commonLength, length);
         int mismatch = Arrays.mismatch(first, firstStart, firstStart + shared, bytes, start, start + shared);
         return mismatch < 0 ? shared : mismatch;
     }
 
-    private boolean makeRoom(long needed) {
+    private boolean reserve(long needed) {
         boolean fits = slab >= 0 && used + needed <= slabs.get(slab).length;
-        long more = fits || (slab + 1 < slabs.size() && needed <= slabSize) ? 0 : Math.max(slabSize, needed);
-        if (count > 0 && !fits && (slab + 1 >= MAX_SLABS || heapBytes() + more > budgetBytes)) {
+        long extraBytes = fits || (slab + 1 < slabs.size() && needed <= slabSize) ? 0 : Math.max(slabSize, needed);
+        if (count > 0 && !fits && (slab + 1 >= MAX_SLABS || heapBytes() + extraBytes > budgetBytes)) {
             return false;
         }
-        if (count == places.length && !growPlaces(more)) {
+        if (count == addresses.length && !growAddresses(extraBytes)) {
             return false;
         }
         if (!fits) {
@@ -125,94 +128,94 @@ final class SortBuffer {
         slab++;
         used = 0;
         if (slab < slabs.size() && needed > slabs.get(slab).length) {
-            drop(slab);
+            removeSlab(slab);
         }
         if (slab == slabs.size() || needed > slabSize) {
-            slabs.add(slab, new byte[Math.toIntExact(Math.max(firstSlabBytes(), needed))]);
+            slabs.add(slab, new byte[Math.toIntExact(Math.max(nextSlabBytes(), needed))]);
             slabBytes += slabs.get(slab).length;
         }
     }
 
-    private void drop(int index) {
+    private void removeSlab(int index) {
         slabBytes -= slabs.get(index).length;
         slabs.remove(index);
     }
 
-    /** A sort of few entries does not need a whole slab. */
-    private long firstSlabBytes() {
+    /** Returns the size of the next slab. The first slab is smaller if few entries are expected. */
+    private long nextSlabBytes() {
         return slab > 0 ? slabSize : Math.min(slabSize, Math.min(expectedEntries, 1 << 16) * 64);
     }
 
     /**
-     * Few entries are given more room as they come; from the second slab on one knows their size, and the room is made once
-     * for as many as the budget has.
+     * Grows the address array within the budget. The array doubles while the first slab fills. After that, the average
+     * entry size is known and the array grows to its final size in one step.
      */
-    private boolean growPlaces(long moreSlabBytes) {
-        long wanted = 2L * places.length;
+    private boolean growAddresses(long extraSlabBytes) {
+        long capacity = 2L * addresses.length;
         if (slab > 0) {
             long entryBytes = Math.max(1, slabBytes / count) + BYTES_PER_ENTRY;
-            wanted = Math.max(wanted, budgetBytes / entryBytes + budgetBytes / entryBytes / 16);
+            capacity = Math.max(capacity, budgetBytes / entryBytes + budgetBytes / entryBytes / 16);
         }
-        wanted = Math.min(wanted, Math.max(expectedEntries, count + 1L));
-        wanted = Math.min(wanted, Integer.MAX_VALUE - 16);
-        long affordable = (budgetBytes - slabBytes - moreSlabBytes) / BYTES_PER_ENTRY;
-        wanted = Math.min(wanted, affordable);
-        if (wanted <= count) {
+        capacity = Math.min(capacity, Math.max(expectedEntries, count + 1L));
+        capacity = Math.min(capacity, Integer.MAX_VALUE - 16);
+        long maxCapacity = (budgetBytes - slabBytes - extraSlabBytes) / BYTES_PER_ENTRY;
+        capacity = Math.min(capacity, maxCapacity);
+        if (capacity <= count) {
             return false;
         }
-        places = Arrays.copyOf(places, (int) wanted);
+        addresses = Arrays.copyOf(addresses, (int) capacity);
         return true;
     }
 
-    /** Slabs, places, and the prefixes that sorting adds. */
+    /** Returns the size of the slabs, the addresses and the prefix array that sorting will allocate. */
     long heapBytes() {
-        return slabBytes + (long) places.length * BYTES_PER_ENTRY;
+        return slabBytes + (long) addresses.length * BYTES_PER_ENTRY;
     }
 
-    /** Forgets the entries; keeps the memory, but for slabs of unusual size. */
+    /** Removes all entries. Keeps the slabs for reuse, except oversized ones. */
     void clear() {
         count = 0;
         slab = -1;
         used = 0;
         for (int i = slabs.size() - 1; i >= 0; i--) {
             if (slabs.get(i).length > slabSize) {
-                drop(i);
+                removeSlab(i);
             }
         }
     }
 
-    /** The array in which the entry at a place lies. */
-    byte[] bytes(int place) {
-        return slabs.get(place >>> OFFSET_BITS);
+    /** Returns the slab that contains the entry. */
+    byte[] bytes(int address) {
+        return slabs.get(address >>> OFFSET_BITS);
     }
 
-    int start(int place) {
-        return Lengths.end(bytes(place), place & OFFSET_MASK);
+    int start(int address) {
+        return Varint.end(bytes(address), address & OFFSET_MASK);
     }
 
-    int length(int place) {
-        return Lengths.get(bytes(place), place & OFFSET_MASK);
+    int length(int address) {
+        return Varint.getInt(bytes(address), address & OFFSET_MASK);
     }
 
-    /** The value of the entry at a place. */
-    byte @Nullable [] value(int place) {
+    /** Returns a copy of the entry's value, or null if it has none. */
+    byte @Nullable [] value(int address) {
         if (!withValues) {
             return null;
         }
-        byte[] bytes = bytes(place);
-        int at = start(place) + length(place);
-        int length = Lengths.get(bytes, at) - 1;
+        byte[] bytes = bytes(address);
+        int offset = start(address) + length(address);
+        int length = Varint.getInt(bytes, offset) - 1;
         if (length < 0) {
             return null;
         }
-        int start = Lengths.end(bytes, at);
+        int start = Varint.end(bytes, offset);
         return Arrays.copyOfRange(bytes, start, start + length);
     }
 
-    int compare(int place, int other) {
-        int start = start(place);
+    int compare(int address, int other) {
+        int start = start(address);
         int otherStart = start(other);
         return Arrays.compareUnsigned(
-                bytes(place), start, start + length(place), bytes(other), otherStart, otherStart + length(other));
+                bytes(address), start, start + length(address), bytes(other), otherStart, otherStart + length(other));
     }
 }

@@ -15,15 +15,15 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Where the sorts of a database put their temporary files. A file that can't be deleted fails nothing: it is tried again
- * before the next file is made, and when the database is opened. Thread-safe.
+ * The manager of a database's temporary sort files. A failed deletion is not an error; it is retried before the next
+ * file is created and at startup. Thread-safe.
  */
 public final class SortFiles {
     private static final String EXTENSION = ".sort";
-    /** Of what others write into a database's directory of temporary files: files on their way to an object store. */
-    private static final String OTHER_EXTENSION = ".tmp";
+    /** The extension of files staged for upload to an object store, which share the temporary directory. */
+    private static final String UPLOAD_EXTENSION = ".tmp";
 
-    /** Nowhere: a sort that has to spill fails with OUT_OF_MEMORY. */
+    /** An instance that disables spilling. A sort that exceeds its budget fails with OUT_OF_MEMORY. */
     public static final SortFiles NONE =
             new SortFiles(FileSystem.local(), new FixedDirectory(FileSystem.local(), Path.of("")), "");
 
@@ -31,7 +31,7 @@ public final class SortFiles {
     private final SpillDirectory directory;
     private final String prefix;
     private final AtomicLong lastNumber = new AtomicLong();
-    /** Files that could not be deleted, each still in the directory. */
+    /** Files whose deletion failed and must be retried. */
     private final Queue<Path> leftovers = new ConcurrentLinkedQueue<>();
 
     private SortFiles(FileSystem files, SpillDirectory directory, String prefix) {
@@ -40,25 +40,25 @@ public final class SortFiles {
         this.prefix = prefix;
     }
 
-    /** In a directory that nothing else uses; it is made when it is first needed. */
+    /** Uses a dedicated directory, which is created on first use. */
     public static SortFiles in(FileSystem files, Path directory) {
         return new SortFiles(files, new FixedDirectory(files, directory), "");
     }
 
     /**
-     * In a directory that others use, too; it is made when it is first needed.
+     * Uses a shared directory, which is created on first use.
      *
-     * @param prefix of names, which nobody else gives
+     * @param prefix a file name prefix that is unique within the directory
      */
     public static SortFiles in(FileSystem files, Path directory, String prefix) {
         return new SortFiles(files, new FixedDirectory(files, directory), prefix);
     }
 
     /**
-     * In the directory that the JVM has for temporary files, in one of its own that others may not enter. That is there as
-     * long as it has files. What a process that was killed has left there is removed before the first file is made.
+     * Uses a private subdirectory of {@code java.io.tmpdir} that exists only while it contains files. Subdirectories
+     * left by killed processes are removed before the first spill.
      *
-     * @param names gives names that nobody else has
+     * @param names a source of unique subdirectory names
      */
     public static SortFiles inSystemDirectory(FileSystem files, Supplier<UUID> names) {
         Path parent = Path.of(System.getProperty("java.io.tmpdir", ".")).toAbsolutePath();
@@ -70,43 +70,43 @@ public final class SortFiles {
     }
 
     /**
-     * Deletes what sorts, and publications, have left in a directory that ended with a crash, or could not delete. To be called
-     * before the first sort begins.
+     * Deletes temporary files that earlier sorts and publications left behind. Call before the first sort.
      *
-     * @return for the user, what could not be deleted and what to do about it: one line each
+     * @return a one-line warning for each failure
      */
     public static List<String> deleteLeftovers(FileSystem files, Path directory) {
-        List<String> notes = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         try {
             for (Path file : files.list(directory)) {
                 if (isTemporary(file)) {
-                    deleteLeftover(files, file, notes);
+                    deleteLeftover(files, file, warnings);
                 }
             }
         } catch (TarnException e) {
-            notes.add("Could not list temporary files in \"" + directory + "\": " + e.primaryMessage());
+            warnings.add("Could not list temporary files in \"" + directory + "\": " + e.primaryMessage());
         }
-        return notes;
+        return warnings;
     }
 
-    private static void deleteLeftover(FileSystem files, Path file, List<String> notes) {
+    private static void deleteLeftover(FileSystem files, Path file, List<String> warnings) {
         try {
             files.delete(file);
         } catch (TarnException e) {
-            notes.add("Could not delete stale temporary file \"" + file + "\": " + e.primaryMessage()
+            warnings.add("Could not delete stale temporary file \"" + file + "\": " + e.primaryMessage()
                     + ". Delete it manually, or Tarn will retry when the database is next opened");
         }
     }
 
     static boolean isTemporary(Path file) {
         String name = String.valueOf(file.getFileName());
-        return name.endsWith(EXTENSION) || name.endsWith(OTHER_EXTENSION);
+        return name.endsWith(EXTENSION) || name.endsWith(UPLOAD_EXTENSION);
     }
 
     /**
-     * A name that no other file has; to be {@linkplain #delete deleted}, whether a file was made or not.
+     * Reserves an unused path. The caller must pass it to {@link #delete} even if it never creates the file.
      *
-     * @throws TarnException OUT_OF_MEMORY, DISK_FULL, IO_ERROR
+     * @throws TarnException OUT_OF_MEMORY if spilling is disabled; DISK_FULL or IO_ERROR if the directory cannot be
+     *     created
      */
     Path newName() {
         if (this == NONE) {
@@ -116,14 +116,14 @@ public final class SortFiles {
         for (Path file; (file = leftovers.poll()) != null && tryDelete(file); ) {
             continue;
         }
-        return freeName(directory.enter());
+        return nextUnusedPath(directory.enter());
     }
 
-    /** A leftover of an earlier opening may have one. */
-    private Path freeName(Path in) {
+    /** Returns the next path, skipping files left by an earlier process. */
+    private Path nextUnusedPath(Path parent) {
         Path name;
         do {
-            name = in.resolve(prefix + lastNumber.incrementAndGet() + EXTENSION);
+            name = parent.resolve(prefix + lastNumber.incrementAndGet() + EXTENSION);
         } while (files.exists(name));
         return name;
     }
@@ -136,7 +136,7 @@ public final class SortFiles {
         return files.open(file, OpenMode.READ);
     }
 
-    /** Never fails: a file that can't be deleted is a leftover. No handle of it may be open. */
+    /** Deletes a closed file, or queues it for a retry if deletion fails. */
     void delete(Path file) {
         tryDelete(file);
     }
@@ -152,5 +152,17 @@ public final class SortFiles {
         }
         directory.leave();
         return true;
+    }
+
+    /** A permanent directory that is created on first use. */
+    private record FixedDirectory(FileSystem files, Path path) implements SpillDirectory {
+        @Override
+        public Path enter() {
+            files.createDirectories(path);
+            return path;
+        }
+
+        @Override
+        public void leave() {}
     }
 }

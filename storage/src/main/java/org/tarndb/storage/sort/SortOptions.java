@@ -3,12 +3,12 @@ package org.tarndb.storage.sort;
 import java.util.function.LongConsumer;
 
 /**
- * How a sort runs.
+ * The settings of an {@link EntrySorter}.
  *
- * @param memoryBytes of heap that it may take, about; an entry that is larger is sorted all the same
- * @param files where it spills to
- * @param check called at least every 50 milliseconds of work or so; throws to end the sort
- * @param spilled told of the bytes of each temporary file that was written, those of merges included
+ * @param memoryBytes the approximate heap budget; a single larger entry is still accepted
+ * @param files the location of spill files
+ * @param check a callback that runs about every 50 milliseconds or more often and throws to abort the sort
+ * @param spilled a callback that receives the size in bytes of each spill file, including intermediate merges
  */
 public record SortOptions(long memoryBytes, SortFiles files, Runnable check, LongConsumer spilled) {
     public SortOptions {

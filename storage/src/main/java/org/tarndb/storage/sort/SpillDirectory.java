@@ -3,15 +3,15 @@ package org.tarndb.storage.sort;
 import java.nio.file.Path;
 import org.tarndb.storage.error.TarnException;
 
-/** Where temporary files are. Thread-safe. */
+/** A reference-counted directory for spill files. Thread-safe. */
 interface SpillDirectory {
     /**
-     * A directory that is there until {@link #leave} has been called as often as this.
+     * Acquires a reference and returns the directory, which exists until all references are released.
      *
-     * @throws TarnException DISK_FULL, IO_ERROR; then nothing is to be left
+     * @throws TarnException DISK_FULL or IO_ERROR, in which case no reference is acquired
      */
     Path enter();
 
-    /** One file fewer is there, or will be. Never fails. */
+    /** Releases a reference. Never throws. */
     void leave();
 }

@@ -5,30 +5,30 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Goes through the entries of a tree within a range, in one direction. Begins before the first entry. It reads a tree
- * that never changes, so it needs no closing. For one thread at a time.
+ * An ascending or descending cursor over a key range of a tree. It starts before the first entry and does not need to
+ * be closed. Not thread-safe.
  */
 public final class Cursor<V> {
     private final Node root;
     private final KeyRange range;
     private final boolean descending;
-    /** The inner nodes above the leaf, and which child each goes on with, by level; element 0 is unused. */
+    /** The ancestors of the current leaf, indexed by level from 1. {@code slots} holds the child index in each. */
     private final Inner[] path;
 
     private final int[] slots;
     private @Nullable Leaf leaf;
-    /** The entries of the leaf that are still to come: low inclusive, high exclusive. */
+    /** The unread entries of the current leaf are the window {@code [low, high)}. */
     private int low;
 
     private int high;
-    /** No leaf after this one has entries in the range. */
+    /** Whether the range ends in the current leaf. */
     private boolean lastLeaf;
 
-    /** Where the last entry given is; null before the first. */
+    /** The leaf that holds the current entry, or null before the first entry. */
     private @Nullable Leaf entryLeaf;
 
     private int entry;
-    /** Its key as an object, once asked for. */
+    /** The current key, cached by {@link #key()}. */
     private byte @Nullable [] key;
 
     Cursor(Node root, KeyRange range, boolean descending) {
@@ -39,7 +39,7 @@ public final class Cursor<V> {
         slots = new int[root.level() + 1];
     }
 
-    /** Moves to the next entry; false at the end of the range. */
+    /** Advances to the next entry. Returns false at the end of the range. */
     public boolean next() {
         if (low >= high && !nextWindow()) {
             return false;
@@ -54,10 +54,7 @@ public final class Cursor<V> {
         key = null;
     }
 
-    /**
-     * The key that the last {@link #next()} moved to, or the last one read. The first call at an entry may have to copy
-     * it; {@link #keyBytes()} does not.
-     */
+    /** Returns the current key. The first call for an entry may copy the key; {@link #keyBytes()} never does. */
     public byte[] key() {
         if (key == null) {
             key = entryLeaf().key(entry);
@@ -65,7 +62,7 @@ public final class Cursor<V> {
         return key;
     }
 
-    /** The array in which {@link #key()} lies, from {@link #keyStart()} to {@link #keyEnd()}. Must not be changed. */
+    /** Returns the array that contains the key between {@link #keyStart()} and {@link #keyEnd()}. Do not modify it. */
     public byte[] keyBytes() {
         return entryLeaf().keyBytes(entry);
     }
@@ -78,28 +75,28 @@ public final class Cursor<V> {
         return entryLeaf().keyEnd(entry);
     }
 
-    /** Compares the keys that two cursors are at. */
+    /** Compares the current keys of two cursors. */
     public int compareKey(Cursor<?> other) {
         return Arrays.compareUnsigned(
                 keyBytes(), keyStart(), keyEnd(), other.keyBytes(), other.keyStart(), other.keyEnd());
     }
 
-    @SuppressWarnings("unchecked") // only a V was ever put in
+    @SuppressWarnings("unchecked") // All stored values have type V.
     public V value() {
         return (V) entryLeaf().value(entry);
     }
 
     private Leaf entryLeaf() {
-        Leaf at = entryLeaf;
-        if (at == null) {
+        Leaf current = entryLeaf;
+        if (current == null) {
             throw TarnException.internal("cursor is not positioned on an entry");
         }
-        return at;
+        return current;
     }
 
     /**
-     * Moves, forward or back, so that the following {@link #next()} gives the first entry at or after this key in the
-     * cursor's direction that is inside the range.
+     * Repositions the cursor so that {@link #next()} moves to the first entry in the range that is at or after the
+     * target in scan order. The target may precede the current position.
      */
     public void seek(byte[] target) {
         Leaf current = leaf;
@@ -115,22 +112,22 @@ public final class Cursor<V> {
     }
 
     /**
-     * Reads the next entries in one go, as so many calls of {@link #next()} would; the cursor is then at the last one.
+     * Reads up to {@code max} entries and leaves the cursor on the last one.
      *
-     * @param keys null if they are not wanted, which may spare a copy of each
-     * @return how many there were: less than {@code max} only at the end of the range
+     * @param keys the destination for keys, or null to avoid copying them
+     * @return the number of entries read, which is less than {@code max} only at the end of the range
      */
     public int read(byte @Nullable [][] keys, Object[] values, int offset, int max) {
-        int done = 0;
-        while (done < max && (low < high || nextWindow())) {
-            int n = Math.min(max - done, high - low);
-            copy(leaf(), keys, values, offset + done, n);
-            done += n;
+        int count = 0;
+        while (count < max && (low < high || nextWindow())) {
+            int n = Math.min(max - count, high - low);
+            copy(leaf(), keys, values, offset + count, n);
+            count += n;
         }
-        return done;
+        return count;
     }
 
-    /** Copies the next entries of the leaf; the cursor is then at the last one. */
+    /** Copies the next {@code n} entries of the leaf and leaves the cursor on the last one. */
     private void copy(Leaf from, byte @Nullable [][] keys, Object[] values, int offset, int n) {
         if (descending) {
             for (int i = 0; i < n; i++) {
@@ -154,19 +151,19 @@ public final class Cursor<V> {
         }
     }
 
-    /** For an ascending cursor over all entries: the following {@link #next()} gives the entry of this rank. */
+    /** Positions an ascending, unbounded cursor just before the entry with the specified rank. */
     void moveTo(long index) {
-        long rest = index;
+        long remaining = index;
         Node node = root;
         while (node instanceof Inner inner) {
             int slot = 0;
-            while (slot < inner.size() - 1 && rest >= inner.counts[slot]) {
-                rest -= inner.counts[slot++];
+            while (slot < inner.size() - 1 && remaining >= inner.counts[slot]) {
+                remaining -= inner.counts[slot++];
             }
             node = push(inner, slot);
         }
         setWindow((Leaf) node);
-        low = (int) rest;
+        low = (int) remaining;
     }
 
     private Leaf leaf() {
@@ -176,7 +173,7 @@ public final class Cursor<V> {
         return leaf;
     }
 
-    /** Whether the first entry at or after the key, in either direction, is surely in this leaf. */
+    /** Returns whether the key lies between the leaf's first and last keys, inclusive. */
     private static boolean isWithin(Leaf leaf, byte[] key) {
         int found = leaf.find(key);
         return found >= 0 || (~found > 0 && ~found < leaf.size());
@@ -212,11 +209,11 @@ public final class Cursor<V> {
         lastLeaf = descending ? low > 0 : high < leaf.size();
     }
 
-    /** The leaf whose range holds the key, or the first one in the cursor's direction. */
+    /** Descends to the leaf for the target, or to the first leaf in scan order if the target is null. */
     private Leaf descend(byte @Nullable [] target) {
         Node node = root;
         while (node instanceof Inner inner) {
-            node = push(inner, target == null ? outermost(inner) : inner.childIndex(target));
+            node = push(inner, target == null ? firstSlot(inner) : inner.childIndex(target));
         }
         return (Leaf) node;
     }
@@ -230,8 +227,8 @@ public final class Cursor<V> {
             int slot = slots[level] + (descending ? -1 : 1);
             if (slot >= 0 && slot < inner.size()) {
                 Node node = push(inner, slot);
-                while (node instanceof Inner below) {
-                    node = push(below, outermost(below));
+                while (node instanceof Inner child) {
+                    node = push(child, firstSlot(child));
                 }
                 return (Leaf) node;
             }
@@ -245,7 +242,7 @@ public final class Cursor<V> {
         return inner.children[slot];
     }
 
-    private int outermost(Inner inner) {
+    private int firstSlot(Inner inner) {
         return descending ? inner.size() - 1 : 0;
     }
 }

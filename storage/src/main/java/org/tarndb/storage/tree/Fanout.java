@@ -1,17 +1,17 @@
 package org.tarndb.storage.tree;
 
 /**
- * How wide the nodes of a tree are. It changes speed and memory, never results.
+ * The node capacities of a tree. They affect only speed and memory use.
  *
- * <p>A node on the left or right edge of the tree may be nearly empty (one entry, two children): so keys added in order
- * leave full leaves behind them, and keys removed in order drop whole leaves without touching their neighbours. All
- * other nodes hold at least a third of the maximum.
+ * <p>Nodes are at least one-third full, except on the left and right edges of the tree, where one entry or two children
+ * suffice. Sequential inserts therefore leave full leaves, and sequential deletes drop whole leaves without
+ * rebalancing.
  *
- * @param leaf most entries of a leaf
- * @param inner most children of an inner node
+ * @param leaf the maximum number of entries in a leaf
+ * @param inner the maximum number of children of an inner node
  */
 record Fanout(int leaf, int inner) {
-    /** Chosen by {@code TreeBenchmark}. */
+    /** Tuned with {@code TreeBenchmark}. */
     static final Fanout DEFAULT = new Fanout(64, 64);
 
     Fanout {
@@ -24,9 +24,9 @@ record Fanout(int leaf, int inner) {
         return node instanceof Leaf ? leaf : inner;
     }
 
-    /** The fewest entries or children. */
+    /** Returns the minimum number of entries or children. */
     int min(Node node, boolean onEdge) {
-        int fewest = node instanceof Leaf ? 1 : 2;
-        return onEdge ? fewest : Math.max(fewest, max(node) / 3);
+        int edgeMinimum = node instanceof Leaf ? 1 : 2;
+        return onEdge ? edgeMinimum : Math.max(edgeMinimum, max(node) / 3);
     }
 }

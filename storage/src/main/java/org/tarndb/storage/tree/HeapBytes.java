@@ -9,47 +9,49 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The heap that one tree takes and another does not share. Nodes are compared by reference, level by level from the
- * roots, and a shared node is not opened: a node has one parent in a tree, so a shared one below an unshared one of
- * this tree is below an unshared one of the other. Sizes are those of a JVM with compressed references.
+ * An estimator for the heap memory that one tree does not share with another, assuming compressed references.
+ *
+ * <p>The trees are compared by node identity, level by level, and shared subtrees are skipped. This is sufficient
+ * because a node has one parent per tree: a shared child of an unshared node also has an unshared parent in the other
+ * tree.
  */
 final class HeapBytes {
-    private static final int REFERENCE = 4;
-    private static final int ARRAY_HEADER = 16;
+    private static final int REFERENCE_BYTES = 4;
+    private static final int ARRAY_HEADER_BYTES = 16;
     private static final int ALIGNMENT = 8;
-    /** Header and fields, without the arrays. */
-    private static final int LEAF = 56;
+    /** The shallow size of a leaf. */
+    private static final int LEAF_BYTES = 56;
 
-    private static final int INNER = 56;
+    private static final int INNER_NODE_BYTES = 56;
     static final int PACKED_KEYS = 24;
 
     private HeapBytes() {}
 
-    /** Bytes of the nodes, keys and values below one root and not below the other. */
+    /** Returns the size of the nodes, keys and values reachable from {@code root} but not from {@code other}. */
     static long notShared(Node root, Node other) {
         long bytes = 0;
-        List<Node> mine = List.of(root);
-        List<Node> theirs = List.of(other);
-        while (!mine.isEmpty()) {
-            int level = mine.get(0).level();
-            while (!theirs.isEmpty() && theirs.get(0).level() > level) {
-                theirs = children(theirs);
+        List<Node> nodes = List.of(root);
+        List<Node> otherNodes = List.of(other);
+        while (!nodes.isEmpty()) {
+            int level = nodes.get(0).level();
+            while (!otherNodes.isEmpty() && otherNodes.get(0).level() > level) {
+                otherNodes = children(otherNodes);
             }
-            if (!theirs.isEmpty() && theirs.get(0).level() == level) {
-                List<Node> kept = without(mine, theirs);
-                theirs = without(theirs, mine);
-                mine = kept;
+            if (!otherNodes.isEmpty() && otherNodes.get(0).level() == level) {
+                List<Node> unshared = without(nodes, otherNodes);
+                otherNodes = without(otherNodes, nodes);
+                nodes = unshared;
             }
-            Set<Object> shared = contents(theirs, level);
-            for (Node node : mine) {
+            Set<Object> shared = contents(otherNodes, level);
+            for (Node node : nodes) {
                 bytes += bytes(node, shared);
             }
-            mine = level == 0 ? List.of() : children(mine);
+            nodes = level == 0 ? List.of() : children(nodes);
         }
         return bytes;
     }
 
-    /** A byte array as an object. */
+    /** Returns the size of an array including its header and padding. */
     static long of(byte[] array) {
         return array(array.length, 1);
     }
@@ -76,15 +78,15 @@ final class HeapBytes {
         return rest;
     }
 
-    /** What nodes of two trees may share though they are not the same: arrays, keys and values. */
+    /** Collects the key arrays, keys and values, which even distinct nodes can share. */
     private static Set<Object> contents(List<Node> nodes, int level) {
         Set<Object> contents = identitySet();
         for (Node node : nodes) {
             if (node.level() == level) {
-                contents.add(keys(node));
+                contents.add(keyStorage(node));
                 if (node instanceof Leaf leaf) {
-                    contents.addAll(Arrays.asList(leaf.keys).subList(0, looseKeys(leaf)));
-                    contents.addAll(Arrays.asList(leaf.values()).subList(0, ownValues(leaf)));
+                    contents.addAll(Arrays.asList(leaf.keys).subList(0, unpackedKeyCount(leaf)));
+                    contents.addAll(Arrays.asList(leaf.values()).subList(0, storedValueCount(leaf)));
                     contents.add(leaf.common());
                 }
             }
@@ -92,53 +94,56 @@ final class HeapBytes {
         return contents;
     }
 
-    /** What holds the keys. */
-    private static Object keys(Node node) {
+    private static Object keyStorage(Node node) {
         return node.packed == null ? node.keys : node.packed;
     }
 
-    /** The number of keys that are an object each. */
-    private static int looseKeys(Leaf leaf) {
+    private static int unpackedKeyCount(Leaf leaf) {
         return leaf.packed == null ? leaf.keyCount : 0;
     }
 
-    /** The number of entries that have a value of their own. */
-    private static int ownValues(Leaf leaf) {
+    private static int storedValueCount(Leaf leaf) {
         return leaf.common() == null ? leaf.keyCount : 0;
     }
 
     private static long bytes(Node node, Set<Object> shared) {
         long bytes = 0;
-        // The keys and their prefixes are shared together.
-        if (!shared.contains(keys(node))) {
-            bytes += node.packed == null ? array(node.keys.length, REFERENCE) : node.packed.heapBytes();
+        // The prefix array is shared whenever the key storage is.
+        if (!shared.contains(keyStorage(node))) {
+            bytes += node.packed == null ? array(node.keys.length, REFERENCE_BYTES) : node.packed.heapBytes();
             bytes += array(node.prefixes.length, Long.BYTES);
         }
         if (node instanceof Inner inner) {
-            return bytes + INNER + array(inner.children.length, REFERENCE) + array(inner.counts.length, Long.BYTES);
+            return bytes
+                    + INNER_NODE_BYTES
+                    + array(inner.children.length, REFERENCE_BYTES)
+                    + array(inner.counts.length, Long.BYTES);
         }
         Leaf leaf = (Leaf) node;
-        bytes += LEAF;
-        for (int i = 0; i < looseKeys(leaf); i++) {
-            bytes += entryPart(leaf.keys[i], shared);
+        bytes += LEAF_BYTES;
+        for (int i = 0; i < unpackedKeyCount(leaf); i++) {
+            bytes += unsharedSize(leaf.keys[i], shared);
         }
         if (leaf.common() != null) {
-            return bytes + entryPart(leaf.common(), shared);
+            return bytes + unsharedSize(leaf.common(), shared);
         }
-        bytes += array(leaf.values().length, REFERENCE);
+        bytes += array(leaf.values().length, REFERENCE_BYTES);
         for (int i = 0; i < leaf.keyCount; i++) {
-            bytes += entryPart(leaf.value(i), shared);
+            bytes += unsharedSize(leaf.value(i), shared);
         }
         return bytes;
     }
 
-    /** An empty array is a constant that many entries have, and a value that is no array is somebody else's. */
-    private static long entryPart(@Nullable Object part, Set<Object> shared) {
+    /**
+     * Returns the size of an unshared key or value. Empty arrays are shared constants, and values other than byte
+     * arrays are not counted.
+     */
+    private static long unsharedSize(@Nullable Object part, Set<Object> shared) {
         return part instanceof byte[] array && array.length > 0 && !shared.contains(part) ? of(array) : 0;
     }
 
     static long array(int length, int elementBytes) {
-        long bytes = ARRAY_HEADER + (long) length * elementBytes;
+        long bytes = ARRAY_HEADER_BYTES + (long) length * elementBytes;
         return (bytes + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
     }
 

@@ -4,16 +4,16 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Children and, between each two, a key: all keys in the child to the left are smaller, all in the child to the right
- * are greater or equal.
+ * An inner node. Adjacent children have a separator key: keys in the left child are less than the separator, and keys
+ * in the right child are greater or equal.
  */
 final class Inner extends Node {
     private final int level;
     Node[] children;
-    /** The entries below each child. */
+    /** The number of entries in each child's subtree. */
     long[] counts;
 
-    /** Takes over the arrays; {@code separators} has one element less than there are children. */
+    /** Takes ownership of the arrays. There must be one separator fewer than children. */
     Inner(@Nullable Owner owner, int level, byte[][] separators, Node[] children, long[] counts) {
         super(owner, separators, separators.length);
         this.level = level;
@@ -50,7 +50,7 @@ final class Inner extends Node {
         return countBefore(size());
     }
 
-    /** The entries below the first children. */
+    /** Returns the number of entries in the subtrees to the left of a child. */
     long countBefore(int child) {
         long sum = 0;
         for (int i = 0; i < child; i++) {
@@ -59,7 +59,7 @@ final class Inner extends Node {
         return sum;
     }
 
-    /** The child whose range holds the key. */
+    /** Returns the index of the child whose range contains the key. */
     int childIndex(byte[] key) {
         int found = find(key);
         return found < 0 ? ~found : found + 1;
@@ -71,35 +71,37 @@ final class Inner extends Node {
     }
 
     /**
-     * @param at the index that the child gets, at least 1
-     * @param separator a key greater than all of the child before, not greater than any of this child
-     * @param capacity the room for children to make if there is none
+     * Inserts a child.
+     *
+     * @param index the new child's index, at least 1
+     * @param separator the key that separates the new child from its left sibling
+     * @param capacity the new array capacity if the arrays are full
      */
-    void insertChild(int at, byte[] separator, Node child, int capacity) {
+    void insertChild(int index, byte[] separator, Node child, int capacity) {
         int size = size();
         if (children.length == size) {
             children = Arrays.copyOf(children, capacity);
             counts = Arrays.copyOf(counts, capacity);
         }
-        System.arraycopy(children, at, children, at + 1, size - at);
-        System.arraycopy(counts, at, counts, at + 1, size - at);
-        children[at] = child;
-        counts[at] = child.entryCount();
-        insertKey(at - 1, separator, capacity - 1);
+        System.arraycopy(children, index, children, index + 1, size - index);
+        System.arraycopy(counts, index, counts, index + 1, size - index);
+        children[index] = child;
+        counts[index] = child.entryCount();
+        insertKey(index - 1, separator, capacity - 1);
     }
 
-    /** A neighbour's range takes in the child's. */
-    void removeChild(int at) {
-        removeKey(Math.max(0, at - 1));
+    /** Removes a child. A sibling takes over its key range. */
+    void removeChild(int index) {
+        removeKey(Math.max(0, index - 1));
         int size = size();
-        System.arraycopy(children, at + 1, children, at, size - at);
-        System.arraycopy(counts, at + 1, counts, at, size - at);
+        System.arraycopy(children, index + 1, children, index, size - index);
+        System.arraycopy(counts, index + 1, counts, index, size - index);
         clear(children, size, size + 1);
     }
 
-    void replaceChild(int at, Node child) {
-        children[at] = child;
-        counts[at] = child.entryCount();
+    void replaceChild(int index, Node child) {
+        children[index] = child;
+        counts[index] = child.entryCount();
     }
 
     @Override

@@ -5,7 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/** Eight bytes of a key as a long that sorts, by signed comparison, as the bytes do. */
+/** Abbreviated keys: eight key bytes packed into a long whose signed order matches the unsigned byte order. */
 final class KeyPrefix {
     private static final VarHandle BIG_ENDIAN_LONG =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -13,14 +13,14 @@ final class KeyPrefix {
     private KeyPrefix() {}
 
     /**
-     * The bytes from {@code offset}, padded with zeros: so "a" and "a\0" are equal here and only a full comparison
-     * tells them apart.
+     * Returns the eight bytes at {@code offset}, padded with zeros. Because of the padding, "a" and "a\0" have equal
+     * prefixes and need a full comparison.
      */
     static long of(byte[] key, int offset) {
         return of(key, offset, key.length);
     }
 
-    /** As {@link #of(byte[], int)}, of a key that ends at {@code end}. */
+    /** Returns the prefix of a key that ends at {@code end}. */
     static long of(byte[] bytes, int offset, int end) {
         if (end - offset >= Long.BYTES) {
             return (long) BIG_ENDIAN_LONG.get(bytes, offset) ^ Long.MIN_VALUE;
@@ -38,7 +38,7 @@ final class KeyPrefix {
         return bits ^ Long.MIN_VALUE;
     }
 
-    /** The length of the longest common prefix. */
+    /** Returns the length of the longest common prefix. */
     static int commonLength(byte[] a, int aFrom, int aTo, byte[] b, int bFrom, int bTo) {
         int mismatch = Arrays.mismatch(a, aFrom, aTo, b, bFrom, bTo);
         return mismatch < 0 ? aTo - aFrom : mismatch;

@@ -4,10 +4,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An interval of keys in the order of {@link java.util.Arrays#compareUnsigned(byte[], byte[])}.
+ * A range of keys in unsigned byte order. The bounds are not copied and must not be modified.
  *
- * @param from the lower end, or null for none; not copied, must not be changed
- * @param to the upper end, or null for none; not copied, must not be changed
+ * @param from the lower bound, or null if unbounded
+ * @param to the upper bound, or null if unbounded
  */
 public record KeyRange(byte @Nullable [] from, boolean fromInclusive, byte @Nullable [] to, boolean toInclusive) {
     private static final KeyRange ALL = new KeyRange(null, true, null, true);
@@ -16,12 +16,12 @@ public record KeyRange(byte @Nullable [] from, boolean fromInclusive, byte @Null
         return ALL;
     }
 
-    /** All keys that start with these bytes. */
+    /** Returns the range of all keys that start with the prefix. */
     public static KeyRange prefix(byte[] prefix) {
         return new KeyRange(prefix, true, successorOfPrefix(prefix), false);
     }
 
-    /** The smallest key greater than every key with this prefix; null when there is none (the prefix is all 0xFF). */
+    /** Returns the smallest key greater than all keys with the prefix, or null if the prefix is all 0xFF bytes. */
     public static byte @Nullable [] successorOfPrefix(byte[] prefix) {
         for (int end = prefix.length; end > 0; end--) {
             if (prefix[end - 1] != (byte) 0xFF) {

@@ -5,27 +5,27 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The entries of a range of keys. Only the root may be a leaf without entries. While all entries have one value, as in
- * an index, it is kept once.
+ * A leaf node. Only the root can be empty. If all entries have the same value object, as in most indexes, the value is
+ * stored once.
  */
 final class Leaf extends Node {
     private static final Object[] NONE = {};
 
     static final Leaf EMPTY = new Leaf(new byte[0][], NONE, 0);
 
-    /** The value of all entries; if null, {@code values} has them. */
+    /** The value shared by all entries, or null if {@code values} is in use. */
     private @Nullable Object common;
-    /** Not used while there is a common value. */
+    /** One value per entry. Unused while there is a common value. */
     private Object[] values;
 
-    /** Takes over both arrays. */
+    /** Takes ownership of both arrays. */
     Leaf(byte[][] keys, Object[] values, int size) {
         super(null, keys, size);
         this.values = values;
         shareCommonValue();
     }
 
-    /** Takes over the keys and the array. */
+    /** Takes ownership of the value array. */
     Leaf(PackedKeys keys, Object[] values, int size) {
         super(keys, size);
         this.values = values;
@@ -77,16 +77,15 @@ final class Leaf extends Node {
     }
 
     /**
-     * Where this leaf and another one with the same keys begin to differ in their values.
-     *
-     * @return an index from {@code from} on; {@code to} if they don't before
+     * Returns the first index in {@code [from, to)} at which the values differ, or {@code to} if there is none. Both
+     * leaves must have the same keys.
      */
     int firstDifference(Leaf other, int from, int to) {
         int index = from;
         if (common == null && other.common == null) {
-            Object[] own = values;
-            Object[] others = other.values;
-            while (index < to && own[index] == others[index]) {
+            Object[] ownValues = values;
+            Object[] otherValues = other.values;
+            while (index < to && ownValues[index] == otherValues[index]) {
                 index++;
             }
         } else {
@@ -97,23 +96,20 @@ final class Leaf extends Node {
         return index;
     }
 
-    /** The value of all entries, or null where they differ. */
     @Nullable
     Object common() {
         return common;
     }
 
-    /** The array of the values; not used while there is a common value. */
     Object[] values() {
         return values;
     }
 
-    /** Copies values into another array. */
-    void copyValues(int from, Object[] into, int offset, int count) {
+    void copyValues(int from, Object[] target, int offset, int count) {
         if (common == null) {
-            System.arraycopy(values, from, into, offset, count);
+            System.arraycopy(values, from, target, offset, count);
         } else {
-            Arrays.fill(into, offset, offset + count, common);
+            Arrays.fill(target, offset, offset + count, common);
         }
     }
 
@@ -128,33 +124,31 @@ final class Leaf extends Node {
         return new Leaf(owner, this);
     }
 
-    void setValue(int at, Object value) {
+    void setValue(int index, Object value) {
         if (value != common) {
-            spread(keyCount);
-            values[at] = value;
+            expandValues(keyCount);
+            values[index] = value;
         }
     }
 
-    /**
-     * @param capacity the room to make if there is none
-     */
-    void insert(int at, byte[] key, Object value, int capacity) {
+    /** Inserts an entry, growing the arrays to {@code capacity} if they are full. */
+    void insert(int index, byte[] key, Object value, int capacity) {
         if (keyCount == 0) {
             common = value;
             values = NONE;
         } else if (value != common) {
-            spread(capacity);
+            expandValues(capacity);
             if (values.length == keyCount) {
                 values = Arrays.copyOf(values, capacity);
             }
-            System.arraycopy(values, at, values, at + 1, keyCount - at);
-            values[at] = value;
+            System.arraycopy(values, index, values, index + 1, keyCount - index);
+            values[index] = value;
         }
-        insertKey(at, key, capacity);
+        insertKey(index, key, capacity);
     }
 
-    /** Gives each entry a value of its own. */
-    private void spread(int capacity) {
+    /** Replaces the common value with an array that has one value per entry. */
+    private void expandValues(int capacity) {
         if (common != null) {
             values = new Object[capacity];
             Arrays.fill(values, 0, keyCount, common);
@@ -162,13 +156,13 @@ final class Leaf extends Node {
         }
     }
 
-    void removeAt(int at) {
-        removeKey(at);
+    void removeAt(int index) {
+        removeKey(index);
         if (keyCount == 0) {
             common = null;
             values = NONE;
         } else if (common == null) {
-            System.arraycopy(values, at + 1, values, at, keyCount - at);
+            System.arraycopy(values, index + 1, values, index, keyCount - index);
             clear(values, keyCount, keyCount + 1);
         }
     }
@@ -194,7 +188,7 @@ final class Leaf extends Node {
         }
         if (common == null || common != other.common) {
             int total = keyCount + other.keyCount;
-            spread(total);
+            expandValues(total);
             values = Arrays.copyOf(values, Math.max(values.length, total));
             other.copyValues(0, values, keyCount, other.keyCount);
         }

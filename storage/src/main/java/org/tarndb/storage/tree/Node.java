@@ -2,7 +2,7 @@ package org.tarndb.storage.tree;
 
 import org.jspecify.annotations.Nullable;
 
-/** A leaf or an inner node. Whoever is not its owner must not change it. */
+/** A B+tree node. Only the editor that holds the node's {@link Owner} token may modify it. */
 abstract sealed class Node extends SortedKeys permits Leaf, Inner {
     final @Nullable Owner owner;
 
@@ -26,28 +26,31 @@ abstract sealed class Node extends SortedKeys permits Leaf, Inner {
         this.owner = owner;
     }
 
-    /** 0 for a leaf, one more than its children's for an inner node. */
+    /** Returns the height above the leaves, which is 0 for a leaf. */
     abstract int level();
 
-    /** Entries of a leaf, children of an inner node. */
+    /** Returns the number of entries in a leaf or children in an inner node. */
     abstract int size();
 
-    /** Entries in this subtree. */
+    /** Returns the number of entries in this subtree. */
     abstract long entryCount();
 
-    /** A copy that the owner may change. */
+    /** Returns a copy that the specified owner may modify. */
     abstract Node copy(Owner owner);
 
-    /** The key that {@link #splitOff} at this index would leave between the two nodes. */
+    /** Returns the separator key for a {@link #splitOff} at the index. */
     abstract byte[] separator(int from);
 
-    /** Moves the entries or children from this index on into a new node of the same owner. */
+    /** Moves the entries or children starting at the index into a new node with the same owner. */
     abstract Node splitOff(int from);
 
     /**
-     * Takes over what the right neighbour holds.
+     * Appends the contents of the right sibling.
      *
-     * @param separator the key between the two in their parent
+     * @param separator the parent's key between the two nodes
      */
     abstract void append(byte[] separator, Node right);
+
+    /** A token that marks the nodes an editor has created since its last build and may modify in place. */
+    static final class Owner {}
 }

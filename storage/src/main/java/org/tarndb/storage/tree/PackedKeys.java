@@ -4,40 +4,36 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a leaf in one array, one behind the other: no object for each key. Immutable, so versions share it; a
- * change of the keys makes a new one. It does not know how many keys it has; its users do.
+ * The keys of a leaf, concatenated in one array to avoid an object per key. Immutable, so tree versions can share it.
+ * The leaf stores the key count.
  */
 final class PackedKeys {
     /**
-     * Most bytes that are packed when a leaf is loaded. Where keys are longer, an object for each costs little beside
-     * them; it also keeps the array far from what a collector treats as large, and each offset within a char.
+     * The maximum size for packing during a bulk load. With longer keys the per-object overhead is negligible. The
+     * limit also avoids humongous allocations and lets offsets fit in a char.
      */
     static final int MAX_LOADED_BYTES = 1 << 14;
 
     /**
-     * Most bytes of a leaf that stays packed when a key comes or goes. Copying more than this costs more than the
-     * references of the loose form.
+     * The maximum size at which a leaf stays packed after an insert or delete. Beyond it, copying the bytes costs more
+     * than copying key references.
      */
     static final int MAX_EDITED_BYTES = 1 << 12;
 
     private final byte[] bytes;
-    /** Where each key begins, and where the last one ends; null when all keys have one length. */
+    /** The start of each key followed by the end of the last key, or null if all keys have the same length. */
     private final char @Nullable [] offsets;
 
     private final int uniformLength;
 
-    /**
-     * Takes over both arrays.
-     *
-     * @param offsets one more than there are keys; null if all have {@code uniformLength}
-     */
+    /** Takes ownership of both arrays. {@code uniformLength} applies only if {@code offsets} is null. */
     PackedKeys(byte[] bytes, char @Nullable [] offsets, int uniformLength) {
         this.bytes = bytes;
         this.offsets = offsets;
         this.uniformLength = uniformLength;
     }
 
-    /** The first keys of a larger array, copied. */
+    /** Copies the first {@code count} keys from a buffer. */
     static PackedKeys of(byte[] bytes, char[] offsets, int count) {
         byte[] exact = Arrays.copyOf(bytes, offsets[count]);
         int length = offsets[1];
@@ -65,62 +61,61 @@ final class PackedKeys {
         return Arrays.copyOfRange(bytes, start(index), end(index));
     }
 
-    /** The heap that it takes. */
     long heapBytes() {
         return HeapBytes.PACKED_KEYS
                 + HeapBytes.of(bytes)
                 + (offsets == null ? 0 : HeapBytes.array(offsets.length, Character.BYTES));
     }
 
-    /** These keys and one more; null if they are better kept loose from now on. */
+    /** Returns a copy with a key inserted, or null if the result is too large to stay packed. */
     @Nullable
-    PackedKeys with(int count, int at, byte[] key) {
+    PackedKeys with(int count, int index, byte[] key) {
         int total = end(count - 1) + key.length;
         if (total > MAX_EDITED_BYTES) {
             return null;
         }
-        int place = at == count ? end(count - 1) : start(at);
-        byte[] changed = new byte[total];
-        System.arraycopy(bytes, 0, changed, 0, place);
-        System.arraycopy(key, 0, changed, place, key.length);
-        System.arraycopy(bytes, place, changed, place + key.length, total - key.length - place);
+        int insertOffset = index == count ? end(count - 1) : start(index);
+        byte[] newBytes = new byte[total];
+        System.arraycopy(bytes, 0, newBytes, 0, insertOffset);
+        System.arraycopy(key, 0, newBytes, insertOffset, key.length);
+        System.arraycopy(bytes, insertOffset, newBytes, insertOffset + key.length, total - key.length - insertOffset);
         if (offsets == null && key.length == uniformLength) {
-            return new PackedKeys(changed, null, uniformLength);
+            return new PackedKeys(newBytes, null, uniformLength);
         }
-        char[] moved = new char[count + 2];
+        char[] newOffsets = new char[count + 2];
         for (int i = 0; i <= count; i++) {
-            moved[i < at ? i : i + 1] = (char) (i == count ? end(count - 1) : start(i));
+            newOffsets[i < index ? i : i + 1] = (char) (i == count ? end(count - 1) : start(i));
         }
-        moved[at] = (char) place;
-        for (int i = at + 1; i <= count + 1; i++) {
-            moved[i] += (char) key.length;
+        newOffsets[index] = (char) insertOffset;
+        for (int i = index + 1; i <= count + 1; i++) {
+            newOffsets[i] += (char) key.length;
         }
-        return new PackedKeys(changed, moved, -1);
+        return new PackedKeys(newBytes, newOffsets, -1);
     }
 
-    /** These keys but for one; null if they are better kept loose from now on. */
+    /** Returns a copy with a key removed, or null if the result is too large to stay packed. */
     @Nullable
-    PackedKeys without(int count, int at) {
-        int length = end(at) - start(at);
+    PackedKeys without(int count, int index) {
+        int length = end(index) - start(index);
         int total = end(count - 1) - length;
         if (total > MAX_EDITED_BYTES) {
             return null;
         }
-        byte[] changed = new byte[total];
-        System.arraycopy(bytes, 0, changed, 0, start(at));
-        System.arraycopy(bytes, end(at), changed, start(at), total - start(at));
+        byte[] newBytes = new byte[total];
+        System.arraycopy(bytes, 0, newBytes, 0, start(index));
+        System.arraycopy(bytes, end(index), newBytes, start(index), total - start(index));
         if (offsets == null) {
-            return new PackedKeys(changed, null, uniformLength);
+            return new PackedKeys(newBytes, null, uniformLength);
         }
-        char[] moved = new char[count];
-        System.arraycopy(offsets, 0, moved, 0, at);
-        for (int i = at; i < count; i++) {
-            moved[i] = (char) (offsets[i + 1] - length);
+        char[] newOffsets = new char[count];
+        System.arraycopy(offsets, 0, newOffsets, 0, index);
+        for (int i = index; i < count; i++) {
+            newOffsets[i] = (char) (offsets[i + 1] - length);
         }
-        return new PackedKeys(changed, moved, -1);
+        return new PackedKeys(newBytes, newOffsets, -1);
     }
 
-    /** The keys from one index to another. */
+    /** Returns a copy of the keys in {@code [from, to)}. */
     PackedKeys slice(int from, int to) {
         int start = start(from);
         int end = to == from ? start : end(to - 1);
@@ -128,14 +123,14 @@ final class PackedKeys {
         if (offsets == null) {
             return new PackedKeys(part, null, uniformLength);
         }
-        char[] moved = Arrays.copyOfRange(offsets, from, to + 1);
-        for (int i = 0; i < moved.length; i++) {
-            moved[i] -= (char) start;
+        char[] newOffsets = Arrays.copyOfRange(offsets, from, to + 1);
+        for (int i = 0; i < newOffsets.length; i++) {
+            newOffsets[i] -= (char) start;
         }
-        return new PackedKeys(part, moved, -1);
+        return new PackedKeys(part, newOffsets, -1);
     }
 
-    /** These keys as an object each, in an array with room for more. */
+    /** Copies each key into its own array and returns them in an array of length {@code capacity}. */
     byte[][] loose(int count, int capacity) {
         byte[][] keys = new byte[capacity][];
         for (int i = 0; i < count; i++) {

@@ -4,15 +4,19 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sorted, distinct keys of a node, made for fast search: next to the keys lies an array with eight bytes of each,
- * taken after a prefix that all keys of the node share. A search is a binary search over that array and looks at a key
- * only on a tie. The keys are an object each, or packed into one.
+ * The sorted, distinct keys of a node, stored either as separate arrays or as {@link PackedKeys}.
  *
- * <p>Invariants: the first {@code skip} bytes are the same in all keys (there may be more that are); {@code prefixes[i]
- * == KeyPrefix.of(key(i), skip)}; if {@code uniformLength >= 0}, all keys have that length.
+ * <p>A parallel array caches eight bytes of each key, taken after the bytes that all keys share. A binary search runs
+ * on this array and reads a full key only to break a tie. The invariants are:
+ *
+ * <ul>
+ *   <li>All keys share at least their first {@code skip} bytes.
+ *   <li>{@code prefixes[i] == KeyPrefix.of(key(i), skip)}.
+ *   <li>If {@code uniformLength >= 0}, all keys have that length.
+ * </ul>
  */
 abstract class SortedKeys {
-    private static final int VARIES = -1;
+    private static final int VARIABLE_LENGTH = -1;
     private static final byte[][] NONE = {};
 
     /** Not used while the keys are packed. */
@@ -24,11 +28,11 @@ abstract class SortedKeys {
     long[] prefixes;
     int keyCount;
     private int skip;
-    private int uniformLength = VARIES;
-    /** The arrays are those of another node too and must be copied before a change; {@code packed} is never changed. */
+    private int uniformLength = VARIABLE_LENGTH;
+    /** Whether the arrays are shared with another node and must be copied before a write. */
     private boolean shared;
 
-    /** Takes over an array of sorted, distinct keys. */
+    /** Takes ownership of an array of sorted, distinct keys. */
     SortedKeys(byte[][] keys, int keyCount) {
         this.keys = keys;
         this.keyCount = keyCount;
@@ -36,7 +40,6 @@ abstract class SortedKeys {
         computePrefixes();
     }
 
-    /** Takes over sorted, distinct keys. */
     SortedKeys(PackedKeys packed, int keyCount) {
         this.keys = NONE;
         this.packed = packed;
@@ -45,7 +48,7 @@ abstract class SortedKeys {
         computePrefixes();
     }
 
-    /** The same keys, sharing the arrays. */
+    /** Creates a copy that shares the original's arrays until it is modified. */
     SortedKeys(SortedKeys original) {
         keys = original.keys;
         packed = original.packed;
@@ -56,7 +59,7 @@ abstract class SortedKeys {
         shared = true;
     }
 
-    /** The keys from index {@code from} on. */
+    /** Copies the keys starting at index {@code from}. */
     SortedKeys(SortedKeys original, int from) {
         keyCount = original.keyCount - from;
         if (original.packed == null) {
@@ -68,15 +71,15 @@ abstract class SortedKeys {
         prefixes = Arrays.copyOfRange(original.prefixes, from, original.keyCount);
         skip = original.skip;
         uniformLength = original.uniformLength;
-        lengthenSkip();
+        updateSkip();
     }
 
-    /** A key; made anew where keys are packed. */
+    /** Returns a key, copying it if the keys are packed. */
     final byte[] key(int index) {
         return packed == null ? keys[index] : packed.key(index);
     }
 
-    /** The array in which a key lies, from {@link #keyStart} to {@link #keyEnd}; must not be changed. */
+    /** Returns the array that contains a key between {@link #keyStart} and {@link #keyEnd}. Do not modify it. */
     final byte[] keyBytes(int index) {
         return packed == null ? keys[index] : packed.bytes();
     }
@@ -89,23 +92,22 @@ abstract class SortedKeys {
         return packed == null ? keys[index].length : packed.end(index);
     }
 
-    /** Whether both have the same keys for certain, as one was made from the other and no key was changed since. */
+    /** Returns whether both nodes share their key storage, which implies that their keys are equal. */
     final boolean sharesKeysWith(SortedKeys other) {
         return prefixes == other.prefixes && keyCount == other.keyCount;
     }
 
-    /** Copies keys as objects. */
-    final void copyKeys(int from, byte[][] into, int offset, int count) {
+    final void copyKeys(int from, byte[][] target, int offset, int count) {
         if (packed == null) {
-            System.arraycopy(keys, from, into, offset, count);
+            System.arraycopy(keys, from, target, offset, count);
         } else {
             for (int i = 0; i < count; i++) {
-                into[offset + i] = packed.key(from + i);
+                target[offset + i] = packed.key(from + i);
             }
         }
     }
 
-    /** The index of the key, or {@code ~i} where {@code i} is the number of smaller keys. */
+    /** Returns the index of the key, or {@code ~insertionPoint} if it is absent. */
     final int find(byte[] key) {
         if (skip > 0) {
             // The first packed key is at the start of the array.
@@ -120,12 +122,12 @@ abstract class SortedKeys {
         if (low == keyCount || prefixes[low] != prefix) {
             return ~low;
         }
-        return prefixesDecide(key) ? low : findTied(key, prefix, low);
+        return isPrefixConclusive(key) ? low : breakTie(key, prefix, low);
     }
 
     /**
-     * As {@link #find}, but any negative number when the key is absent. It need not look at the shared prefix first,
-     * which for short keys spares the access to a key object.
+     * Returns the index of the key, or an arbitrary negative number if it is absent. Faster than {@link #find}, because
+     * it does not compare the skipped bytes first.
      */
     final int findExact(byte[] key) {
         if (key.length < skip) {
@@ -136,10 +138,10 @@ abstract class SortedKeys {
         if (low == keyCount || prefixes[low] != prefix) {
             return -1;
         }
-        return skip == 0 && prefixesDecide(key) ? low : findTied(key, prefix, low);
+        return skip == 0 && isPrefixConclusive(key) ? low : breakTie(key, prefix, low);
     }
 
-    /** The number of keys smaller than this one, or not greater. */
+    /** Returns the number of keys less than the key, or less than or equal if {@code orEqual} is set. */
     final int countBelow(byte[] key, boolean orEqual) {
         int found = find(key);
         if (found < 0) {
@@ -148,12 +150,12 @@ abstract class SortedKeys {
         return orEqual ? found + 1 : found;
     }
 
-    /** Whether equal prefixes mean equal keys: all have one length and the prefix reaches to the end. */
-    private boolean prefixesDecide(byte[] key) {
+    /** Returns whether equal prefixes imply equal keys: all lengths match and the prefix covers the rest of the key. */
+    private boolean isPrefixConclusive(byte[] key) {
         return key.length == uniformLength && key.length - skip <= Long.BYTES;
     }
 
-    /** The loop has no unpredictable jump: the compiler makes a conditional move of it. */
+    /** Performs a branch-free binary search. The JIT compiles the comparison to a conditional move. */
     private int lowerBound(long prefix) {
         long[] sorted = prefixes;
         int base = 0;
@@ -166,7 +168,7 @@ abstract class SortedKeys {
         return length == 1 && sorted[base] < prefix ? base + 1 : base;
     }
 
-    private int findTied(byte[] key, long prefix, int first) {
+    private int breakTie(byte[] key, long prefix, int first) {
         int low = first;
         int high = first + 1;
         while (high < keyCount && prefixes[high] == prefix) {
@@ -192,59 +194,56 @@ abstract class SortedKeys {
                 : Arrays.compareUnsigned(packed.bytes(), packed.start(index), packed.end(index), key, 0, key.length);
     }
 
-    /**
-     * @param at the index that the key gets
-     * @param capacity the room to make if there is none
-     */
-    final void insertKey(int at, byte[] key, int capacity) {
-        own(keyCount < prefixes.length ? prefixes.length : capacity);
-        pack(packed == null ? null : packed.with(keyCount, at, key));
+    /** Inserts a key, growing the arrays to {@code capacity} if they are full. */
+    final void insertKey(int index, byte[] key, int capacity) {
+        ensureWritable(keyCount < prefixes.length ? prefixes.length : capacity);
+        setPacked(packed == null ? null : packed.with(keyCount, index, key));
         if (packed == null) {
-            System.arraycopy(keys, at, keys, at + 1, keyCount - at);
-            keys[at] = key;
+            System.arraycopy(keys, index, keys, index + 1, keyCount - index);
+            keys[index] = key;
         }
-        System.arraycopy(prefixes, at, prefixes, at + 1, keyCount - at);
+        System.arraycopy(prefixes, index, prefixes, index + 1, keyCount - index);
         keyCount++;
         if (keyCount == 1) {
             computePrefixes();
             return;
         }
         if (key.length != uniformLength) {
-            uniformLength = VARIES;
+            uniformLength = VARIABLE_LENGTH;
         }
-        if (skip > 0 && commonLength(at, at == 0 ? 1 : 0) < skip) {
+        if (skip > 0 && commonLength(index, index == 0 ? 1 : 0) < skip) {
             computePrefixes();
         } else {
-            prefixes[at] = KeyPrefix.of(key, skip);
+            prefixes[index] = KeyPrefix.of(key, skip);
         }
     }
 
-    final void removeKey(int at) {
-        own(prefixes.length);
-        pack(packed == null || keyCount == 1 ? null : packed.without(keyCount, at));
+    final void removeKey(int index) {
+        ensureWritable(prefixes.length);
+        setPacked(packed == null || keyCount == 1 ? null : packed.without(keyCount, index));
         keyCount--;
         if (packed == null) {
-            System.arraycopy(keys, at + 1, keys, at, keyCount - at);
+            System.arraycopy(keys, index + 1, keys, index, keyCount - index);
             clear(keys, keyCount, keyCount + 1);
         }
-        System.arraycopy(prefixes, at + 1, prefixes, at, keyCount - at);
+        System.arraycopy(prefixes, index + 1, prefixes, index, keyCount - index);
         if (keyCount == 0) {
             skip = 0;
         }
     }
 
-    /** Keys that were packed are packed in this way from now on, or loose if there is none. */
-    private void pack(@Nullable PackedKeys changed) {
+    /** Replaces the packed keys. A null argument switches to the unpacked representation. */
+    private void setPacked(@Nullable PackedKeys changed) {
         if (packed != null && changed == null) {
             keys = packed.loose(keyCount, prefixes.length);
         }
         packed = changed;
     }
 
-    /** The new key must sort into the same place. */
-    final void replaceKey(int at, byte[] key) {
-        removeKey(at);
-        insertKey(at, key, prefixes.length);
+    /** Replaces a key. The new key must preserve the sort order. */
+    final void replaceKey(int index, byte[] key) {
+        removeKey(index);
+        insertKey(index, key, prefixes.length);
     }
 
     final void truncateKeys(int count) {
@@ -256,20 +255,20 @@ abstract class SortedKeys {
         prefixes = Arrays.copyOf(prefixes, count);
         shared = false;
         keyCount = count;
-        lengthenSkip();
+        updateSkip();
     }
 
-    /** All keys of the other node must be greater. */
+    /** Appends the keys of another node, which must all be greater than this node's keys. */
     final void appendKeys(SortedKeys other) {
         int total = keyCount + other.keyCount;
-        own(Math.max(prefixes.length, total));
-        pack(null);
+        ensureWritable(Math.max(prefixes.length, total));
+        setPacked(null);
         other.copyKeys(0, keys, keyCount, other.keyCount);
         keyCount = total;
         computePrefixes();
     }
 
-    private void own(int capacity) {
+    private void ensureWritable(int capacity) {
         if (shared || prefixes.length != capacity) {
             if (packed == null) {
                 keys = Arrays.copyOf(keys, capacity);
@@ -279,21 +278,21 @@ abstract class SortedKeys {
         }
     }
 
-    /** Fewer keys may share more. */
-    private void lengthenSkip() {
-        if (skip != wantedSkip()) {
+    /** Recomputes the prefixes after a split if the remaining keys share more leading bytes. */
+    private void updateSkip() {
+        if (skip != computeSkip()) {
             computePrefixes();
         }
     }
 
     private void computePrefixes() {
-        uniformLength = keyCount == 0 ? VARIES : keyLength(0);
+        uniformLength = keyCount == 0 ? VARIABLE_LENGTH : keyLength(0);
         for (int i = 1; i < keyCount; i++) {
             if (keyLength(i) != uniformLength) {
-                uniformLength = VARIES;
+                uniformLength = VARIABLE_LENGTH;
             }
         }
-        skip = wantedSkip();
+        skip = computeSkip();
         for (int i = 0; i < keyCount; i++) {
             prefixes[i] = KeyPrefix.of(keyBytes(i), keyStart(i) + skip, keyEnd(i));
         }
@@ -303,21 +302,23 @@ abstract class SortedKeys {
         return keyEnd(index) - keyStart(index);
     }
 
-    /** The length of the longest prefix that two keys share. */
+    /** Returns the length of the common prefix of two keys. */
     final int commonLength(int first, int second) {
         return KeyPrefix.commonLength(
                 keyBytes(first), keyStart(first), keyEnd(first), keyBytes(second), keyStart(second), keyEnd(second));
     }
 
-    /** Nothing is skipped in keys that fit a prefix whole, so that a search need not check the skipped part. */
-    private int wantedSkip() {
+    /**
+     * Returns the number of bytes to skip. Short fixed-length keys skip none, so searches need only the prefix array.
+     */
+    private int computeSkip() {
         if (keyCount == 0 || (uniformLength >= 0 && uniformLength <= Long.BYTES)) {
             return 0;
         }
         return commonLength(0, keyCount - 1);
     }
 
-    /** Lets go of what is not used any more; unused slots of an array hold null, though its type can't say so. */
+    /** Nulls unused slots so that their contents can be garbage collected. */
     @SuppressWarnings("NullAway")
     static void clear(Object[] array, int from, int to) {
         Arrays.fill(array, from, to, null);

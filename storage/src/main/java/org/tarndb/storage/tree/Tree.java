@@ -4,11 +4,11 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * An immutable ordered map from {@code byte[]} to {@code V} in the order of
- * {@link java.util.Arrays#compareUnsigned(byte[], byte[])}. A change makes a new tree that shares all nodes that it did
- * not touch. Any thread may read any tree, however it got it.
+ * An immutable sorted map from {@code byte[]} to {@code V}, implemented as a copy-on-write B+tree. Keys are compared as
+ * unsigned bytes. An update returns a new tree that shares all unmodified nodes.
  *
- * <p>Keys and values are kept, not copied: they must not be changed after they were handed over.
+ * <p>Trees can be shared between threads without synchronization. Keys and values are not copied and must not be
+ * modified after insertion.
  */
 public final class Tree<V> {
     private static final Tree<?> EMPTY = new Tree<>(Leaf.EMPTY, 0, Fanout.DEFAULT);
@@ -23,7 +23,7 @@ public final class Tree<V> {
         this.fanout = fanout;
     }
 
-    @SuppressWarnings("unchecked") // it holds no value
+    @SuppressWarnings("unchecked") // The empty tree holds no values.
     public static <V> Tree<V> empty() {
         return (Tree<V>) EMPTY;
     }
@@ -32,7 +32,7 @@ public final class Tree<V> {
         return new Tree<>(Leaf.EMPTY, 0, fanout);
     }
 
-    /** Loads entries that come in key order into packed nodes. */
+    /** Returns a builder that bulk-loads entries in key order. */
     public static <V> TreeBuilder<V> builder() {
         return new TreeBuilder<>(Fanout.DEFAULT);
     }
@@ -41,12 +41,12 @@ public final class Tree<V> {
         return new TreeBuilder<>(fanout);
     }
 
-    /** What one has to do to {@code from} to make {@code to} of it. */
+    /** Returns the differences between two trees in key order. */
     public static <V> DiffCursor<V> diff(Tree<V> from, Tree<V> to) {
         return diff(from, to, KeyRange.all());
     }
 
-    /** The differences of two trees at keys in the range. */
+    /** Returns the differences between two trees within a key range. */
     public static <V> DiffCursor<V> diff(Tree<V> from, Tree<V> to, KeyRange range) {
         return new DiffCursor<>(from.root, to.root, range);
     }
@@ -59,7 +59,7 @@ public final class Tree<V> {
         return size == 0;
     }
 
-    @SuppressWarnings("unchecked") // only a V was ever put in
+    @SuppressWarnings("unchecked") // All stored values have type V.
     public @Nullable V get(byte[] key) {
         return (V) get(root, key);
     }
@@ -72,25 +72,25 @@ public final class Tree<V> {
         return ((Leaf) node).get(key);
     }
 
-    /** A tree with this entry, and without another of an equal key; this tree if it holds the same value object. */
+    /** Returns a tree that maps the key to the value, or this tree if the key already maps to the same object. */
     public Tree<V> put(byte[] key, V value) {
         TreeEditor<V> editor = new TreeEditor<>(this, 0);
         editor.put(key, value);
         return editor.root() == root ? this : editor.build();
     }
 
-    /** A tree without the key; this tree if it has none. */
+    /** Returns a tree without the key, or this tree if the key is absent. */
     public Tree<V> remove(byte[] key) {
         TreeEditor<V> editor = new TreeEditor<>(this, 0);
         return editor.remove(key) == null ? this : editor.build();
     }
 
-    /** For many changes at once: cheaper than as many trees. */
+    /** Returns an editor, which applies a batch of changes with less copying than repeated calls to {@link #put}. */
     public TreeEditor<V> edit() {
         return new TreeEditor<>(this, TreeEditor.BATCH_SLACK);
     }
 
-    /** The entries in the range, ascending; before the first one at the start. */
+    /** Returns an ascending cursor over the range. */
     public Cursor<V> cursor(KeyRange range) {
         return cursor(range, false);
     }
@@ -99,7 +99,7 @@ public final class Tree<V> {
         return new Cursor<>(root, range, descending);
     }
 
-    /** The number of keys smaller than this one, which need not be in the tree; O(log n). */
+    /** Returns the number of keys less than the specified key, which need not be present. Takes O(log n) time. */
     public long rank(byte[] key) {
         return rank(key, false);
     }
@@ -115,7 +115,7 @@ public final class Tree<V> {
         return rank + node.countBelow(key, orEqual);
     }
 
-    /** The number of keys in the range; O(log n). */
+    /** Returns the number of keys in the range. Takes O(log n) time. */
     public long count(KeyRange range) {
         byte[] from = range.from();
         byte[] to = range.to();
@@ -125,10 +125,8 @@ public final class Tree<V> {
     }
 
     /**
-     * An ascending cursor whose first {@link Cursor#next()} gives the entry of this rank, or false if there are no more
-     * entries than that; O(log n). With {@link #rank} it serves an offset into a range.
-     *
-     * @param index from 0
+     * Returns an ascending cursor positioned just before the entry with the zero-based rank {@code index}. The cursor
+     * is empty if there is no such entry. Takes O(log n) time.
      */
     public Cursor<V> nth(long index) {
         if (index < 0) {
@@ -140,9 +138,8 @@ public final class Tree<V> {
     }
 
     /**
-     * The heap, in bytes, that nodes, keys and values of this tree take and the other tree does not share: what is freed
-     * when this one is let go and the other is kept. Takes time in proportion to what is not shared. Exact but for the
-     * layout of objects, which is that of a JVM with compressed references.
+     * Returns the heap bytes that discarding this tree would free while {@code other} remains reachable. Assumes
+     * compressed references and takes time proportional to the unshared part.
      */
     public long bytesNotIn(Tree<?> other) {
         return root == other.root ? 0 : HeapBytes.notShared(root, other.root);

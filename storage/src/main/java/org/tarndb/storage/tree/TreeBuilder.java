@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Builds a tree of full nodes from entries in strictly ascending key order. The keys of a leaf are packed into one array,
- * unless they are long. For one thread, and one tree.
+ * A bulk loader that builds a tree of full nodes from entries in strictly ascending key order. It packs the keys of
+ * each leaf unless they are too long. Single-use and not thread-safe.
  */
 public final class TreeBuilder<V> {
     private final Fanout fanout;
@@ -17,18 +17,18 @@ public final class TreeBuilder<V> {
     /** The smallest key of each leaf. */
     private final List<byte[]> lowest = new ArrayList<>();
 
-    /** The keys of the leaf that is being filled, and where each begins. */
+    /** The concatenated keys of the current leaf, delimited by {@code offsets}. */
     private final byte[] buffer = new byte[PackedKeys.MAX_LOADED_BYTES];
 
     private final char[] offsets;
-    /** The same keys as objects, where they are too long for the buffer. */
-    private byte @Nullable [][] loose;
+    /** The keys of the current leaf if they do not fit in the buffer, otherwise null. */
+    private byte @Nullable [][] unpackedKeys;
 
     private Object[] values;
-    private int pending;
+    private int leafSize;
     private long size;
 
-    /** Where the key before lies; what was written to the buffer since is behind it, or nothing. */
+    /** The array that contains the previous key between {@code lastStart} and {@code lastEnd}. */
     private byte @Nullable [] last;
 
     private int lastStart;
@@ -41,21 +41,18 @@ public final class TreeBuilder<V> {
     }
 
     /**
-     * Adds an entry.
+     * Adds an entry, copying the key but not the value.
      *
-     * @param value kept, not copied
-     * @throws TarnException INTERNAL_ERROR if the key is not greater than the one before
+     * @throws TarnException INTERNAL_ERROR if the key is not greater than the previous key
      */
     public void add(byte[] key, V value) {
         add(key, 0, key.length, value);
     }
 
     /**
-     * Adds an entry.
+     * Adds an entry whose key is {@code bytes[start, end)}, copying the key but not the value.
      *
-     * @param bytes the key lies in them from {@code start} to {@code end}; copied
-     * @param value kept, not copied
-     * @throws TarnException INTERNAL_ERROR if the key is not greater than the one before
+     * @throws TarnException INTERNAL_ERROR if the key is not greater than the previous key
      */
     public void add(byte[] bytes, int start, int end, V value) {
         if (last != null && Arrays.compareUnsigned(last, lastStart, lastEnd, bytes, start, end) >= 0) {
@@ -63,28 +60,28 @@ public final class TreeBuilder<V> {
             throw TarnException.internal("out-of-order key " + hex.formatHex(bytes, start, end) + " in bulk load after "
                     + hex.formatHex(last, lastStart, lastEnd));
         }
-        if (pending == fanout.leaf()) {
+        if (leafSize == fanout.leaf()) {
             flush();
         }
         addKey(bytes, start, end);
-        values[pending] = value;
-        pending++;
+        values[leafSize] = value;
+        leafSize++;
         size++;
     }
 
     private void addKey(byte[] bytes, int start, int end) {
-        int at = offsets[pending];
+        int offset = offsets[leafSize];
         int length = end - start;
-        if (loose == null && length > buffer.length - at) {
-            loose = new PackedKeys(buffer, offsets, -1).loose(pending, fanout.leaf());
+        if (unpackedKeys == null && length > buffer.length - offset) {
+            unpackedKeys = new PackedKeys(buffer, offsets, -1).loose(leafSize, fanout.leaf());
         }
-        if (loose != null) {
-            loose[pending] = Arrays.copyOfRange(bytes, start, end);
-            setLast(loose[pending], 0, length);
+        if (unpackedKeys != null) {
+            unpackedKeys[leafSize] = Arrays.copyOfRange(bytes, start, end);
+            setLast(unpackedKeys[leafSize], 0, length);
         } else {
-            System.arraycopy(bytes, start, buffer, at, length);
-            offsets[pending + 1] = (char) (at + length);
-            setLast(buffer, at, at + length);
+            System.arraycopy(bytes, start, buffer, offset, length);
+            offsets[leafSize + 1] = (char) (offset + length);
+            setLast(buffer, offset, offset + length);
         }
     }
 
@@ -98,7 +95,7 @@ public final class TreeBuilder<V> {
         return size;
     }
 
-    /** The tree of all that was added. Ends the life of the builder. */
+    /** Returns the tree. The builder must not be used afterward. */
     public Tree<V> build() {
         if (size == 0) {
             return Tree.empty(fanout);
@@ -121,26 +118,28 @@ public final class TreeBuilder<V> {
     }
 
     private void flush() {
-        Object[] leafValues = Arrays.copyOf(values, pending);
-        if (loose == null) {
-            PackedKeys keys = PackedKeys.of(buffer, offsets, pending);
-            leaves.add(new Leaf(keys, leafValues, pending));
+        Object[] leafValues = Arrays.copyOf(values, leafSize);
+        if (unpackedKeys == null) {
+            PackedKeys keys = PackedKeys.of(buffer, offsets, leafSize);
+            leaves.add(new Leaf(keys, leafValues, leafSize));
             lowest.add(keys.key(0));
         } else {
-            leaves.add(new Leaf(Arrays.copyOf(loose, pending), leafValues, pending));
-            lowest.add(loose[0]);
-            loose = null;
+            leaves.add(new Leaf(Arrays.copyOf(unpackedKeys, leafSize), leafValues, leafSize));
+            lowest.add(unpackedKeys[0]);
+            unpackedKeys = null;
         }
-        pending = 0;
+        leafSize = 0;
     }
 
-    /** Full groups, but the last one takes a child from the one before rather than have only one. */
+    /**
+     * Returns the end of the next group of siblings. Groups are full unless that would leave one child for the last.
+     */
     private int endOfGroup(int from, int total) {
-        int left = total - from;
-        if (left == fanout.inner() + 1) {
+        int remaining = total - from;
+        if (remaining == fanout.inner() + 1) {
             return from + fanout.inner() - 1;
         }
-        return from + Math.min(left, fanout.inner());
+        return from + Math.min(remaining, fanout.inner());
     }
 
     private static Inner parent(int level, List<Node> children, List<byte[]> lowest) {

@@ -3,7 +3,7 @@ package org.tarndb.storage.tree;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Verifies that a tree is what this package says a tree is. Reads every node. */
+/** A verifier for the structural invariants of a tree. It visits every node. */
 public final class TreeCheck {
     private final Fanout fanout;
 
@@ -11,7 +11,7 @@ public final class TreeCheck {
         this.fanout = fanout;
     }
 
-    /** What is wrong first, in words for an expert; null if the tree is sound. */
+    /** Returns a description of the first violated invariant, or null if the tree is valid. */
     public static @Nullable String firstProblem(Tree<?> tree) {
         TreeCheck check = new TreeCheck(tree.fanout());
         try {
@@ -21,18 +21,18 @@ public final class TreeCheck {
                     tree.root(),
                     "holds " + entries + " entries, but the tree size is " + tree.size());
             return null;
-        } catch (Unsound unsound) {
-            return unsound.getMessage();
+        } catch (InvalidTreeException e) {
+            return e.getMessage();
         }
     }
 
-    /** The entries found below the node, whose keys are all in [low, high). */
+    /** Verifies a subtree whose keys must lie in {@code [low, high)} and returns its entry count. */
     private long verify(
             Node node, byte @Nullable [] low, byte @Nullable [] high, boolean onLeftEdge, boolean onRightEdge) {
         verifyKeys(node, low, high);
         boolean isRoot = onLeftEdge && onRightEdge;
-        int fewest = isRoot && node instanceof Leaf ? 0 : fanout.min(node, onLeftEdge || onRightEdge);
-        require(node.size() >= fewest, node, "has " + node.size() + " elements, fewer than " + fewest);
+        int minSize = isRoot && node instanceof Leaf ? 0 : fanout.min(node, onLeftEdge || onRightEdge);
+        require(node.size() >= minSize, node, "has " + node.size() + " elements, fewer than " + minSize);
         require(node.size() <= fanout.max(node), node, "has " + node.size() + " elements, more than the fanout");
         if (node instanceof Inner inner) {
             return verifyChildren(inner, low, high, onLeftEdge, onRightEdge);
@@ -63,7 +63,7 @@ public final class TreeCheck {
         return sum;
     }
 
-    /** Whether it has one though the type says so: what is verified may be broken. */
+    /** Checks for null despite the non-null type, because the tree may be corrupted. */
     private static boolean hasValue(Leaf leaf, int index) {
         @Nullable Object value = leaf.value(index);
         return value != null;
@@ -96,14 +96,14 @@ public final class TreeCheck {
         if (!condition) {
             String kind = node instanceof Leaf ? "leaf" : "inner node at level " + node.level();
             String from = node.keyCount == 0 ? "" : " with first key " + Arrays.toString(node.key(0));
-            throw new Unsound(kind + from + " " + problem);
+            throw new InvalidTreeException(kind + from + " " + problem);
         }
     }
 
-    private static final class Unsound extends RuntimeException {
+    private static final class InvalidTreeException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Unsound(String problem) {
+        InvalidTreeException(String problem) {
             super(problem);
         }
     }

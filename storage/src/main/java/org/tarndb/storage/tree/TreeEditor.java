@@ -1,13 +1,14 @@
 package org.tarndb.storage.tree;
 
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.tree.Node.Owner;
 
 /**
- * A batch of changes to a tree. A node is copied when it is first changed and edited in place from then on, until
- * {@link #build()} publishes it. For one thread at a time.
+ * A mutable view for applying a batch of changes to a tree. Each node is copied on its first change and then modified
+ * in place until {@link #build()} freezes it. Not thread-safe.
  */
 public final class TreeEditor<V> {
-    /** Room for more entries that a node gets when it grows, so that not each insertion copies it. */
+    /** Extra capacity added when a node grows, so that not every insertion copies its arrays. */
     static final int BATCH_SLACK = 7;
 
     private final Fanout fanout;
@@ -28,15 +29,15 @@ public final class TreeEditor<V> {
         return size;
     }
 
-    @SuppressWarnings("unchecked") // only a V was ever put in
+    @SuppressWarnings("unchecked") // All stored values have type V.
     public @Nullable V get(byte[] key) {
         return (V) Tree.get(root, key);
     }
 
     /**
-     * Sets the value of a key; both arrays are kept, not copied.
+     * Maps the key to the value without copying either.
      *
-     * @return the value before, or null if the key was absent
+     * @return the previous value, or null if the key was absent
      */
     @SuppressWarnings("unchecked")
     public @Nullable V put(byte[] key, V value) {
@@ -59,7 +60,7 @@ public final class TreeEditor<V> {
     /**
      * Removes a key.
      *
-     * @return the value before, or null if the key was absent
+     * @return the previous value, or null if the key was absent
      */
     @SuppressWarnings("unchecked")
     public @Nullable V remove(byte[] key) {
@@ -75,11 +76,11 @@ public final class TreeEditor<V> {
         for (int depth = path.depth() - 1; depth >= 0; depth--) {
             path.inner(depth).counts[path.slot(depth)]--;
         }
-        refill();
+        rebalance();
         return (V) previous;
     }
 
-    /** The tree as it is now. The editor may go on; it will not touch that tree. */
+    /** Returns the current contents as an immutable tree. Later edits do not affect the result. */
     public Tree<V> build() {
         owner = new Owner();
         return new Tree<>(root, size, fanout);
@@ -104,10 +105,10 @@ public final class TreeEditor<V> {
         }
     }
 
-    private void insert(int at, byte[] key, Object value) {
-        Split split = insertIntoLeaf(at, key, value);
+    private void insert(int index, byte[] key, Object value) {
+        Split split = insertIntoLeaf(index, key, value);
         for (int depth = path.depth() - 1; depth >= 0; depth--) {
-            split = noteInsertion(depth, split);
+            split = propagateInsert(depth, split);
         }
         if (split != null) {
             Node[] children = {root, split.right()};
@@ -116,78 +117,85 @@ public final class TreeEditor<V> {
         }
     }
 
-    /** A full leaf is split in halves, but on an edge of the tree it stays full and a new one is begun beside it. */
-    private @Nullable Split insertIntoLeaf(int at, byte[] key, Object value) {
+    /**
+     * Inserts an entry, splitting a full leaf in half. An insert at either end of the tree starts a new leaf instead,
+     * so that sequential inserts produce full leaves.
+     */
+    private @Nullable Split insertIntoLeaf(int index, byte[] key, Object value) {
         Leaf leaf = path.leaf();
         int size = leaf.size();
         if (size < fanout.leaf()) {
-            leaf.insert(at, key, value, roomFor(leaf));
+            leaf.insert(index, key, value, grownCapacity(leaf));
             return null;
         }
-        int from = size / 2;
-        if (at == size && path.onRightEdge(path.depth())) {
-            from = size;
-        } else if (at == 0 && path.onLeftEdge(path.depth())) {
-            from = 0;
+        int splitIndex = size / 2;
+        if (index == size && path.onRightEdge(path.depth())) {
+            splitIndex = size;
+        } else if (index == 0 && path.onLeftEdge(path.depth())) {
+            splitIndex = 0;
         }
-        Leaf right = leaf.splitOff(from);
-        if (at > from || from == size) {
-            right.insert(at - from, key, value, roomFor(right));
+        Leaf right = leaf.splitOff(splitIndex);
+        if (index > splitIndex || splitIndex == size) {
+            right.insert(index - splitIndex, key, value, grownCapacity(right));
         } else {
-            leaf.insert(at, key, value, roomFor(leaf));
+            leaf.insert(index, key, value, grownCapacity(leaf));
         }
         return new Split(right.key(0), right);
     }
 
-    /** Tells an inner node that an entry was added below the child on the path, and maybe the child was split. */
-    private @Nullable Split noteInsertion(int depth, @Nullable Split below) {
+    /** Updates an inner node after an insert into its child. Returns the node's own split, if any. */
+    private @Nullable Split propagateInsert(int depth, @Nullable Split childSplit) {
         Inner inner = path.inner(depth);
         int slot = path.slot(depth);
-        if (below == null) {
+        if (childSplit == null) {
             inner.counts[slot]++;
             return null;
         }
         inner.counts[slot] = inner.children[slot].entryCount();
-        int at = slot + 1;
+        int index = slot + 1;
         int size = inner.size();
         if (size < fanout.inner()) {
-            inner.insertChild(at, below.separator(), below.right(), roomFor(inner));
+            inner.insertChild(index, childSplit.separator(), childSplit.right(), grownCapacity(inner));
             return null;
         }
-        int from = size / 2;
-        if (at == size && path.onRightEdge(depth)) {
-            from = size - 1;
-        } else if (at == 1 && path.onLeftEdge(depth)) {
-            from = 1;
+        int splitIndex = size / 2;
+        if (index == size && path.onRightEdge(depth)) {
+            splitIndex = size - 1;
+        } else if (index == 1 && path.onLeftEdge(depth)) {
+            splitIndex = 1;
         }
-        byte[] separator = inner.separator(from);
-        Inner right = inner.splitOff(from);
-        Inner half = at > from ? right : inner;
-        half.insertChild(at > from ? at - from : at, below.separator(), below.right(), roomFor(half));
+        byte[] separator = inner.separator(splitIndex);
+        Inner right = inner.splitOff(splitIndex);
+        Inner half = index > splitIndex ? right : inner;
+        half.insertChild(
+                index > splitIndex ? index - splitIndex : index,
+                childSplit.separator(),
+                childSplit.right(),
+                grownCapacity(half));
         return new Split(separator, right);
     }
 
-    private int roomFor(Node node) {
+    private int grownCapacity(Node node) {
         return Math.min(fanout.max(node), node.size() + 1 + slack);
     }
 
-    /** After a removal: nodes that hold too little are joined with a neighbour, a root with one child is dropped. */
-    private void refill() {
+    /** Rebalances underfull nodes after a removal and collapses a root that has only one child. */
+    private void rebalance() {
         for (int depth = path.depth(); depth > 0; depth--) {
             Node node = path.node(depth);
             boolean onEdge = path.onLeftEdge(depth) || path.onRightEdge(depth);
             if (node.size() >= fanout.min(node, onEdge)) {
                 break;
             }
-            join(path.inner(depth - 1), Math.max(0, path.slot(depth - 1) - 1));
+            mergeOrRedistribute(path.inner(depth - 1), Math.max(0, path.slot(depth - 1) - 1));
         }
         while (root instanceof Inner inner && inner.size() == 1) {
             root = inner.children[0];
         }
     }
 
-    /** Makes one node of the child and the next one or, if that is too much for one, shares out evenly. */
-    private void join(Inner parent, int child) {
+    /** Merges a child with its right sibling, or redistributes their contents evenly if one node cannot hold them. */
+    private void mergeOrRedistribute(Inner parent, int child) {
         Node left = parent.children[child];
         Node right = parent.children[child + 1];
         if (left.size() == 0) {
@@ -195,25 +203,88 @@ public final class TreeEditor<V> {
             return;
         }
         if (right.size() > 0) {
-            Node joined = left.owner == owner ? left : left.copy(owner);
-            joined.append(parent.keys[child], right);
-            int size = joined.size();
-            if (size > fanout.max(joined)) {
-                byte[] separator = joined.separator(size / 2);
-                parent.replaceChild(child + 1, joined.splitOff(size / 2));
-                parent.replaceChild(child, joined);
+            Node merged = left.owner == owner ? left : left.copy(owner);
+            merged.append(parent.keys[child], right);
+            int size = merged.size();
+            if (size > fanout.max(merged)) {
+                byte[] separator = merged.separator(size / 2);
+                parent.replaceChild(child + 1, merged.splitOff(size / 2));
+                parent.replaceChild(child, merged);
                 parent.replaceKey(child, separator);
                 return;
             }
-            parent.replaceChild(child, joined);
+            parent.replaceChild(child, merged);
         }
         parent.removeChild(child + 1);
     }
 
-    /**
-     * A node had to be split.
-     *
-     * @param separator greater than all keys left in the node, not greater than any in the new one
-     */
+    /** The result of a node split: the new right sibling and its separator key. */
     private record Split(byte[] separator, Node right) {}
+
+    /** The path from the root (depth 0) to a leaf, with the child index taken at each inner node. */
+    private static final class TreePath {
+        private Node[] nodes = new Node[0];
+        private int[] slots = new int[0];
+        private int depth;
+
+        Leaf descend(Node root, byte[] key) {
+            depth = root.level();
+            if (nodes.length <= depth) {
+                nodes = new Node[depth + 1];
+                slots = new int[depth + 1];
+            }
+            Node node = root;
+            for (int i = 0; i < depth; i++) {
+                Inner inner = (Inner) node;
+                nodes[i] = inner;
+                slots[i] = inner.childIndex(key);
+                node = inner.children[slots[i]];
+            }
+            nodes[depth] = node;
+            return (Leaf) node;
+        }
+
+        /** Returns the depth of the leaf. */
+        int depth() {
+            return depth;
+        }
+
+        Node node(int depth) {
+            return nodes[depth];
+        }
+
+        void setNode(int depth, Node node) {
+            nodes[depth] = node;
+        }
+
+        Inner inner(int depth) {
+            return (Inner) nodes[depth];
+        }
+
+        Leaf leaf() {
+            return (Leaf) nodes[depth];
+        }
+
+        int slot(int depth) {
+            return slots[depth];
+        }
+
+        boolean onLeftEdge(int depth) {
+            for (int i = 0; i < depth; i++) {
+                if (slots[i] != 0) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        boolean onRightEdge(int depth) {
+            for (int i = 0; i < depth; i++) {
+                if (slots[i] != nodes[i].size() - 1) {
+                    return false;
+                }
+            }
+            return true;
+        }
+    }
 }

@@ -1,9 +1,9 @@
 /**
- * The persistent B+tree: an ordered map from {@code byte[]} to any object that is immutable once published and copied
- * along the path of a change. Keys are ordered by {@link java.util.Arrays#compareUnsigned(byte[], byte[])}. All entries
- * are in the leaves; all leaves are at one depth; inner nodes know how many entries each child holds. A node belongs to
- * the {@link org.tarndb.storage.tree.TreeEditor} that made it until that editor publishes it; from then on nobody
- * changes it, so trees share nodes freely and any thread may read any tree.
+ * A persistent (copy-on-write) in-memory B+tree with unsigned byte-string keys.
+ *
+ * <p>All entries are in leaves at the same depth. Inner nodes store subtree counts, which makes rank and range-count
+ * queries logarithmic. A node is mutable only until the {@link TreeEditor} that created it builds a tree, so trees can
+ * share nodes and be read without locks.
  */
 @NullMarked
 package org.tarndb.storage.tree;

@@ -6,6 +6,7 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.UUID;
@@ -14,70 +15,69 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Conversion of values between types (ISO/IEC 9075-2, subclauses 6.13, cast specification, and 9.2, store assignment).
- * Where the standard leaves the choice: numbers are rounded half away from zero, fractions of seconds are cut.
+ * Type conversions for CAST and store assignment (ISO/IEC 9075-2, subclauses 6.13 and 9.2). Numbers are rounded half
+ * away from zero, and fractional seconds are truncated.
  */
 public final class Casts {
     private Casts() {}
 
-    /** {@link #cast(Object, SqlType, SqlType, ZoneId)} in a session whose time zone is UTC. */
+    /** Performs an explicit CAST with UTC as the session time zone. */
     public static @Nullable Object cast(@Nullable Object value, SqlType from, SqlType to) {
         return cast(value, from, to, ZoneOffset.UTC);
     }
 
     /**
-     * Explicit CAST: text is cut or padded to the length, numbers are rounded.
+     * Performs an explicit CAST on a value in internal form. Strings are truncated or padded, and numbers are rounded.
      *
-     * @param value in internal form of {@code from}
-     * @param zone the session's time zone, in which a TIMESTAMP is meant when it gets or loses its time zone
-     * @return in internal form of {@code to}
-     * @throws TarnException INVALID_CAST for text that does not say such a value, DATATYPE_MISMATCH for types that can't
-     *     be converted, NUMERIC_OUT_OF_RANGE, INVALID_DATETIME, DATETIME_OVERFLOW, STRING_TOO_LONG for a value other than
-     *     text that does not fit as text
+     * @param zone the session time zone, used for conversions to and from TIMESTAMP WITH TIME ZONE
+     * @throws TarnException DATATYPE_MISMATCH if the types are not convertible; INVALID_CAST or INVALID_DATETIME for
+     *     malformed text; NUMERIC_OUT_OF_RANGE or DATETIME_OVERFLOW if the value is out of range; STRING_TOO_LONG if
+     *     the text of a non-string value does not fit
      */
     public static @Nullable Object cast(@Nullable Object value, SqlType from, SqlType to, ZoneId zone) {
         if (value == null || (from.equals(to) && !needsPadding(to))) {
             return value;
         }
-        return convert(value, from, to, Lengths.Excess.CUT, zone);
+        return convert(value, from, to, Truncation.ALLOWED, zone);
     }
 
     /**
-     * Store assignment: as cast, but text may lose blanks, and binary values zero bytes, only.
+     * Converts a value for storage in a column, with UTC as the session time zone. Unlike a cast, an assignment can
+     * truncate only trailing spaces or zero bytes.
      *
-     * @param column what is assigned to, for messages
-     * @throws TarnException as for cast, and STRING_TOO_LONG; messages name the column and its type
+     * @param column the column name for error messages
+     * @throws TarnException STRING_TOO_LONG if the value does not fit, or any error of a cast
      */
     public static @Nullable Object assign(@Nullable Object value, SqlType from, SqlType to, String column) {
         return assign(value, from, to, column, ZoneOffset.UTC);
     }
 
-    /** As {@link #assign(Object, SqlType, SqlType, String)}, in a session's time zone. */
+    /** Converts a value for storage in a column, using the specified session time zone. */
     public static @Nullable Object assign(
             @Nullable Object value, SqlType from, SqlType to, String column, ZoneId zone) {
         if (value == null || (from.equals(to) && !needsPadding(to))) {
             return value;
         }
         try {
-            return convert(value, from, to, Lengths.Excess.BLANKS_ONLY, zone);
+            return convert(value, from, to, Truncation.PADDING_ONLY, zone);
         } catch (TarnException e) {
             throw e.wrap(e.code(), e.primaryMessage() + " in column \"" + column + "\"");
         }
     }
 
-    /** A value said to be CHAR(n) may still come from outside, shorter than n. */
+    /** Returns whether the type has a fixed length. A client can supply a CHAR(n) value that is not yet padded. */
     private static boolean needsPadding(SqlType type) {
         return type.kind() == TypeKind.CHAR || type.kind() == TypeKind.BINARY;
     }
 
-    private static Object convert(Object value, SqlType from, SqlType to, Lengths.Excess excess, ZoneId zone) {
+    private static Object convert(Object value, SqlType from, SqlType to, Truncation truncation, ZoneId zone) {
         return switch (to.kind()) {
             case BOOLEAN -> toBoolean(value, from, to);
-            case TINYINT, SMALLINT, INTEGER, BIGINT -> Numbers.toInteger(number(value, from, to), from, to);
-            case DECIMAL -> Numbers.toDecimal(number(value, from, to), from, to);
-            case REAL, DOUBLE_PRECISION -> Numbers.toDouble(number(value, from, to), from, to);
-            case CHAR, VARCHAR -> toText(value, from, to, excess);
-            case BINARY, VARBINARY -> Lengths.fit(toBinary(value, from, to), to, excess);
+            case TINYINT, SMALLINT, INTEGER, BIGINT -> Numbers.toInteger(toNumber(value, from, to), from, to);
+            case DECIMAL -> Numbers.toDecimal(toNumber(value, from, to), from, to);
+            case REAL, DOUBLE_PRECISION -> Numbers.toDouble(toNumber(value, from, to), from, to);
+            case CHAR, VARCHAR -> toText(value, from, to, truncation);
+            case BINARY, VARBINARY -> fitToLength(toBinary(value, from, to), to, truncation);
             case DATE -> DateTimes.toDate(value, from, to, zone);
             case TIME -> DateTimes.toTime(value, from, to, zone);
             case TIMESTAMP -> DateTimes.toTimestamp(value, from, to, zone);
@@ -108,26 +108,26 @@ public final class Casts {
         };
     }
 
-    /** The value as a Long, Double or BigDecimal. */
-    private static Object number(Object value, SqlType from, SqlType to) {
+    /** Converts the value to a Long, Double or BigDecimal. */
+    private static Object toNumber(Object value, SqlType from, SqlType to) {
         if (from.kind().isNumeric()) {
             return value;
         }
         if (from.kind().isCharacter()) {
             return Numbers.parse((String) value, to);
         }
-        if (value instanceof Boolean truth) {
-            return truth ? 1L : 0L;
+        if (value instanceof Boolean bool) {
+            return bool ? 1L : 0L;
         }
         throw mismatch(from, to);
     }
 
-    private static String toText(Object value, SqlType from, SqlType to, Lengths.Excess excess) {
+    private static String toText(Object value, SqlType from, SqlType to, Truncation truncation) {
         if (value instanceof String text) {
-            return Lengths.fit(text, to, excess);
+            return fitToLength(text, to, truncation);
         }
         String text = String.valueOf(Values.print(from, value));
-        return Lengths.fit(text, to, Lengths.Excess.BLANKS_ONLY);
+        return fitToLength(text, to, Truncation.PADDING_ONLY);
     }
 
     private static byte[] toBinary(Object value, SqlType from, SqlType to) {
@@ -184,9 +184,9 @@ public final class Casts {
                 : Intervals.parseMicros((String) value, to);
     }
 
-    /** The local part of a time with zone, as the session's zone sees it. */
-    static LocalDateTime local(OffsetDateTime at, ZoneId zone) {
-        return at.atZoneSameInstant(zone).toLocalDateTime();
+    /** Returns the local date and time in the session time zone. */
+    static LocalDateTime local(OffsetDateTime dateTime, ZoneId zone) {
+        return dateTime.atZoneSameInstant(zone).toLocalDateTime();
     }
 
     static TarnException badText(Object value, SqlType to) {
@@ -203,5 +203,56 @@ public final class Casts {
 
     static String abbreviate(String text) {
         return text.length() <= 60 ? text : text.substring(0, 57) + "...";
+    }
+
+    /** The rule for strings that exceed the length of the target type. */
+    private enum Truncation {
+        ALLOWED,
+        /** Only trailing spaces or zero bytes may be removed. */
+        PADDING_ONLY
+    }
+
+    private static String fitToLength(String text, SqlType type, Truncation truncation) {
+        int limit = type.precision();
+        if (limit == SqlType.UNSPECIFIED) {
+            return text;
+        }
+        boolean padded = type.kind() == TypeKind.CHAR;
+        if (text.length() <= limit && !padded) {
+            return text;
+        }
+        int length = text.codePointCount(0, text.length());
+        if (length <= limit) {
+            return padded && length < limit ? text + " ".repeat(limit - length) : text;
+        }
+        int end = text.offsetByCodePoints(0, limit);
+        if (truncation == Truncation.PADDING_ONLY && !isBlank(text, end)) {
+            throw new TarnException(ErrorCode.STRING_TOO_LONG, "value too long for type " + type)
+                    .withDetail("The value \"" + abbreviate(text) + "\" has " + length + " characters.");
+        }
+        return text.substring(0, end);
+    }
+
+    private static byte[] fitToLength(byte[] bytes, SqlType type, Truncation truncation) {
+        int limit = type.precision();
+        if (limit == SqlType.UNSPECIFIED || (bytes.length <= limit && type.kind() == TypeKind.VARBINARY)) {
+            return bytes;
+        }
+        for (int i = limit; i < bytes.length; i++) {
+            if (bytes[i] != 0 && truncation == Truncation.PADDING_ONLY) {
+                throw new TarnException(ErrorCode.STRING_TOO_LONG, "value too long for type " + type)
+                        .withDetail("The value has " + bytes.length + " bytes.");
+            }
+        }
+        return bytes.length == limit ? bytes : Arrays.copyOf(bytes, limit);
+    }
+
+    private static boolean isBlank(String text, int from) {
+        for (int i = from; i < text.length(); i++) {
+            if (text.charAt(i) != ' ') {
+                return false;
+            }
+        }
+        return true;
     }
 }

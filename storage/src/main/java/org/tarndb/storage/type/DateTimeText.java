@@ -12,27 +12,27 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * What a text says about a date, a time, or both: {@code [YYYY-MM-DD][{ |T}hh:mm[:ss[.fraction]]][zone]}.
+ * The fields parsed from a string of the form {@code [YYYY-MM-DD][{ |T}hh:mm[:ss[.fraction]]][zone]}.
  *
- * @param zone an offset or the name of a region, or null
+ * @param zone an offset or a region, or null if the string has none
  */
 record DateTimeText(
         @Nullable LocalDate date, LocalTime time, @Nullable ZoneId zone) {
     private static final Pattern DATE = Pattern.compile("(\\d{4,})-(\\d{1,2})-(\\d{1,2})");
     private static final Pattern TIME = Pattern.compile("(\\d{1,2}):(\\d{2})(?::(\\d{2})(?:\\.(\\d{0,9})\\d*)?)?");
-    private static final Pattern ALL = Pattern.compile(
+    private static final Pattern DATE_TIME = Pattern.compile(
             "(?:" + DATE + ")?(?:(?:^|T| +)" + TIME + ")?\\s*(Z|[+-]\\d{1,2}(?::?\\d{2})?|[A-Za-z][\\w/+-]+)?");
     private static final int ZONE_GROUP = 8;
 
     /**
-     * Reads a text.
+     * Parses a string.
      *
-     * @param type what it is to be, which tells the parts it must have
-     * @throws TarnException INVALID_DATETIME for a text of another shape, DATETIME_OVERFLOW for fields out of range
+     * @param type the target type, which determines the required fields
+     * @throws TarnException INVALID_DATETIME for invalid syntax; DATETIME_OVERFLOW if a field is out of range
      */
     static DateTimeText parse(String text, SqlType type) {
-        Matcher matcher = ALL.matcher(text.strip());
-        if (!matcher.matches() || !hasParts(matcher, type)) {
+        Matcher matcher = DATE_TIME.matcher(text.strip());
+        if (!matcher.matches() || !hasRequiredFields(matcher, type)) {
             throw new TarnException(ErrorCode.INVALID_DATETIME, Casts.invalidSyntax(text, type))
                     .withHint("Use the format " + example(type) + ".");
         }
@@ -46,7 +46,7 @@ record DateTimeText(
         }
     }
 
-    private static boolean hasParts(Matcher matcher, SqlType type) {
+    private static boolean hasRequiredFields(Matcher matcher, SqlType type) {
         boolean hasDate = matcher.group(1) != null;
         boolean hasTime = matcher.group(4) != null;
         boolean hasZone = matcher.group(ZONE_GROUP) != null;

@@ -8,7 +8,7 @@ import java.time.ZoneOffset;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Converting dates and times, and the range they have: years 1 to 9999 (ISO/IEC 9075-2, subclause 4.6.2). */
+/** Conversions and range checks for dates and times. Years range from 1 to 9999 (ISO/IEC 9075-2, subclause 4.6.2). */
 public final class DateTimes {
     public static final long MICROS_PER_SECOND = 1_000_000L;
     public static final long MICROS_PER_DAY = 86_400L * MICROS_PER_SECOND;
@@ -37,7 +37,7 @@ public final class DateTimes {
         return epochMicros;
     }
 
-    /** Cuts a time to the fractional digits of its type; TIME counts nanoseconds, TIMESTAMP microseconds. */
+    /** Truncates a TIME (nanoseconds) or TIMESTAMP (microseconds) to the precision of its type. */
     public static long cut(long value, SqlType type) {
         int digits = type.kind() == TypeKind.TIME ? SqlType.MAX_TIME_PRECISION : SqlType.MAX_TIMESTAMP_PRECISION;
         if (type.precision() == SqlType.UNSPECIFIED || type.precision() >= digits) {
@@ -97,24 +97,28 @@ public final class DateTimes {
                 cut(Values.toLocalDateTime((Long) value).atZone(zone).toOffsetDateTime(), to);
             case CHAR, VARCHAR -> {
                 DateTimeText text = DateTimeText.parse((String) value, to);
-                ZoneId given = text.zone();
+                ZoneId explicitZone = text.zone();
                 micros(text.local());
-                yield cut(text.local().atZone(given == null ? zone : given).toOffsetDateTime(), to);
+                yield cut(
+                        text.local()
+                                .atZone(explicitZone == null ? zone : explicitZone)
+                                .toOffsetDateTime(),
+                        to);
             }
             default -> throw Casts.mismatch(from, to);
         };
     }
 
-    /** Cuts a time with zone to the fractional digits of its type. */
-    public static OffsetDateTime cut(OffsetDateTime at, SqlType type) {
-        long micros = at.getNano() / 1000;
-        long cut = cut(micros, type) * 1000;
-        return cut == at.getNano() ? at : at.withNano((int) cut);
+    /** Truncates a TIMESTAMP WITH TIME ZONE to the precision of its type. */
+    public static OffsetDateTime cut(OffsetDateTime dateTime, SqlType type) {
+        long micros = dateTime.getNano() / 1000;
+        long nanos = cut(micros, type) * 1000;
+        return nanos == dateTime.getNano() ? dateTime : dateTime.withNano((int) nanos);
     }
 
-    private static long micros(LocalDateTime at) {
-        checkDay(at.toLocalDate().toEpochDay());
-        return at.toEpochSecond(ZoneOffset.UTC) * MICROS_PER_SECOND + at.getNano() / 1000;
+    private static long micros(LocalDateTime dateTime) {
+        checkDay(dateTime.toLocalDate().toEpochDay());
+        return dateTime.toEpochSecond(ZoneOffset.UTC) * MICROS_PER_SECOND + dateTime.getNano() / 1000;
     }
 
     private static TarnException outOfRange(String type) {

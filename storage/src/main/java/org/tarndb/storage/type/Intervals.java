@@ -8,7 +8,10 @@ import java.util.regex.Pattern;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Intervals as text: of an SQL interval literal ({@code 1-06}, {@code 3 04:05:06.7}), or units by name. */
+/**
+ * Parsing and formatting of intervals. Input can use SQL literal syntax ({@code 1-06}, {@code 3 04:05:06.7}) or named
+ * units.
+ */
 final class Intervals {
     private static final long MICROS_PER_SECOND = DateTimes.MICROS_PER_SECOND;
     private static final long MICROS_PER_DAY = DateTimes.MICROS_PER_DAY;
@@ -19,14 +22,14 @@ final class Intervals {
 
     private Intervals() {}
 
-    /** Years and months, as {@code -1-06}. */
+    /** Formats a year-month interval, for example {@code -1-06}. */
     static String printMonths(long months) {
         String sign = months < 0 ? "-" : "";
         long magnitude = Math.abs(months);
         return sign + magnitude / 12 + "-" + String.format(Locale.ROOT, "%02d", magnitude % 12);
     }
 
-    /** Days, hours, minutes, seconds, as {@code -3 04:05:06.789}. */
+    /** Formats a day-time interval, for example {@code -3 04:05:06.789000}. */
     static String printMicros(long micros) {
         String sign = micros < 0 ? "-" : "";
         long magnitude = Math.abs(micros);
@@ -41,7 +44,7 @@ final class Intervals {
     static long parseMonths(String text, SqlType type) {
         Matcher matcher = YEARS_MONTHS.matcher(text.strip());
         if (!matcher.matches()) {
-            return sumOfUnits(text, type);
+            return parseUnits(text, type);
         }
         long months = Long.parseLong(matcher.group(2)) * 12 + field(matcher.group(3), 11, text);
         return matcher.group(1).equals("-") ? -months : months;
@@ -50,7 +53,7 @@ final class Intervals {
     static long parseMicros(String text, SqlType type) {
         Matcher matcher = DAYS_TIME.matcher(text.strip());
         if (!matcher.matches()) {
-            return sumOfUnits(text, type);
+            return parseUnits(text, type);
         }
         boolean hasDays = matcher.group(2) != null;
         long days = hasDays ? Long.parseLong(matcher.group(2)) : 0;
@@ -76,8 +79,8 @@ final class Intervals {
         return value;
     }
 
-    /** {@code 1 day 2 hours}: the units' sizes in months or microseconds, whichever the type counts. */
-    private static long sumOfUnits(String text, SqlType type) {
+    /** Parses text such as {@code 1 day 2 hours} into months or microseconds, depending on the type. */
+    private static long parseUnits(String text, SqlType type) {
         Matcher matcher = UNIT.matcher(text.strip());
         BigDecimal sum = BigDecimal.ZERO;
         int end = 0;

@@ -8,8 +8,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Converting numbers. Between them numbers are a Long, a Double or a BigDecimal. Decimals come with any exponent, so
- * their size is looked at before their digits are written out.
+ * Conversions between numeric values, which are a Long, Double or BigDecimal. A decimal can have a huge exponent, so
+ * its magnitude is checked before it is rescaled.
  */
 public final class Numbers {
     private static final Pattern NUMBER = Pattern.compile("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d{1,9})?");
@@ -17,7 +17,7 @@ public final class Numbers {
 
     private Numbers() {}
 
-    /** The least and the greatest value of an integer type. */
+    /** Returns the minimum value of an integer type. */
     public static long min(TypeKind kind) {
         return switch (kind) {
             case TINYINT -> Byte.MIN_VALUE;
@@ -36,7 +36,7 @@ public final class Numbers {
         };
     }
 
-    /** Checks an integer's range; throws NUMERIC_OUT_OF_RANGE. */
+    /** Returns the value, or throws NUMERIC_OUT_OF_RANGE if it does not fit the integer type. */
     public static long checkRange(long value, SqlType type) {
         if (value < min(type.kind()) || value > max(type.kind())) {
             throw outOfRange(value, type);
@@ -66,7 +66,7 @@ public final class Numbers {
         return rounded;
     }
 
-    /** A double of the type: of float's precision for REAL; throws NUMERIC_OUT_OF_RANGE where a finite value has none. */
+    /** Rounds to single precision if the type is REAL. Throws NUMERIC_OUT_OF_RANGE on overflow. */
     public static double toApproximate(double value, SqlType type) {
         double narrowed = type.kind() == TypeKind.REAL ? (float) value : value;
         if (Double.isInfinite(narrowed) && !Double.isInfinite(value)) {
@@ -75,7 +75,7 @@ public final class Numbers {
         return narrowed;
     }
 
-    /** The decimal that prints as the approximate number does; throws NUMERIC_OUT_OF_RANGE for NaN and infinities. */
+    /** Converts a floating-point value through its string form. Throws NUMERIC_OUT_OF_RANGE for NaN and infinities. */
     public static BigDecimal exact(double value, SqlType from) {
         if (Double.isNaN(value) || Double.isInfinite(value)) {
             throw outOfRange(value, SqlType.decimal(SqlType.DEFAULT_DECIMAL_PRECISION, 0));
@@ -124,7 +124,7 @@ public final class Numbers {
         return from.equals(to) ? value : toApproximate(value, to);
     }
 
-    /** A number as SQL writes it, with blanks around it; for approximate types also NaN and Infinity. */
+    /** Parses a numeric literal, ignoring surrounding whitespace. Floating-point types also accept NaN and Infinity. */
     static Object parse(String text, SqlType to) {
         String number = text.strip();
         if (to.kind().isApproximate()) {

@@ -1,6 +1,6 @@
 package org.tarndb.storage.type;
 
-/** How values of a type are held in memory: the element type of a column vector. */
+/** The in-memory representation of a SQL type, which is also the element type of its column vectors. */
 public enum Representation {
     BOOLEAN,
     LONG,

@@ -1,19 +1,19 @@
 package org.tarndb.storage.type;
 
 /**
- * An SQL type with its parameters.
+ * A SQL type with its parameters.
  *
- * @param precision digits of DECIMAL, characters (code points) of character types, bytes of binary types, fractional
- *     digits of seconds of TIME and TIMESTAMP types; {@link #UNSPECIFIED} where the type has none or no limit is set
- * @param scale digits after the point of DECIMAL; 0 for all other types
+ * @param precision the digits of a DECIMAL, the code points of a character type, the bytes of a binary type, or the
+ *     fractional second digits of a time type; {@link #UNSPECIFIED} if unlimited or not applicable
+ * @param scale the fractional digits of a DECIMAL, or 0 for other types
  */
 public record SqlType(TypeKind kind, int precision, int scale) {
     public static final int UNSPECIFIED = -1;
     public static final int MAX_DECIMAL_PRECISION = 100;
     public static final int DEFAULT_DECIMAL_PRECISION = 38;
-    /** TIMESTAMP counts microseconds. */
+    /** TIMESTAMP has microsecond resolution. */
     public static final int MAX_TIMESTAMP_PRECISION = 6;
-    /** TIME counts nanoseconds. */
+    /** TIME has nanosecond resolution. */
     public static final int MAX_TIME_PRECISION = 9;
 
     public static final int MAX_LENGTH = 1 << 30;
@@ -50,17 +50,17 @@ public record SqlType(TypeKind kind, int precision, int scale) {
         return new SqlType(TypeKind.DECIMAL, precision, scale);
     }
 
-    /** @param length in code points */
+    /** Returns a VARCHAR type with a maximum length in code points. */
     public static SqlType varchar(int length) {
         return new SqlType(TypeKind.VARCHAR, length, 0);
     }
 
-    /** @param length in code points */
+    /** Returns a CHAR type with a length in code points. */
     public static SqlType character(int length) {
         return new SqlType(TypeKind.CHAR, length, 0);
     }
 
-    /** @param length in bytes */
+    /** Returns a VARBINARY type with a maximum length in bytes. */
     public static SqlType varbinary(int length) {
         return new SqlType(TypeKind.VARBINARY, length, 0);
     }
@@ -69,7 +69,7 @@ public record SqlType(TypeKind kind, int precision, int scale) {
         return kind.representation();
     }
 
-    /** The type as SQL writes it. */
+    /** Returns the type in SQL syntax. */
     @Override
     public String toString() {
         return switch (kind) {

@@ -4,9 +4,7 @@ import static org.tarndb.storage.type.Representation.DOUBLE;
 import static org.tarndb.storage.type.Representation.LONG;
 import static org.tarndb.storage.type.Representation.OBJECT;
 
-/**
- * The kinds of SQL types. The number is written into files and never changes.
- */
+/** A SQL type without its length, precision or scale. */
 public enum TypeKind {
     BOOLEAN(1, "BOOLEAN", Representation.BOOLEAN),
     TINYINT(2, "TINYINT", LONG),
@@ -27,7 +25,7 @@ public enum TypeKind {
     UUID(17, "UUID", OBJECT),
     INTERVAL_YEAR_MONTH(18, "INTERVAL YEAR TO MONTH", LONG),
     INTERVAL_DAY_TIME(19, "INTERVAL DAY TO SECOND", LONG),
-    /** The type of a bare NULL. No column has it. */
+    /** The type of an untyped NULL literal. Columns cannot have this type. */
     NULL(20, "NULL", OBJECT);
 
     private final int number;
@@ -40,7 +38,7 @@ public enum TypeKind {
         this.representation = representation;
     }
 
-    /** The kind as files write it. */
+    /** Returns the stable number that is stored in files. */
     public int number() {
         return number;
     }
@@ -74,9 +72,9 @@ public enum TypeKind {
     }
 
     /**
-     * The kind that a file's number stands for.
+     * Returns the kind with the specified {@link #number()}.
      *
-     * @throws IllegalArgumentException when no kind has the number
+     * @throws IllegalArgumentException if the number is unknown
      */
     public static TypeKind ofNumber(int number) {
         for (TypeKind kind : values()) {

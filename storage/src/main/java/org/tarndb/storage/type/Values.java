@@ -13,17 +13,16 @@ import java.util.Locale;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Comparing and printing values in their internal form. */
+/** Comparison and formatting of values in internal form, which the package documentation defines. */
 public final class Values {
     private static final long MICROS_PER_SECOND = 1_000_000L;
 
     private Values() {}
 
     /**
-     * Compares two non-null values of one representation as {@code ORDER BY} does: strings by code point, binary values
-     * and UUIDs by unsigned bytes, NaN above all other numbers, times with zone by instant, decimals by value.
-     *
-     * @return negative, zero or positive
+     * Compares two non-null values of the same class in {@code ORDER BY} order. Strings compare by code point, binary
+     * strings and UUIDs as unsigned bytes, and timestamps with time zone by instant. NaN is greater than all other
+     * numbers.
      */
     public static int compare(Object a, Object b) {
         if (a instanceof Long x) {
@@ -53,19 +52,19 @@ public final class Values {
         throw new IllegalArgumentException("not a value in internal form: " + a.getClass());
     }
 
-    /** Like {@link Double#compare}, but -0.0 equals 0.0. */
+    /** Compares like {@link Double#compare}, except that -0.0 equals 0.0. */
     public static int compareDoubles(double a, double b) {
         return a < b ? -1 : a > b ? 1 : a == b ? 0 : Boolean.compare(Double.isNaN(a), Double.isNaN(b));
     }
 
-    /** Orders strings by Unicode code point: the order of their UTF-8 bytes. */
+    /** Compares strings by Unicode code point, which matches the order of their UTF-8 bytes. */
     public static int compareCodePoints(String a, String b) {
         int end = Math.min(a.length(), b.length());
         for (int i = 0; i < end; i++) {
             char x = a.charAt(i);
             char y = b.charAt(i);
             if (x != y) {
-                // A surrogate stands for a code point above every other char.
+                // Surrogates encode supplementary code points, which sort after all other characters.
                 boolean xSurrogate = Character.isSurrogate(x);
                 boolean ySurrogate = Character.isSurrogate(y);
                 return xSurrogate == ySurrogate ? Character.compare(x, y) : xSurrogate ? 1 : -1;
@@ -79,7 +78,7 @@ public final class Values {
         return high != 0 ? high : Long.compareUnsigned(a.getLeastSignificantBits(), b.getLeastSignificantBits());
     }
 
-    /** The value as {@code CAST(... AS VARCHAR)} prints it; null for NULL. */
+    /** Formats a value like {@code CAST(... AS VARCHAR)}. Returns null for NULL. */
     public static @Nullable String print(SqlType type, @Nullable Object value) {
         if (value == null) {
             return null;
@@ -91,11 +90,11 @@ public final class Values {
             case TIME -> printTime(LocalTime.ofNanoOfDay((Long) value));
             case TIMESTAMP -> printTimestamp(toLocalDateTime((Long) value));
             case TIMESTAMP_WITH_TIME_ZONE -> {
-                OffsetDateTime at = (OffsetDateTime) value;
-                String offset = at.getOffset().equals(ZoneOffset.UTC)
+                OffsetDateTime timestamp = (OffsetDateTime) value;
+                String offset = timestamp.getOffset().equals(ZoneOffset.UTC)
                         ? "+00:00"
-                        : at.getOffset().getId();
-                yield printTimestamp(at.toLocalDateTime()) + offset;
+                        : timestamp.getOffset().getId();
+                yield printTimestamp(timestamp.toLocalDateTime()) + offset;
             }
             case REAL -> Float.toString((float) (double) (Double) value);
             case BINARY, VARBINARY -> HexFormat.of().formatHex((byte[]) value);
@@ -105,7 +104,7 @@ public final class Values {
         };
     }
 
-    /** The value as an SQL literal, for messages. */
+    /** Formats a value as a SQL literal for use in messages. */
     public static String literal(SqlType type, @Nullable Object value) {
         String text = print(type, value);
         if (text == null) {
@@ -118,7 +117,7 @@ public final class Values {
         };
     }
 
-    /** @param micros microseconds since 1970-01-01 00:00:00 */
+    /** Converts microseconds since 1970-01-01 00:00:00 to a date and time. */
     public static LocalDateTime toLocalDateTime(long micros) {
         return LocalDateTime.ofEpochSecond(
                 Math.floorDiv(micros, MICROS_PER_SECOND),
@@ -126,15 +125,17 @@ public final class Values {
                 ZoneOffset.UTC);
     }
 
-    /** Microseconds since 1970-01-01 00:00:00; finer digits are cut. */
-    public static long toMicros(LocalDateTime at) {
+    /** Returns the microseconds since 1970-01-01 00:00:00, truncating nanoseconds. */
+    public static long toMicros(LocalDateTime timestamp) {
         return Math.addExact(
-                Math.multiplyExact(at.toEpochSecond(ZoneOffset.UTC), MICROS_PER_SECOND), at.getNano() / 1000);
+                Math.multiplyExact(timestamp.toEpochSecond(ZoneOffset.UTC), MICROS_PER_SECOND),
+                timestamp.getNano() / 1000);
     }
 
-    /** Microseconds since the epoch; finer digits are cut. */
-    public static long toMicros(Instant at) {
-        return Math.addExact(Math.multiplyExact(at.getEpochSecond(), MICROS_PER_SECOND), at.getNano() / 1000);
+    /** Returns the microseconds since the epoch, truncating nanoseconds. */
+    public static long toMicros(Instant timestamp) {
+        return Math.addExact(
+                Math.multiplyExact(timestamp.getEpochSecond(), MICROS_PER_SECOND), timestamp.getNano() / 1000);
     }
 
     private static String printTime(LocalTime time) {
@@ -142,8 +143,8 @@ public final class Values {
         return text + fraction(time.getNano());
     }
 
-    private static String printTimestamp(LocalDateTime at) {
-        return at.toLocalDate() + " " + printTime(at.toLocalTime());
+    private static String printTimestamp(LocalDateTime timestamp) {
+        return timestamp.toLocalDate() + " " + printTime(timestamp.toLocalTime());
     }
 
     private static String fraction(int nanos) {

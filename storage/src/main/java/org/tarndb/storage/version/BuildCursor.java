@@ -3,11 +3,11 @@ package org.tarndb.storage.version;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The row key up to which a building index is complete in a version. Immutable. */
+/** The progress of an online index build: the row key up to which the index is complete. Immutable. */
 public final class BuildCursor {
-    /** Before all rows: the index is registered and has no entries. */
+    /** The position before the first row. The index is registered but has no entries. */
     public static final BuildCursor NOTHING = new BuildCursor(null);
-    /** After all rows, also those to come: the index is complete. */
+    /** The position after all present and future rows. The index is complete. */
     public static final BuildCursor END = new BuildCursor(null);
 
     private final byte @Nullable [] key;
@@ -16,23 +16,23 @@ public final class BuildCursor {
         this.key = key;
     }
 
-    /** Complete up to this row key, inclusive. */
+    /** Returns a cursor that covers all rows up to and including the key. */
     public static BuildCursor at(byte[] key) {
         return new BuildCursor(key);
     }
 
-    /** Whether the index has the entry of a row with this key, if there is such a row. */
+    /** Returns whether the row key is at or before the cursor, so that the index must reflect the row. */
     public boolean covers(byte[] rowKey) {
         return this == END || (key != null && Arrays.compareUnsigned(rowKey, key) <= 0);
     }
 
-    /** The last key covered; null for {@link #NOTHING} and {@link #END}. */
+    /** Returns the last covered key, or null for {@link #NOTHING} and {@link #END}. */
     public byte @Nullable [] key() {
         return key;
     }
 
     @Override
     public String toString() {
-        return this == END ? "END" : key == null ? "NOTHING" : Arrays.toString(key);
+        return this == END ? "END" : key == null ? "START" : Arrays.toString(key);
     }
 }

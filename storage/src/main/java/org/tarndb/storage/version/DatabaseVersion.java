@@ -4,16 +4,16 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 
-/** All committed state at one CSN. Immutable; any thread may read it without a lock for as long as it holds it. */
+/** The catalog and all table data at one commit sequence number (CSN). Immutable, so reads need no locks. */
 public final class DatabaseVersion {
-    /** A CSN that is not given yet: that of the version that is being made. */
-    private static final long NEXT = -1;
+    /** A placeholder in {@code rowsCsns} that {@link #withCsn} replaces with the new version's CSN. */
+    private static final long UNASSIGNED = -1;
 
     private final long csn;
     private final Catalog catalog;
     private final long[] tableIds;
     private final TableVersion[] tables;
-    /** Of each table: when its rows were changed last. */
+    /** The CSN of the last row change in each table. */
     private final long[] rowsCsns;
 
     private DatabaseVersion(long csn, Catalog catalog, long[] tableIds, TableVersion[] tables, long[] rowsCsns) {
@@ -24,12 +24,12 @@ public final class DatabaseVersion {
         this.rowsCsns = rowsCsns;
     }
 
-    /** A new database: no tables, CSN 0. */
+    /** Returns the version of a new database, with no tables and CSN 0. */
     public static DatabaseVersion empty() {
         return new DatabaseVersion(0, Catalog.empty(), new long[0], new TableVersion[0], new long[0]);
     }
 
-    /** The commit sequence number: where this version stands in the total order of commits. */
+    /** Returns this version's position in the commit order. */
     public long csn() {
         return csn;
     }
@@ -38,41 +38,43 @@ public final class DatabaseVersion {
         return catalog;
     }
 
-    /** The table's version, or null when it is not in the catalog. */
+    /** Returns the table's data, or null if the table does not exist. */
     public @Nullable TableVersion table(long tableId) {
-        int place = Arrays.binarySearch(tableIds, tableId);
-        return place < 0 ? null : tables[place];
+        int index = Arrays.binarySearch(tableIds, tableId);
+        return index < 0 ? null : tables[index];
     }
 
     /**
-     * The CSN of the commit that changed the table's rows last; a later one where that is not known. So the rows are the same
-     * in all versions from this CSN on.
+     * Returns an upper bound on the CSN of the table's last row change. The rows are identical in all versions from
+     * that CSN through this version.
      */
     public long rowsCsn(long tableId) {
-        int place = Arrays.binarySearch(tableIds, tableId);
-        return place < 0 || rowsCsns[place] == NEXT ? csn : rowsCsns[place];
+        int index = Arrays.binarySearch(tableIds, tableId);
+        return index < 0 || rowsCsns[index] == UNASSIGNED ? csn : rowsCsns[index];
     }
 
-    /** With another CSN, which is that of what was changed since the CSN before. */
+    /**
+     * Returns a copy with the new CSN, which also becomes the {@link #rowsCsn} of tables changed since the last call.
+     */
     public DatabaseVersion withCsn(long newCsn) {
         long[] stamped = rowsCsns;
-        for (int place = 0; place < rowsCsns.length; place++) {
-            if (rowsCsns[place] == NEXT) {
+        for (int index = 0; index < rowsCsns.length; index++) {
+            if (rowsCsns[index] == UNASSIGNED) {
                 stamped = stamped == rowsCsns ? rowsCsns.clone() : stamped;
-                stamped[place] = newCsn;
+                stamped[index] = newCsn;
             }
         }
         return new DatabaseVersion(newCsn, catalog, tableIds, tables, stamped);
     }
 
-    /** With what is known from elsewhere of when a table's rows were changed last. */
+    /** Returns a copy with a table's {@link #rowsCsn} set explicitly, as needed when loading a checkpoint. */
     public DatabaseVersion withRowsCsn(long tableId, long rowsCsn) {
-        int place = Arrays.binarySearch(tableIds, tableId);
-        if (place < 0) {
+        int index = Arrays.binarySearch(tableIds, tableId);
+        if (index < 0) {
             return this;
         }
         long[] stamped = rowsCsns.clone();
-        stamped[place] = rowsCsn;
+        stamped[index] = rowsCsn;
         return new DatabaseVersion(csn, catalog, tableIds, tables, stamped);
     }
 
@@ -80,23 +82,23 @@ public final class DatabaseVersion {
         return changed == catalog ? this : new DatabaseVersion(csn, changed, tableIds, tables, rowsCsns);
     }
 
-    /** With the table added, or put in the place of its earlier version. */
+    /** Returns a copy with the table's data added or replaced. */
     public DatabaseVersion withTable(long tableId, TableVersion table) {
-        int place = Arrays.binarySearch(tableIds, tableId);
-        if (place >= 0) {
-            if (tables[place] == table) {
+        int index = Arrays.binarySearch(tableIds, tableId);
+        if (index >= 0) {
+            if (tables[index] == table) {
                 return this;
             }
             TableVersion[] changed = tables.clone();
-            changed[place] = table;
+            changed[index] = table;
             return new DatabaseVersion(
                     csn,
                     catalog,
                     tableIds,
                     changed,
-                    tables[place].rows() == table.rows() ? rowsCsns : changedNow(place));
+                    tables[index].rows() == table.rows() ? rowsCsns : markRowsChanged(index));
         }
-        int insertion = -place - 1;
+        int insertion = -index - 1;
         long[] ids = new long[tableIds.length + 1];
         TableVersion[] changed = new TableVersion[tables.length + 1];
         System.arraycopy(tableIds, 0, ids, 0, insertion);
@@ -106,35 +108,35 @@ public final class DatabaseVersion {
         long[] csns = new long[ids.length];
         System.arraycopy(rowsCsns, 0, csns, 0, insertion);
         System.arraycopy(rowsCsns, insertion, csns, insertion + 1, rowsCsns.length - insertion);
-        csns[insertion] = NEXT;
+        csns[insertion] = UNASSIGNED;
         System.arraycopy(tableIds, insertion, ids, insertion + 1, tableIds.length - insertion);
         System.arraycopy(tables, insertion, changed, insertion + 1, tables.length - insertion);
         return new DatabaseVersion(csn, catalog, ids, changed, csns);
     }
 
-    private long[] changedNow(int place) {
-        if (rowsCsns[place] == NEXT) {
+    private long[] markRowsChanged(int index) {
+        if (rowsCsns[index] == UNASSIGNED) {
             return rowsCsns;
         }
         long[] changed = rowsCsns.clone();
-        changed[place] = NEXT;
+        changed[index] = UNASSIGNED;
         return changed;
     }
 
     public DatabaseVersion withoutTable(long tableId) {
-        int place = Arrays.binarySearch(tableIds, tableId);
-        if (place < 0) {
+        int index = Arrays.binarySearch(tableIds, tableId);
+        if (index < 0) {
             return this;
         }
         long[] ids = new long[tableIds.length - 1];
         TableVersion[] changed = new TableVersion[tables.length - 1];
-        System.arraycopy(tableIds, 0, ids, 0, place);
-        System.arraycopy(tables, 0, changed, 0, place);
-        System.arraycopy(tableIds, place + 1, ids, place, ids.length - place);
-        System.arraycopy(tables, place + 1, changed, place, changed.length - place);
+        System.arraycopy(tableIds, 0, ids, 0, index);
+        System.arraycopy(tables, 0, changed, 0, index);
+        System.arraycopy(tableIds, index + 1, ids, index, ids.length - index);
+        System.arraycopy(tables, index + 1, changed, index, changed.length - index);
         long[] csns = new long[ids.length];
-        System.arraycopy(rowsCsns, 0, csns, 0, place);
-        System.arraycopy(rowsCsns, place + 1, csns, place, csns.length - place);
+        System.arraycopy(rowsCsns, 0, csns, 0, index);
+        System.arraycopy(rowsCsns, index + 1, csns, index, csns.length - index);
         return new DatabaseVersion(csn, catalog, ids, changed, csns);
     }
 }

@@ -4,19 +4,18 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.tree.Tree;
 
 /**
- * An index in one version of a table.
+ * The contents of an index in one database version.
  *
- * @param entries (encoded index key, encoded row key) -> included columns, see {@link IndexEntries}; exactly those of the rows that the cursor
- *     covers (invariants I3 and I4)
- * @param cursor {@link BuildCursor#END} for a public index
+ * @param entries the entries for exactly the rows that the cursor covers, in the format of {@link IndexEntries}
+ * @param cursor the build progress; {@link BuildCursor#END} for an active index
  */
 public record IndexVersion(long indexId, Tree<byte[]> entries, BuildCursor cursor) {
-    /** An index of no rows, complete: for a table that is empty. */
+    /** Returns the complete index of an empty table. */
     public static IndexVersion empty(long indexId) {
         return new IndexVersion(indexId, Tree.empty(), BuildCursor.END);
     }
 
-    /** An index whose build begins. */
+    /** Returns an index whose online build has not yet processed any rows. */
     public static IndexVersion registered(long indexId) {
         return new IndexVersion(indexId, Tree.empty(), BuildCursor.NOTHING);
     }

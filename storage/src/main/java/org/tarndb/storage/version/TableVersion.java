@@ -17,17 +17,16 @@ public final class TableVersion {
         this.indexes = indexes;
     }
 
-    /** A table without rows and indexes. */
     public static TableVersion empty() {
         return EMPTY;
     }
 
-    /** Row key -> row. */
+    /** Returns the tree that maps row keys to encoded rows. */
     public Tree<byte[]> rows() {
         return rows;
     }
 
-    /** In no particular order; must not be changed. */
+    /** Returns the indexes in no particular order. The result must not be modified. */
     public Iterable<IndexVersion> indexes() {
         return Arrays.asList(indexes);
     }
@@ -45,7 +44,7 @@ public final class TableVersion {
         return changed == rows ? this : new TableVersion(changed, indexes);
     }
 
-    /** With the index added, or put in the place of its earlier version. */
+    /** Returns a copy with the index added or replaced. */
     public TableVersion withIndex(IndexVersion index) {
         for (int i = 0; i < indexes.length; i++) {
             if (indexes[i].indexId() == index.indexId()) {

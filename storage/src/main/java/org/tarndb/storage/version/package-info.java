@@ -1,6 +1,6 @@
 /**
- * A database version: all committed state at one CSN as an immutable value. A commit makes the next version from the last
- * one and shares all that it did not touch; a version that nobody holds is garbage.
+ * Immutable database versions. Each commit derives a new version that shares all unmodified data with its predecessor.
+ * The garbage collector reclaims versions that are no longer referenced.
  */
 @NullMarked
 package org.tarndb.storage.version;

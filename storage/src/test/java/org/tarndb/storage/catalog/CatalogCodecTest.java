@@ -18,7 +18,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 class CatalogCodecTest {
-    private static Catalog random(Random random) {
+    private static Catalog randomCatalog(Random random) {
         Catalog catalog = Catalog.empty();
         for (int s = random.nextInt(3); s > 0; s--) {
             catalog = catalog.withSchema("S" + s);
@@ -28,7 +28,7 @@ class CatalogCodecTest {
             List<ColumnDef> columns = new ArrayList<>();
             for (int c = 0; c <= random.nextInt(5); c++) {
                 columns.add(new ColumnDef(
-                        "Spalte ü " + c,
+                        "column ü " + c,
                         RandomValues.TYPES.get(random.nextInt(RandomValues.TYPES.size())),
                         random.nextBoolean(),
                         random.nextBoolean() ? "1 + 1" : null));
@@ -47,7 +47,7 @@ class CatalogCodecTest {
                         random.nextBoolean() ? IndexState.PUBLIC : IndexState.BUILDING));
             }
             List<Integer> key = random.nextBoolean() ? List.of() : List.of(random.nextInt(columns.size()));
-            catalog = catalog.withTable(TableDef.builder(tableId, new TableName("PUBLIC", "T" + t))
+            catalog = catalog.withTable(TableDef.builder(tableId, new TableName(Catalog.DEFAULT_SCHEMA, "T" + t))
                     .columns(columns)
                     .primaryKey(key, "T_PKEY")
                     .indexes(indexes)
@@ -95,68 +95,70 @@ class CatalogCodecTest {
     }
 
     @Test
-    void catalogsAreReadBack() {
+    void roundTripsRandomCatalogs() {
         for (long seed = 0; seed < 300; seed++) {
-            Catalog catalog = random(new Random(seed));
+            Catalog catalog = randomCatalog(new Random(seed));
             byte[] bytes = CatalogCodec.encode(catalog);
-            Catalog read = CatalogCodec.decode(bytes, "the test");
-            assertArrayEquals(bytes, CatalogCodec.encode(read), "seed " + seed);
-            assertEquals(catalog.schemas(), read.schemas());
-            assertEquals(catalog.lastObjectId(), read.lastObjectId());
-            assertEquals(catalog.properties(), read.properties());
-            assertEquals(catalog.publications(), read.publications());
-            assertEquals(catalog.tables().size(), read.tables().size());
+            Catalog decoded = CatalogCodec.decode(bytes, "the test");
+            assertArrayEquals(bytes, CatalogCodec.encode(decoded), "seed " + seed);
+            assertEquals(catalog.schemas(), decoded.schemas());
+            assertEquals(catalog.lastObjectId(), decoded.lastObjectId());
+            assertEquals(catalog.properties(), decoded.properties());
+            assertEquals(catalog.publications(), decoded.publications());
+            assertEquals(catalog.tables().size(), decoded.tables().size());
             for (TableDef table : catalog.tables()) {
-                TableDef same = read.table(table.id());
-                assertNotNull(same);
-                assertEquals(table.name(), same.name());
-                assertEquals(table.columns(), same.columns());
-                assertEquals(table.primaryKey(), same.primaryKey());
-                assertEquals(table.indexes(), same.indexes());
-                assertEquals(table.options(), same.options());
-                assertEquals(table.checks(), same.checks());
-                assertEquals(table.foreignKeys(), same.foreignKeys());
+                TableDef decodedTable = decoded.table(table.id());
+                assertNotNull(decodedTable);
+                assertEquals(table.name(), decodedTable.name());
+                assertEquals(table.columns(), decodedTable.columns());
+                assertEquals(table.primaryKey(), decodedTable.primaryKey());
+                assertEquals(table.indexes(), decodedTable.indexes());
+                assertEquals(table.options(), decodedTable.options());
+                assertEquals(table.checks(), decodedTable.checks());
+                assertEquals(table.foreignKeys(), decodedTable.foreignKeys());
                 assertEquals(
                         catalog.referencesTo(table.id()).size(),
-                        read.referencesTo(table.id()).size());
+                        decoded.referencesTo(table.id()).size());
             }
         }
     }
 
     @Test
-    void damageIsAnErrorThatNamesItsSource() {
-        int refused = 0;
+    void corruptionErrorNamesSource() {
+        int rejected = 0;
         for (long seed = 0; seed < 5_000; seed++) {
             Random random = new Random(seed);
-            byte[] bytes = CatalogCodec.encode(random(random));
-            byte[] damaged =
+            byte[] bytes = CatalogCodec.encode(randomCatalog(random));
+            byte[] corrupted =
                     random.nextInt(4) == 0 ? Arrays.copyOf(bytes, random.nextInt(bytes.length)) : bytes.clone();
-            for (int i = random.nextInt(3); i >= 0 && damaged.length > 0; i--) {
-                damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
+            for (int i = random.nextInt(3); i >= 0 && corrupted.length > 0; i--) {
+                corrupted[random.nextInt(corrupted.length)] = (byte) random.nextInt();
             }
             try {
-                CatalogCodec.decode(damaged, "the test's catalog");
+                CatalogCodec.decode(corrupted, "the test's catalog");
             } catch (TarnException e) {
                 // The first byte is the version.
-                boolean otherVersion = damaged.length > 0 && damaged[0] != bytes[0];
+                boolean otherVersion = corrupted.length > 0 && corrupted[0] != bytes[0];
                 assertEquals(
                         otherVersion ? ErrorCode.FILE_FORMAT_UNKNOWN : ErrorCode.FILE_CORRUPTED,
                         e.code(),
                         "seed " + seed + ": " + e);
                 assertTrue(String.valueOf(e.getMessage()).startsWith("the test's catalog"), e::toString);
-                refused++;
+                rejected++;
             }
         }
-        assertTrue(refused > 1_000, "refused " + refused);
+        assertTrue(rejected > 1_000, "rejected " + rejected);
     }
 
-    /** Version 1 had other indexes; read as what is written now it would look damaged. */
+    /** Without the version check, a catalog in an older format would be reported as corrupted. */
     @Test
-    void anEarlierFormatIsRefusedByItsVersion() {
-        byte[] bytes = CatalogCodec.encode(random(new Random(1)));
+    void rejectsOlderFormatVersion() {
+        byte[] bytes = CatalogCodec.encode(randomCatalog(new Random(1)));
         bytes[0] = 1;
         TarnException e = assertThrows(TarnException.class, () -> CatalogCodec.decode(bytes, "the test's catalog"));
         assertEquals(ErrorCode.FILE_FORMAT_UNKNOWN, e.code());
-        assertTrue(String.valueOf(e.getMessage()).contains("the test's catalog has format version 1"), e::toString);
+        assertTrue(
+                String.valueOf(e.getMessage()).contains("the test's catalog has unsupported format version 1"),
+                e::toString);
     }
 }

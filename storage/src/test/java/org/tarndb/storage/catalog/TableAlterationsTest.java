@@ -23,31 +23,31 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** Rows written under any schema a table ever had, read under the current one, against maps of values. */
+/** Tests that rows written under any earlier schema of a table read correctly under its current schema. */
 class TableAlterationsTest {
     private static final int SEEDS = 60 * Integer.getInteger("tarn.test.budget", 1);
 
-    /** A column for as long as it lives, whatever its name and place. */
+    /** A column in the reference model. Its identity survives renames and ordinal changes. */
     private static final class ModelColumn {
         private SqlType type;
-        private final @Nullable Object absent;
+        private final @Nullable Object missingValue;
 
-        ModelColumn(SqlType type, @Nullable Object absent) {
+        ModelColumn(SqlType type, @Nullable Object missingValue) {
             this.type = type;
-            this.absent = absent;
+            this.missingValue = missingValue;
         }
     }
 
     private record ModelRow(byte[] bytes, Map<ModelColumn, @Nullable Object> values) {}
 
-    private static final class Run {
+    private static final class Scenario {
         private final Random random;
         private final RandomValues values;
         private final List<ModelColumn> columns = new ArrayList<>();
         private List<ModelRow> rows = new ArrayList<>();
         private TableDef table;
 
-        Run(long seed) {
+        Scenario(long seed) {
             random = new Random(seed);
             values = new RandomValues(random);
             List<ColumnDef> defs = new ArrayList<>();
@@ -57,15 +57,16 @@ class TableAlterationsTest {
             }
             IndexDef index =
                     new IndexDef(2, "I", 1, List.of(new IndexColumn(1, false, false)), false, false, IndexState.PUBLIC);
-            table = new TableDef(1, new TableName("PUBLIC", "T"), defs, List.of(), "T_PKEY", List.of(index));
+            table = new TableDef(
+                    1, new TableName(Catalog.DEFAULT_SCHEMA, "T"), defs, List.of(), "T_PKEY", List.of(index));
         }
 
         private SqlType type() {
             return RandomValues.TYPES.get(random.nextInt(RandomValues.TYPES.size()));
         }
 
-        /** The column of the index: it stays. */
-        private int indexed() {
+        /** Returns the ordinal of the indexed column, which is never dropped. */
+        private int indexedOrdinal() {
             return table.indexes().get(0).columns().get(0).ordinal();
         }
 
@@ -75,7 +76,7 @@ class TableAlterationsTest {
                 case 1 -> drop();
                 case 2 -> widen();
                 case 3 -> reopen();
-                case 4 -> rewriteAtTimes();
+                case 4 -> maybeRewrite();
                 default -> write();
             }
             check();
@@ -87,12 +88,13 @@ class TableAlterationsTest {
                 column = new ModelColumn(column.type, values.next(column.type));
             }
             columns.add(column);
-            table = TableAlterations.withColumn(table, new ColumnDef("N", column.type, true, "DEFAULT"), column.absent);
+            table = TableAlterations.withColumn(
+                    table, new ColumnDef("N", column.type, true, "DEFAULT"), column.missingValue);
         }
 
         private void drop() {
             int ordinal = random.nextInt(columns.size());
-            if (ordinal != indexed()) {
+            if (ordinal != indexedOrdinal()) {
                 columns.remove(ordinal);
                 table = TableAlterations.withoutColumn(table, ordinal);
             }
@@ -112,7 +114,7 @@ class TableAlterationsTest {
             table = TableAlterations.withChangedColumn(table, ordinal, new ColumnDef("W", wider, true, null));
         }
 
-        /** As a checkpoint keeps it. */
+        /** Round-trips the definition through its checkpoint encoding. */
         private void reopen() {
             byte[] bytes = CatalogCodec.encode(Catalog.empty().withTable(table));
             TableDef read = CatalogCodec.decode(bytes, "the test").table(1);
@@ -120,7 +122,7 @@ class TableAlterationsTest {
             table = read;
         }
 
-        private void rewriteAtTimes() {
+        private void maybeRewrite() {
             if (random.nextInt(5) == 0) {
                 List<ModelRow> before = rows;
                 TableDef from = table;
@@ -129,7 +131,7 @@ class TableAlterationsTest {
                 for (ModelRow row : before) {
                     byte[] bytes = table.layout().encode(from.layout().decode(row.bytes));
                     Map<ModelColumn, @Nullable Object> all = new HashMap<>();
-                    columns.forEach(column -> all.put(column, row.values.getOrDefault(column, column.absent)));
+                    columns.forEach(column -> all.put(column, row.values.getOrDefault(column, column.missingValue)));
                     rows.add(new ModelRow(bytes, all));
                 }
             }
@@ -152,29 +154,29 @@ class TableAlterationsTest {
             for (ModelRow row : rows) {
                 assertTrue(table.layout().isWellFormed(row.bytes));
                 Object[] expected = columns.stream()
-                        .map(column -> row.values.getOrDefault(column, column.absent))
+                        .map(column -> row.values.getOrDefault(column, column.missingValue))
                         .toArray();
-                Object[] found = table.layout().decode(row.bytes);
+                Object[] actual = table.layout().decode(row.bytes);
                 for (int i = 0; i < expected.length; i++) {
                     assertEquals(expected[i] == null, table.layout().isNull(row.bytes, i));
                     if (expected[i] instanceof byte[] bytes) {
-                        assertArrayEquals(bytes, (byte[]) found[i]);
+                        assertArrayEquals(bytes, (byte[]) actual[i]);
                     } else {
-                        assertEquals(expected[i], found[i]);
+                        assertEquals(expected[i], actual[i]);
                     }
                 }
-                assertArrayEquals(index.codec().encode(expected[indexed()]), index.key(row.bytes));
+                assertArrayEquals(index.codec().encode(expected[indexedOrdinal()]), index.key(row.bytes));
             }
         }
     }
 
     @Test
-    void rowsOfEverySchemaAreReadUnderTheCurrentOne() {
+    void readsOldRowsAfterRandomAlterations() {
         for (long seed = 0; seed < SEEDS; seed++) {
-            Run run = new Run(seed);
+            Scenario scenario = new Scenario(seed);
             try {
                 for (int i = 0; i < 60; i++) {
-                    run.step();
+                    scenario.step();
                 }
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError("seed " + seed, e);
@@ -187,12 +189,12 @@ class TableAlterationsTest {
         for (int i = 0; i < columns; i++) {
             defs.add(new ColumnDef("C" + i, SqlType.INTEGER, true, null));
         }
-        return new TableDef(1, new TableName("PUBLIC", "T"), defs, List.of(0), "T_PKEY", List.of());
+        return new TableDef(1, new TableName(Catalog.DEFAULT_SCHEMA, "T"), defs, List.of(0), "T_PKEY", List.of());
     }
 
-    /** Better an error than another row's bytes: I3 and everything else stands on it. */
+    /** Decoding the row with the wrong layout would silently return wrong values and corrupt indexes. */
     @Test
-    void aRowOfALaterSchemaIsNotTakenForOneOfAnEarlier() {
+    void rejectsRowFromNewerSchema() {
         TableDef before = table(2);
         TableDef after = TableAlterations.withColumn(before, new ColumnDef("N", SqlType.INTEGER, true, null), 1L);
         byte[] row = after.layout().encode(new Object[] {1L, 2L, 3L});
@@ -203,20 +205,19 @@ class TableAlterationsTest {
     }
 
     @Test
-    void aColumnOfAKeyCannotBeTakenAway() {
+    void rejectsDroppingKeyColumn() {
         assertThrows(IllegalArgumentException.class, () -> TableAlterations.withoutColumn(table(2), 0));
     }
 
-    /** Schema ids are counted around; the number of schemas is limited. */
     @Test
-    void schemasAreLimitedAndTheirIdsAreUsedAgain() {
+    void wrapsSchemaIdsAndLimitsHistory() {
         RowSchemas schemas =
                 new RowSchemas(65_000, 0, List.of(new RowSchemas.Column(0, SqlType.INTEGER, null)), List.of());
         byte[] first = schemas.layout().encode(new Object[] {7L});
         Set<Integer> ids = new HashSet<>(Set.of(65_000));
         for (int i = 0; i < 1_024; i++) {
             schemas = i % 2 == 0 ? schemas.with(SqlType.INTEGER, 1L) : schemas.without(1);
-            assertTrue(ids.add(schemas.schemaId()), "an id that rows may have");
+            assertTrue(ids.add(schemas.schemaId()), "schema ID must not be reused");
         }
         assertTrue(ids.contains(65_535) && ids.contains(0));
         assertArrayEquals(new Object[] {7L}, schemas.layout().decode(first));
@@ -226,9 +227,9 @@ class TableAlterationsTest {
         assertEquals(List.of(), full.rewritten(List.of(SqlType.INTEGER)).earlier());
     }
 
-    /** Whatever happens to a table, an id stands for one column: published snapshots know columns by their ids. */
+    /** Table snapshots match columns by ID, so an ID must always denote the same column. */
     @Test
-    void aColumnKeepsItsIdAndNoOtherColumnGetsIt() {
+    void columnIdsAreStableAndNeverReused() {
         TableDef table = table(3);
         table = TableAlterations.withoutColumn(table, 2);
         table = TableAlterations.withColumn(table, new ColumnDef("D", SqlType.INTEGER, true, null), 5L);
@@ -237,9 +238,9 @@ class TableAlterationsTest {
         columns.set(0, columns.get(0).withName("RENAMED").withType(SqlType.BIGINT));
         columns.set(1, columns.get(1).withType(SqlType.VARCHAR));
         TableDef rewritten = TableAlterations.rewritten(table, columns, List.of(0), "T_PKEY");
-        assertEquals(List.of(0, 4, 3), ids(rewritten), "B's earlier values are no strings");
+        assertEquals(List.of(0, 4, 3), ids(rewritten), "an incompatible type change assigns a new ID");
         assertEquals(5L, table.absentValue(2));
-        assertEquals(null, rewritten.absentValue(2), "no row lacks it");
+        assertEquals(null, rewritten.absentValue(2), "rewritten rows store every column");
         assertEquals(4, rewritten.lastColumnId());
     }
 

@@ -23,13 +23,13 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 
-/** Each kind of fault, planted, is found and named; the rest of the table is still checked. */
+/** Injects each kind of inconsistency into a table and checks that it is reported. */
 class TableCheckTest {
     private static final IndexDef UNIQUE = index(2, "UNIQ", true, IndexState.PUBLIC);
     private static final IndexDef BUILDING = index(3, "BUILDING", false, IndexState.BUILDING);
     private static final TableDef TABLE = new TableDef(
             1,
-            new TableName("PUBLIC", "T"),
+            new TableName(Catalog.DEFAULT_SCHEMA, "T"),
             List.of(
                     new ColumnDef("A", SqlType.INTEGER, false, null),
                     new ColumnDef("B", SqlType.INTEGER, true, null),
@@ -55,8 +55,8 @@ class TableCheckTest {
         return Objects.requireNonNull(ENTRIES.entry(row(a, b), key(a)));
     }
 
-    /** Rows {1, 10}, {2, NULL}, {3, NULL}; BUILDING stands after row 2. */
-    private static TableVersion sound() {
+    /** Returns a table with rows (1, 10), (2, NULL) and (3, NULL). The BUILDING index covers the first two. */
+    private static TableVersion validTable() {
         Tree<byte[]> rows = Tree.<byte[]>empty()
                 .put(key(1), row(1, 10L))
                 .put(key(2), row(2, null))
@@ -77,14 +77,14 @@ class TableCheckTest {
         return TableCheck.check(table == null ? version : version.withTable(1, table), TABLE, Cancellation.never());
     }
 
-    private static void assertFault(String object, String fault, @Nullable TableVersion table) {
-        List<CheckResult> bad =
+    private static void assertProblem(String object, String problem, @Nullable TableVersion table) {
+        List<CheckResult> failures =
                 check(table).stream().filter(result -> !result.isOk()).toList();
         assertTrue(
-                bad.stream()
+                failures.stream()
                         .anyMatch(result -> result.object().endsWith(object)
-                                && result.status().contains(fault)),
-                bad::toString);
+                                && result.status().contains(problem)),
+                failures::toString);
     }
 
     private static IndexVersion version(TableVersion table, long id) {
@@ -96,73 +96,80 @@ class TableCheckTest {
     }
 
     private static TableVersion withEntries(long id, Tree<byte[]> entries) {
-        return sound().withIndex(version(sound(), id).withEntries(entries));
+        return validTable().withIndex(version(validTable(), id).withEntries(entries));
     }
 
     @Test
-    void soundTable() {
-        List<CheckResult> results = check(sound());
-        assertEquals(3, results.size(), "the rows and each index");
+    void acceptsValidTable() {
+        List<CheckResult> results = check(validTable());
+        assertEquals(3, results.size(), "one result for the rows and one per index");
         assertTrue(results.stream().allMatch(CheckResult::isOk), results::toString);
         assertEquals(3, results.get(0).entries());
         assertEquals(2, results.get(2).entries());
     }
 
     @Test
-    void missingTrees() {
-        assertFault("T", "no rows tree", null);
-        assertFault("UNIQ", "no tree", sound().withoutIndex(2));
+    void reportsMissingTrees() {
+        assertProblem("T", "no row tree", null);
+        assertProblem("UNIQ", "no tree", validTable().withoutIndex(2));
     }
 
     @Test
-    void faultsOfRows() {
-        assertFault("T", "layout", sound().withRows(sound().rows().put(key(1), new byte[] {9})));
-        assertFault("T", "another key", sound().withRows(sound().rows().put(key(1), row(7, 10L))));
+    void reportsInvalidRows() {
+        assertProblem("T", "layout", validTable().withRows(validTable().rows().put(key(1), new byte[] {9})));
+        assertProblem(
+                "T",
+                "different primary key",
+                validTable().withRows(validTable().rows().put(key(1), row(7, 10L))));
         byte[] nullInC = TABLE.layout().encode(new Object[] {1L, 10L, null});
-        assertFault("T", "NULL in column C", sound().withRows(sound().rows().put(key(1), nullInC)));
+        assertProblem(
+                "T",
+                "NULL in not-null column \"C\"",
+                validTable().withRows(validTable().rows().put(key(1), nullInC)));
     }
 
     @Test
-    void missingAndStrayEntries() {
-        Tree<byte[]> entries = version(sound(), 2).entries();
-        assertFault("UNIQ", "has no entry", withEntries(2, entries.remove(entry(1, 10L))));
-        assertFault("UNIQ", "4 entries for 3 rows", withEntries(2, entries.put(entry(9, 9L), IndexEntries.NO_VALUE)));
-        assertFault(
+    void reportsMissingAndOrphanEntries() {
+        Tree<byte[]> entries = version(validTable(), 2).entries();
+        assertProblem("UNIQ", "has no entry", withEntries(2, entries.remove(entry(1, 10L))));
+        assertProblem("UNIQ", "4 entries for 3 rows", withEntries(2, entries.put(entry(9, 9L), IndexEntries.NO_VALUE)));
+        assertProblem(
                 "UNIQ",
                 "has no entry",
                 withEntries(2, entries.remove(entry(1, 10L)).put(entry(1, 11L), IndexEntries.NO_VALUE)));
     }
 
     @Test
-    void entriesThatAreNone() {
-        Tree<byte[]> entries = version(sound(), 2).entries();
+    void reportsMalformedEntries() {
+        Tree<byte[]> entries = version(validTable(), 2).entries();
         for (byte[] garbage : new byte[][] {{}, {1}, {1, 2, 3}, {2}, {2, 0}}) {
-            assertFault("UNIQ", "not of the index", withEntries(2, entries.put(garbage, IndexEntries.NO_VALUE)));
+            assertProblem("UNIQ", "is malformed", withEntries(2, entries.put(garbage, IndexEntries.NO_VALUE)));
         }
     }
 
     @Test
-    void duplicates() {
-        TableVersion table = sound().withRows(sound().rows().put(key(4), row(4, 10L)))
-                .withIndex(version(sound(), 2)
-                        .withEntries(version(sound(), 2).entries().put(entry(4, 10L), IndexEntries.NO_VALUE)));
-        assertFault("UNIQ", "two rows have the key (B) = (10)", table);
+    void reportsDuplicateKeys() {
+        TableVersion table = validTable()
+                .withRows(validTable().rows().put(key(4), row(4, 10L)))
+                .withIndex(version(validTable(), 2)
+                        .withEntries(version(validTable(), 2).entries().put(entry(4, 10L), IndexEntries.NO_VALUE)));
+        assertProblem("UNIQ", "duplicate key (B) = (10)", table);
     }
 
     @Test
-    void cursorOfABuildingIndex() {
-        TableVersion table = sound();
-        assertFault(
+    void checksEntriesAgainstBuildCursor() {
+        TableVersion table = validTable();
+        assertProblem(
                 "BUILDING",
                 "has no entry",
                 table.withIndex(new IndexVersion(3, version(table, 3).entries(), BuildCursor.at(key(3)))));
-        assertFault(
+        assertProblem(
                 "BUILDING",
                 "2 entries for 1 rows",
                 table.withIndex(new IndexVersion(3, version(table, 3).entries(), BuildCursor.at(key(1)))));
-        assertFault(
+        assertProblem(
                 "UNIQ",
-                "public but not complete",
+                "active but incomplete",
                 table.withIndex(new IndexVersion(2, version(table, 2).entries(), BuildCursor.at(key(3)))));
     }
 }

@@ -14,7 +14,7 @@ import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.run.MapEntries;
 import org.tarndb.storage.run.RunReader;
 
-/** Checkpoints on simulated files, with content that is drawn from their number. */
+/** Helpers that write and verify numbered checkpoints. A checkpoint's number determines its contents. */
 final class CheckpointRig {
     static final Path DIRECTORY = Path.of("/db/checkpoint").toAbsolutePath();
     static final UUID DATABASE = new UUID(3, 4);
@@ -34,7 +34,7 @@ final class CheckpointRig {
         return CheckpointStore.open(files.env(1), DIRECTORY, DATABASE);
     }
 
-    /** Writes checkpoint number n, of CSN 10 n; the tree {@link #UNCHANGED} is as in number 1. */
+    /** Writes a checkpoint at CSN {@code 10 * number}. Checkpoints after the first reuse {@link #UNCHANGED}. */
     static Checkpoint write(CheckpointStore store, int number) {
         try (CheckpointWriter writer =
                 store.begin(10L * number, new byte[] {(byte) number}, new byte[] {1, (byte) number})) {
@@ -69,7 +69,7 @@ final class CheckpointRig {
         return map;
     }
 
-    /** Reads the newest checkpoint, checks every byte of it, and gives its number; 0 for none. */
+    /** Verifies the contents of the latest checkpoint and returns its number, or 0 if there is none. */
     static int checkedNewest(CheckpointStore store, String context) {
         if (store.newest().isEmpty()) {
             return 0;

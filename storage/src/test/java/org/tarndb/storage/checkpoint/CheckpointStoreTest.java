@@ -18,7 +18,7 @@ import org.tarndb.storage.run.MapEntries;
 
 class CheckpointStoreTest {
     @Test
-    void theNewestIsReadBackAndOlderOnesAreDeleted() {
+    void readsLatestCheckpointAndDeletesOlderOnes() {
         SimulatedFileSystem files = CheckpointRig.newFiles();
         CheckpointStore store = CheckpointRig.open(files);
         assertEquals(0, CheckpointRig.checkedNewest(store, "empty"));
@@ -32,7 +32,7 @@ class CheckpointStoreTest {
     }
 
     @Test
-    void anAbortedCheckpointLeavesNothing() {
+    void abortedCheckpointLeavesNoFiles() {
         SimulatedFileSystem files = CheckpointRig.newFiles();
         CheckpointStore store = CheckpointRig.open(files);
         CheckpointRig.write(store, 1);
@@ -48,17 +48,17 @@ class CheckpointStoreTest {
         assertEquals(2, CheckpointRig.checkedNewest(store, "after"));
     }
 
-    /** At each change of the second checkpoint; then recovery, another checkpoint, and another crash. */
+    /** Crashes at each file operation of the second checkpoint, then recovers, checkpoints and crashes again. */
     @Test
-    void aCrashAtEveryChangeLeavesTheOldOneOrTheNewOne() {
+    void crashLeavesOldOrNewCheckpoint() {
         boolean finished = false;
-        for (long cut = 0; !finished; cut++) {
+        for (long crashPoint = 0; !finished; crashPoint++) {
             for (long seed = 0; seed < 25; seed++) {
-                String context = "cut " + cut + ", seed " + seed;
+                String context = "cut " + crashPoint + ", seed " + seed;
                 SimulatedFileSystem files = CheckpointRig.newFiles();
                 CheckpointStore store = CheckpointRig.open(files);
                 CheckpointRig.write(store, 1);
-                long cutAt = files.changes() + cut;
+                long cutAt = files.changes() + crashPoint;
                 files.cutPowerAt(cutAt);
                 int committed = tryWrite(store, 2, 1);
                 finished = files.changes() <= cutAt;
@@ -77,41 +77,46 @@ class CheckpointStoreTest {
         }
     }
 
-    /** Opens what a crash left; at least this number must be there. */
+    /** Recovers after a crash and checks that checkpoint {@code committed} or a later one survives further crashes. */
     private static void recover(SimulatedFileSystem files, int committed, String context) {
         CheckpointStore store = CheckpointRig.open(files);
-        int found = CheckpointRig.checkedNewest(store, context);
-        assertTrue(found == committed || found == 2, () -> context + ": found " + found + " of " + committed);
+        int recovered = CheckpointRig.checkedNewest(store, context);
+        assertTrue(
+                recovered == committed || recovered == 2, () -> context + ": found " + recovered + " of " + committed);
         for (long seed = 0; seed < 3; seed++) {
-            SimulatedFileSystem again = files.crash(seed);
-            assertEquals(found, CheckpointRig.checkedNewest(CheckpointRig.open(again), context + ", once found"));
+            SimulatedFileSystem afterCrash = files.crash(seed);
+            assertEquals(
+                    recovered,
+                    CheckpointRig.checkedNewest(CheckpointRig.open(afterCrash), context + ", crash after recovery"));
         }
         store.removeLeftovers();
         assertEquals(4, files.allFiles().size(), context);
         for (long seed = 0; seed < 3; seed++) {
-            SimulatedFileSystem again = files.crash(seed);
-            assertEquals(found, CheckpointRig.checkedNewest(CheckpointRig.open(again), context + ", again"));
+            SimulatedFileSystem afterCrash = files.crash(seed);
+            assertEquals(
+                    recovered,
+                    CheckpointRig.checkedNewest(CheckpointRig.open(afterCrash), context + ", crash after cleanup"));
         }
         CheckpointRig.write(store, 3);
         assertEquals(3, CheckpointRig.checkedNewest(CheckpointRig.open(files.crash(1)), context));
         assertEquals(0, files.openHandles(), context);
     }
 
-    /** Each operation fails once; the store goes on, and a crash at any time finds a whole checkpoint. */
+    /** Fails each file operation in turn. A crash after the failure must still leave a complete checkpoint. */
     @Test
-    void afterAnyFailureTheStoreGoesOn() {
+    void remainsUsableAfterIoFailure() {
         for (Operation operation : Operation.values()) {
-            for (int passing = 0; passing < 14; passing++) {
+            for (int skipCount = 0; skipCount < 14; skipCount++) {
                 for (Fault fault : Fault.values()) {
-                    String context = fault + " of " + operation + " after " + passing;
+                    String context = fault + " of " + operation + " after " + skipCount;
                     SimulatedFileSystem files = CheckpointRig.newFiles();
                     CheckpointStore store = CheckpointRig.open(files);
                     CheckpointRig.write(store, 1);
-                    files.fail(operation, "**", passing, 1, fault);
+                    files.fail(operation, "**", skipCount, 1, fault);
                     int committed = tryWrite(store, 2, 1);
                     for (long seed = 0; seed < 4; seed++) {
-                        int found = CheckpointRig.checkedNewest(CheckpointRig.open(files.crash(seed)), context);
-                        assertTrue(found == committed || found == 2, context);
+                        int recovered = CheckpointRig.checkedNewest(CheckpointRig.open(files.crash(seed)), context);
+                        assertTrue(recovered == committed || recovered == 2, context);
                     }
                     files.heal();
                     CheckpointRig.write(store, 3);
@@ -125,64 +130,66 @@ class CheckpointStoreTest {
         }
     }
 
-    /** The manifest was renamed, but its name may not be durable: the next checkpoint has to get rid of it first. */
+    /**
+     * The directory sync fails after the manifest is renamed, so the next checkpoint must delete that manifest first.
+     */
     @Test
-    void aCheckpointOfUnknownFateDoesNotOutliveItsRuns() {
+    void uncommittedManifestDoesNotOutliveItsRuns() {
         boolean finished = false;
-        for (long cut = 0; !finished; cut++) {
+        for (long crashPoint = 0; !finished; crashPoint++) {
             for (long seed = 0; seed < 25; seed++) {
                 SimulatedFileSystem files = CheckpointRig.newFiles();
                 CheckpointStore store = CheckpointRig.open(files);
                 CheckpointRig.write(store, 1);
                 files.fail(Operation.SYNC_DIRECTORY, "**", 1, 1, Fault.IO_ERROR);
                 assertEquals(1, tryWrite(store, 2, 1));
-                long cutAt = files.changes() + cut;
+                long cutAt = files.changes() + crashPoint;
                 files.cutPowerAt(cutAt);
                 int committed = tryWrite(store, 3, 1);
                 finished = files.changes() <= cutAt;
-                String context = "cut " + cut + ", seed " + seed;
-                int found = CheckpointRig.checkedNewest(CheckpointRig.open(files.crash(seed)), context);
-                assertTrue(found >= committed, context);
+                String context = "cut " + crashPoint + ", seed " + seed;
+                int recovered = CheckpointRig.checkedNewest(CheckpointRig.open(files.crash(seed)), context);
+                assertTrue(recovered >= committed, context);
             }
         }
     }
 
     @Test
-    void everyFlippedByteOfEveryFileIsFound() {
+    void detectsCorruptionAtEveryByte() {
         SimulatedFileSystem files = CheckpointRig.newFiles();
         CheckpointRig.write(CheckpointRig.open(files), 1);
         CheckpointRig.write(CheckpointRig.open(files), 2);
         for (Path path : files.allFiles()) {
-            byte[] good = files.contents(path);
-            for (int at = 0; at < good.length; at++) {
-                byte[] bad = good.clone();
-                bad[at] ^= (byte) (1 << (at % 8));
-                files.setContents(path, bad);
-                assertDamaged(files, path);
-                files.setContents(path, Arrays.copyOf(good, at));
-                assertDamaged(files, path);
+            byte[] original = files.contents(path);
+            for (int offset = 0; offset < original.length; offset++) {
+                byte[] corrupted = original.clone();
+                corrupted[offset] ^= (byte) (1 << (offset % 8));
+                files.setContents(path, corrupted);
+                assertCorrupted(files, path);
+                files.setContents(path, Arrays.copyOf(original, offset));
+                assertCorrupted(files, path);
             }
-            files.setContents(path, good);
+            files.setContents(path, original);
         }
         assertEquals(2, CheckpointRig.checkedNewest(CheckpointRig.open(files), "restored"));
     }
 
     @Test
-    void aMissingOrExchangedRunIsDamage() {
+    void detectsMissingOrSwappedRun() {
         SimulatedFileSystem files = CheckpointRig.newFiles();
         CheckpointRig.write(CheckpointRig.open(files), 1);
         List<Path> all = files.allFiles();
         Path run = all.get(0);
-        byte[] good = files.contents(run);
+        byte[] original = files.contents(run);
         files.setContents(run, files.contents(all.get(1)));
-        assertDamaged(files, run);
-        files.setContents(run, good);
+        assertCorrupted(files, run);
+        files.setContents(run, original);
         files.delete(run);
-        assertDamaged(files, run);
+        assertCorrupted(files, run);
     }
 
     @Test
-    void aManifestOfAnotherDatabaseOrNumberIsRefused() {
+    void rejectsManifestWithWrongDatabaseOrSequence() {
         SimulatedFileSystem files = CheckpointRig.newFiles();
         CheckpointRig.write(CheckpointRig.open(files), 1);
         TarnException e = assertThrows(
@@ -191,10 +198,10 @@ class CheckpointStoreTest {
         Path manifest = CheckpointRig.DIRECTORY.resolve(CheckpointNames.manifest(1));
         Path renamed = CheckpointRig.DIRECTORY.resolve(CheckpointNames.manifest(12));
         files.rename(manifest, renamed);
-        assertDamaged(files, renamed);
+        assertCorrupted(files, renamed);
     }
 
-    private static void assertDamaged(SimulatedFileSystem files, Path path) {
+    private static void assertCorrupted(SimulatedFileSystem files, Path path) {
         long changes = files.changes();
         List<Path> before = files.allFiles();
         TarnException e = assertThrows(

@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,6 +23,8 @@ import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Crc32c;
+import org.tarndb.storage.format.FileKind;
+import org.tarndb.storage.format.Sealed;
 
 @Timeout(60)
 class DatabaseFilesTest {
@@ -30,7 +34,7 @@ class DatabaseFilesTest {
     Path temporary;
 
     @Test
-    void aNewDatabaseIsMadeAndFoundAgain() {
+    void createsAndReopensDatabase() {
         Env env = Env.system();
         Path path = temporary.resolve("a").resolve("b");
         UUID id;
@@ -45,16 +49,16 @@ class DatabaseFilesTest {
         }
     }
 
-    /** As a link to the directory, too. */
+    /** The lock must also apply when the directory is reached through a symbolic link. */
     @Test
-    void aSecondOpeningInThisProcessIsRefusedAndDoesNoHarm() throws IOException {
+    void rejectsSecondOpenInSameProcess() throws IOException {
         Env env = Env.system();
         Path path = temporary.resolve("db");
         Path link = temporary.resolve("link");
         try (DatabaseFiles files = DatabaseFiles.open(env, path)) {
             Files.createSymbolicLink(link, path);
             for (Path other : List.of(path, link, path)) {
-                String message = assertRefused(ErrorCode.DATABASE_IN_USE, env, other);
+                String message = assertOpenFails(ErrorCode.DATABASE_IN_USE, env, other);
                 assertTrue(message.contains(other.toString()), message);
                 assertTrue(message.contains("process " + ProcessHandle.current().pid() + " on host "), message);
             }
@@ -64,7 +68,7 @@ class DatabaseFilesTest {
     }
 
     @Test
-    void aDatabaseInUseByAnotherProcessNamesItAndIsFreeWhenThatIsKilled() throws Exception {
+    void otherProcessHoldsLockUntilKilled() throws Exception {
         Path path = temporary.resolve("db");
         Process holder = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -79,7 +83,7 @@ class DatabaseFilesTest {
         try (BufferedReader output = holder.inputReader(UTF_8)) {
             String id = String.valueOf(output.readLine()).replace("open ", "");
             for (int attempt = 0; attempt < 3; attempt++) {
-                String message = assertRefused(ErrorCode.DATABASE_IN_USE, Env.system(), path);
+                String message = assertOpenFails(ErrorCode.DATABASE_IN_USE, Env.system(), path);
                 assertTrue(message.contains("process " + holder.pid() + " on host "), message);
             }
             holder.destroyForcibly();
@@ -93,14 +97,14 @@ class DatabaseFilesTest {
     }
 
     @Test
-    void aFileOrAForeignDirectoryIsRefusedAndLeftAlone() throws IOException {
+    void rejectsFileOrUnrelatedDirectoryWithoutChanges() throws IOException {
         Path file = Files.writeString(temporary.resolve("file"), "text");
-        assertTrue(assertRefused(ErrorCode.CANNOT_CONNECT, Env.system(), file).contains("it is a file"));
+        assertTrue(assertOpenFails(ErrorCode.CANNOT_CONNECT, Env.system(), file).contains("not a directory"));
         assertEquals("text", Files.readString(file));
 
         Path foreign = Files.createDirectory(temporary.resolve("foreign"));
         Files.writeString(foreign.resolve("photo.jpg"), "text");
-        String message = assertRefused(ErrorCode.CANNOT_CONNECT, Env.system(), foreign);
+        String message = assertOpenFails(ErrorCode.CANNOT_CONNECT, Env.system(), foreign);
         assertTrue(message.contains("photo.jpg"), message);
         try (var names = Files.list(foreign)) {
             assertEquals(1, names.count());
@@ -110,7 +114,7 @@ class DatabaseFilesTest {
     }
 
     @Test
-    void anInterruptedThreadCanOpen() {
+    void opensOnInterruptedThread() {
         Thread.currentThread().interrupt();
         DatabaseFiles.open(Env.system(), temporary.resolve("db")).close();
         DatabaseFiles.open(Env.system(), temporary.resolve("db")).close();
@@ -118,17 +122,17 @@ class DatabaseFilesTest {
     }
 
     @Test
-    void aCrashAtEveryChangeOfTheCreationLeavesADatabaseOrRoomForOne() {
+    void recoversFromCrashDuringCreation() {
         boolean finished = false;
-        for (long cut = 0; !finished; cut++) {
+        for (long crashPoint = 0; !finished; crashPoint++) {
             for (long seed = 0; seed < 20; seed++) {
-                String context = "cut " + cut + ", seed " + seed;
+                String context = "cut " + crashPoint + ", seed " + seed;
                 SimulatedFileSystem files = new SimulatedFileSystem();
-                files.cutPowerAt(cut);
+                files.cutPowerAt(crashPoint);
                 UUID created = null;
                 try (DatabaseFiles database = DatabaseFiles.open(files.env(seed), DATABASE)) {
                     created = database.databaseId();
-                    finished = files.changes() <= cut;
+                    finished = files.changes() <= crashPoint;
                 } catch (TarnException e) {
                     assertEquals(ErrorCode.IO_ERROR, e.code(), context);
                 }
@@ -148,48 +152,76 @@ class DatabaseFilesTest {
     }
 
     @Test
-    void everyFlippedByteOfTheIdentityIsFound() {
+    void detectsCorruptionAtEveryByteOfIdentityFile() {
         SimulatedFileSystem files = new SimulatedFileSystem();
         DatabaseFiles.open(files.env(1), DATABASE).close();
         Path identity = DATABASE.resolve(DatabaseIdentity.FILE_NAME);
-        byte[] good = files.contents(identity);
-        for (int at = 0; at < good.length; at++) {
-            byte[] bad = good.clone();
-            bad[at] ^= (byte) (1 << (at % 8));
-            files.setContents(identity, bad);
-            String message = assertRefused(ErrorCode.FILE_CORRUPTED, files.env(1), DATABASE);
+        byte[] original = files.contents(identity);
+        for (int offset = 0; offset < original.length; offset++) {
+            byte[] corrupted = original.clone();
+            corrupted[offset] ^= (byte) (1 << (offset % 8));
+            files.setContents(identity, corrupted);
+            String message = assertOpenFails(ErrorCode.FILE_CORRUPTED, files.env(1), DATABASE);
             assertTrue(message.contains(identity.toString()), message);
-            files.setContents(identity, Arrays.copyOf(good, at));
-            assertRefused(ErrorCode.FILE_CORRUPTED, files.env(1), DATABASE);
+            files.setContents(identity, Arrays.copyOf(original, offset));
+            assertOpenFails(ErrorCode.FILE_CORRUPTED, files.env(1), DATABASE);
         }
-        files.setContents(identity, good);
+        files.setContents(identity, original);
         DatabaseFiles.open(files.env(1), DATABASE).close();
     }
 
     @Test
-    void aNewerFormatIsNamedWithBothVersions() {
+    void rejectsNewerFormatVersion() {
         SimulatedFileSystem files = new SimulatedFileSystem();
         DatabaseFiles.open(files.env(1), DATABASE).close();
         Path identity = DATABASE.resolve(DatabaseIdentity.FILE_NAME);
-        // A longer section, as a newer release may write.
+        // A newer release may write a longer section.
         byte[] newer = Arrays.copyOf(files.contents(identity), 60);
         ByteBuffer.wrap(newer).putInt(8, 7).putInt(12, 60);
         ByteBuffer.wrap(newer).putInt(56, Crc32c.of(newer, 0, 56));
         files.setContents(identity, newer);
-        String message = assertRefused(ErrorCode.FILE_FORMAT_UNKNOWN, files.env(1), DATABASE);
-        assertTrue(message.contains("version 7") && message.contains("version 1"), message);
+        String message = assertOpenFails(ErrorCode.FILE_FORMAT_UNKNOWN, files.env(1), DATABASE);
+        assertTrue(message.contains("version 7") && message.contains("version 2"), message);
     }
 
     @Test
-    void aDatabaseThatLostItsIdentityIsNotMadeAnew() {
+    void rejectsOlderFormatVersionWithoutModifyingFiles() throws IOException {
+        Path path = temporary.resolve("db");
+        DatabaseFiles.open(Env.system(), path).close();
+        FileKind version1 = new FileKind(DatabaseIdentity.KIND.magic(), 1, "database identity");
+        Files.write(path.resolve(DatabaseIdentity.FILE_NAME), Sealed.seal(version1, new byte[16]));
+        Files.writeString(path.resolve("tarn.lock"), "previous owner");
+        Map<Path, String> before = readDirectory(path);
+
+        String message = assertOpenFails(ErrorCode.FILE_FORMAT_UNKNOWN, Env.system(), path);
+        TarnException error = assertThrows(TarnException.class, () -> DatabaseFiles.openExisting(Env.system(), path));
+
+        assertTrue(message.contains("has unsupported format version 1"), message);
+        assertEquals(ErrorCode.FILE_FORMAT_UNKNOWN, error.code());
+        assertEquals("This release of Tarn supports format version 2.", error.detail());
+        assertEquals(before, readDirectory(path));
+    }
+
+    private static Map<Path, String> readDirectory(Path directory) throws IOException {
+        Map<Path, String> contents = new TreeMap<>();
+        try (var paths = Files.walk(directory)) {
+            for (Path path : paths.toList()) {
+                contents.put(path, Files.isDirectory(path) ? "directory" : Arrays.toString(Files.readAllBytes(path)));
+            }
+        }
+        return contents;
+    }
+
+    @Test
+    void reportsMissingIdentityFileAsCorruption() {
         SimulatedFileSystem files = new SimulatedFileSystem();
         DatabaseFiles.open(files.env(1), DATABASE).close();
         files.setContents(DATABASE.resolve("journal").resolve("0000000001-1.journal"), new byte[10]);
         files.delete(DATABASE.resolve(DatabaseIdentity.FILE_NAME));
-        assertRefused(ErrorCode.FILE_CORRUPTED, files.env(1), DATABASE);
+        assertOpenFails(ErrorCode.FILE_CORRUPTED, files.env(1), DATABASE);
     }
 
-    private static String assertRefused(ErrorCode code, Env env, Path path) {
+    private static String assertOpenFails(ErrorCode code, Env env, Path path) {
         TarnException e = assertThrows(TarnException.class, () -> DatabaseFiles.open(env, path));
         assertEquals(code, e.code(), e::toString);
         return e.toString();

@@ -13,7 +13,7 @@ final class LockHolder {
             System.out.println("open " + files.databaseId());
             System.out.flush();
             while (System.in.read() >= 0) {
-                // until the end
+                // Block until standard input is closed.
             }
         }
     }

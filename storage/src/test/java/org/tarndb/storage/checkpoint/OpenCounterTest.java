@@ -23,7 +23,7 @@ class OpenCounterTest {
     }
 
     @Test
-    void countsOneByOne() {
+    void incrementsAndRespectsFloor() {
         SimulatedFileSystem files = directory();
         for (long expected = 1; expected <= 9; expected++) {
             assertEquals(expected, OpenCounter.next(files, DIRECTORY, 0));
@@ -31,48 +31,49 @@ class OpenCounterTest {
         assertEquals(21, OpenCounter.next(files, DIRECTORY, 20));
         assertEquals(22, OpenCounter.next(files, DIRECTORY, 20));
         files.delete(FILE);
-        assertEquals(23, OpenCounter.next(files, DIRECTORY, 22), "what else is known of openings counts");
+        assertEquals(23, OpenCounter.next(files, DIRECTORY, 22), "a missing file resumes from the floor");
     }
 
-    /** Whatever a power cut leaves, a number that was given is not given again. */
     @Test
-    void noNumberIsGivenTwice() {
-        for (long cut = 0; cut < 14; cut++) {
+    void neverRepeatsNumberAfterPowerLoss() {
+        for (long crashPoint = 0; crashPoint < 14; crashPoint++) {
             for (long seed = 0; seed < 8; seed++) {
                 SimulatedFileSystem files = directory().kill();
-                files.cutPowerAt(cut);
-                long given = 0;
+                files.cutPowerAt(crashPoint);
+                long lastIssued = 0;
                 try {
                     for (int i = 0; i < 5; i++) {
-                        given = OpenCounter.next(files, DIRECTORY, 0);
+                        lastIssued = OpenCounter.next(files, DIRECTORY, 0);
                     }
                 } catch (TarnException e) {
                     assertEquals(ErrorCode.IO_ERROR, e.code());
                 }
-                SimulatedFileSystem found = files.crash(seed);
-                if (found.exists(DIRECTORY)) {
-                    long next = OpenCounter.next(found, DIRECTORY, 0);
-                    assertTrue(next > given, "cut " + cut + ", seed " + seed + ": " + next + " after " + given);
+                SimulatedFileSystem afterCrash = files.crash(seed);
+                if (afterCrash.exists(DIRECTORY)) {
+                    long next = OpenCounter.next(afterCrash, DIRECTORY, 0);
+                    assertTrue(
+                            next > lastIssued,
+                            "cut " + crashPoint + ", seed " + seed + ": " + next + " after " + lastIssued);
                 }
             }
         }
     }
 
     @Test
-    void twoDamagedSlotsAreAnError() {
+    void failsOnlyWhenBothSlotsAreCorrupted() {
         SimulatedFileSystem files = directory();
         OpenCounter.next(files, DIRECTORY, 0);
         OpenCounter.next(files, DIRECTORY, 0);
-        damage(files, 0);
-        assertEquals(3, OpenCounter.next(files, DIRECTORY, 0), "the other slot is whole");
-        damage(files, 0);
-        damage(files, 512);
-        TarnException refused = assertThrows(TarnException.class, () -> OpenCounter.next(files, DIRECTORY, 0));
-        assertEquals(ErrorCode.FILE_CORRUPTED, refused.code());
-        assertTrue(String.valueOf(refused.getMessage()).contains(FILE.toString()), refused::toString);
+        corruptSlot(files, 0);
+        assertEquals(3, OpenCounter.next(files, DIRECTORY, 0), "the other slot is intact");
+        corruptSlot(files, 0);
+        corruptSlot(files, 512);
+        TarnException error = assertThrows(TarnException.class, () -> OpenCounter.next(files, DIRECTORY, 0));
+        assertEquals(ErrorCode.FILE_CORRUPTED, error.code());
+        assertTrue(String.valueOf(error.getMessage()).contains(FILE.toString()), error::toString);
     }
 
-    private static void damage(SimulatedFileSystem files, long position) {
+    private static void corruptSlot(SimulatedFileSystem files, long position) {
         try (FileHandle file = files.open(FILE, OpenMode.READ_WRITE)) {
             file.write(position + 18, new byte[] {77}, 0, 1);
         }

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** {@link ByteWriter} and {@link ByteReader}, whatever the size of the parts between them. */
+/** Tests {@link ByteWriter} and {@link ByteReader} with arbitrary part boundaries. */
 class ByteWriterTest {
-    /** Unsigned LEB128 by its definition in the DWARF standard (7.6), and the bytes of a random sequence of values. */
+    /** Encodes unsigned LEB128 as defined in section 7.6 of the DWARF standard, as an independent reference. */
     private static byte[] leb128(long value) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         long rest = value;
@@ -29,7 +29,7 @@ class ByteWriterTest {
     }
 
     @Test
-    void whatIsWrittenIsReadBackFromPartsOfAnySize() {
+    void roundTripsWithAnyPartSize() {
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);
             ByteWriter writer = new ByteWriter(1 + random.nextInt(700));
@@ -41,7 +41,7 @@ class ByteWriterTest {
             assertArrayEquals(expected.toByteArray(), writer.toBytes(), "seed " + seed);
             assertRead(values, new ByteReader(writer.toBytes(), "the test"));
             assertRead(values, new ByteReader(writer.toParts(), "the test"));
-            assertRead(values, new ByteReader(divide(random, writer.toBytes()), "the test"));
+            assertRead(values, new ByteReader(splitRandomly(random, writer.toBytes()), "the test"));
         }
     }
 
@@ -85,7 +85,7 @@ class ByteWriterTest {
         assertEquals(ErrorCode.FILE_CORRUPTED, e.code());
     }
 
-    private static List<byte[]> divide(Random random, byte[] bytes) {
+    private static List<byte[]> splitRandomly(Random random, byte[] bytes) {
         List<byte[]> parts = new ArrayList<>();
         int from = 0;
         while (from < bytes.length) {
@@ -97,7 +97,7 @@ class ByteWriterTest {
     }
 
     @Test
-    void noPartIsLargerThanAsked() {
+    void respectsMaximumPartSize() {
         ByteWriter writer = new ByteWriter(100);
         writer.putBytes(new byte[1234]);
         assertEquals(13, writer.toParts().size());
@@ -105,7 +105,7 @@ class ByteWriterTest {
     }
 
     @Test
-    void anotherVersionIsNamed() {
+    void rejectsUnsupportedVersion() {
         ByteReader reader = new ByteReader(new byte[] {7}, "the test");
         TarnException e = assertThrows(TarnException.class, () -> reader.requireVersion(1));
         assertEquals(ErrorCode.FILE_FORMAT_UNKNOWN, e.code());

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.Values;
 
-/** The order of encoded keys is the order of the values, for every type, direction and place of NULL. */
+/** Tests that encoded keys sort like their values for every type, direction and NULL ordering. */
 class KeyCodecTest {
     private static final int PAIRS = 3_000 * Integer.getInteger("tarn.test.budget", 1);
 
@@ -43,7 +43,7 @@ class KeyCodecTest {
         return KeyCodec.of(parts, IntStream.range(0, parts.size()).boxed().toList());
     }
 
-    /** As SQL orders them: NULLS FIRST or LAST is independent of the direction. */
+    /** Compares in SQL order, where NULLS FIRST and NULLS LAST are independent of the direction. */
     private static int compare(KeyPart part, @Nullable Object a, @Nullable Object b) {
         if (a == null || b == null) {
             int nullOrder = Boolean.compare(a != null, b != null);
@@ -55,7 +55,7 @@ class KeyCodecTest {
 
     @ParameterizedTest
     @MethodSource("types")
-    void orderOfOnePart(SqlType type) {
+    void singlePartKeysPreserveOrder(SqlType type) {
         RandomValues values = new RandomValues(new Random(1));
         for (KeyPart part : parts(type)) {
             KeyCodec codec = codec(List.of(part));
@@ -71,7 +71,7 @@ class KeyCodecTest {
     }
 
     @Test
-    void orderOfSeveralPartsIsPartByPartAndNoKeyIsAPrefixOfAnother() {
+    void compositeKeysPreserveOrderAndArePrefixFree() {
         Random random = new Random(2);
         RandomValues values = new RandomValues(random);
         for (int i = 0; i < 10 * PAIRS; i++) {
@@ -97,7 +97,7 @@ class KeyCodecTest {
     }
 
     @Test
-    void keysAreReadBackAndEndWhereTheySay() {
+    void decodesKeysWithTrailingBytes() {
         Random random = new Random(3);
         RandomValues values = new RandomValues(random);
         for (int i = 0; i < 10 * PAIRS; i++) {
@@ -105,18 +105,18 @@ class KeyCodecTest {
             KeyCodec codec = codec(parts);
             Object[] key = randomKey(values, parts);
             byte[] bytes = codec.encode(key);
-            byte[] followed = Arrays.copyOf(bytes, bytes.length + random.nextInt(9));
-            assertEquals(bytes.length, codec.length(followed), parts.toString());
-            assertEquals(Arrays.asList(key).contains(null), codec.hasNull(followed), parts.toString());
-            Object[] read = codec.decode(followed);
+            byte[] padded = Arrays.copyOf(bytes, bytes.length + random.nextInt(9));
+            assertEquals(bytes.length, codec.length(padded), parts.toString());
+            assertEquals(Arrays.asList(key).contains(null), codec.hasNull(padded), parts.toString());
+            Object[] decoded = codec.decode(padded);
             for (int p = 0; p < key.length; p++) {
-                assertSame(key[p], read[p], parts.get(p) + ": " + key[p]);
+                assertValueEquals(key[p], decoded[p], parts.get(p) + ": " + key[p]);
             }
         }
     }
 
     @Test
-    void keyOfARowIsTheKeyOfItsValues() {
+    void keyFromRowEqualsKeyFromValues() {
         Random random = new Random(4);
         RandomValues values = new RandomValues(random);
         RowLayout layout = new RowLayout(RandomValues.TYPES);
@@ -147,8 +147,8 @@ class KeyCodecTest {
                 .toArray();
     }
 
-    /** The same value; a time with zone comes back in UTC, and -0.0 as 0.0. */
-    private static void assertSame(@Nullable Object expected, @Nullable Object actual, String context) {
+    /** Asserts equality after key normalization, which converts timestamps to UTC and -0.0 to 0.0. */
+    private static void assertValueEquals(@Nullable Object expected, @Nullable Object actual, String context) {
         if (expected instanceof byte[] bytes) {
             assertArrayEquals(bytes, (byte[]) actual, context);
         } else if (expected instanceof OffsetDateTime time) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** Every type, and random values of it in internal form, rich in extremes and in values close to each other. */
+/** A generator of random values in internal form for every SQL type, biased toward boundary and adjacent values. */
 public final class RandomValues {
     public static final List<SqlType> TYPES = List.of(
             SqlType.BOOLEAN,

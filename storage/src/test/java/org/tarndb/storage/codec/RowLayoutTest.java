@@ -17,7 +17,7 @@ import org.tarndb.storage.type.SqlType;
 class RowLayoutTest {
     private static final int ROWS = 3_000 * Integer.getInteger("tarn.test.budget", 1);
 
-    private static void assertSame(@Nullable Object[] expected, @Nullable Object[] actual) {
+    private static void assertRowEquals(@Nullable Object[] expected, @Nullable Object[] actual) {
         assertEquals(expected.length, actual.length);
         for (int i = 0; i < expected.length; i++) {
             if (expected[i] instanceof byte[] bytes) {
@@ -29,7 +29,7 @@ class RowLayoutTest {
     }
 
     @Test
-    void rowsOfAllTypesAreReadBack() {
+    void roundTripsAllTypes() {
         Random random = new Random(1);
         RandomValues values = new RandomValues(random);
         for (int i = 0; i < ROWS; i++) {
@@ -41,15 +41,15 @@ class RowLayoutTest {
             Object[] row = types.stream().map(values::orNull).toArray();
             byte[] bytes = layout.encode(row);
             assertTrue(layout.isWellFormed(bytes));
-            assertSame(row, layout.decode(bytes));
+            assertRowEquals(row, layout.decode(bytes));
             assertEquals(0, RowLayout.schemaId(bytes));
         }
     }
 
-    /** Where the width of the end offsets changes. */
+    /** End offsets widen at 256 and 65,536 bytes of variable-width data. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 253, 254, 255, 256, 257, 65_533, 65_534, 65_535, 65_536, 65_537, 200_000})
-    void lengthsAtTheBordersOfTheOffsetWidth(int length) {
+    void roundTripsAtOffsetWidthBoundaries(int length) {
         RowLayout layout = new RowLayout(List.of(SqlType.VARCHAR, SqlType.INTEGER, SqlType.VARBINARY, SqlType.VARCHAR));
         byte[] binary = new byte[length];
         new Random(length).nextBytes(binary);
@@ -61,19 +61,19 @@ class RowLayoutTest {
         }) {
             byte[] bytes = layout.encode(row);
             assertTrue(layout.isWellFormed(bytes));
-            assertSame(row, layout.decode(bytes));
+            assertRowEquals(row, layout.decode(bytes));
         }
     }
 
-    /** Rows come from files: whatever passes the check can be read without leaving its bounds. */
+    /** A corrupted row that passes validation must not cause an out-of-bounds read. */
     @Test
-    void damagedRowsAreRefusedOrReadable() {
+    void corruptedRowsAreRejectedOrReadable() {
         Random random = new Random(2);
         RandomValues values = new RandomValues(random);
         List<SqlType> types =
                 List.of(SqlType.INTEGER, SqlType.VARBINARY, SqlType.decimal(38, 2), SqlType.VARBINARY, SqlType.BOOLEAN);
         RowLayout layout = new RowLayout(types);
-        int refused = 0;
+        int rejected = 0;
         for (int i = 0; i < ROWS; i++) {
             byte[] bytes = layout.encode(types.stream().map(values::next).toArray());
             if (random.nextBoolean()) {
@@ -86,10 +86,10 @@ class RowLayoutTest {
                     layout.get(bytes, column);
                 }
             } else {
-                refused++;
+                rejected++;
             }
         }
-        assertTrue(refused > ROWS / 4, "refused " + refused);
+        assertTrue(rejected > ROWS / 4, "rejected " + rejected);
         assertFalse(layout.isWellFormed(new byte[0]));
     }
 }

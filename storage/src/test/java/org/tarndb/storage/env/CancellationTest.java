@@ -16,10 +16,10 @@ import org.tarndb.storage.error.TarnException;
 class CancellationTest {
     private final TarnException canceled = new TarnException(ErrorCode.QUERY_CANCELED, "stop");
     private final TarnException timedOut = new TarnException(ErrorCode.QUERY_TIMEOUT, "too long");
-    private final List<String> ran = new ArrayList<>();
+    private final List<String> notified = new ArrayList<>();
 
     @Test
-    void theFirstReasonStays() {
+    void keepsFirstReason() {
         Cancellation cancellation = new Cancellation();
         cancellation.throwIfCancelled();
         assertFalse(cancellation.isCancelled());
@@ -34,53 +34,53 @@ class CancellationTest {
     }
 
     @Test
-    void aNestedOneIsCancelledWithItsOuterOneButNotTheOtherWayRound() {
-        Cancellation outer = new Cancellation();
-        Cancellation inner = outer.nested();
-        Cancellation sibling = outer.nested();
-        inner.cancel(canceled);
-        assertFalse(outer.isCancelled());
+    void propagatesFromParentToChildOnly() {
+        Cancellation parent = new Cancellation();
+        Cancellation child = parent.nested();
+        Cancellation sibling = parent.nested();
+        child.cancel(canceled);
+        assertFalse(parent.isCancelled());
         assertFalse(sibling.isCancelled());
-        outer.cancel(timedOut);
-        assertSame(canceled, inner.reason());
+        parent.cancel(timedOut);
+        assertSame(canceled, child.reason());
         assertSame(timedOut, sibling.reason());
         assertTrue(sibling.isCancelled());
     }
 
     @Test
-    void listenersRunAtTheCancelOfEitherAndAtOnceIfItHasHappened() {
-        Cancellation outer = new Cancellation();
-        Cancellation first = outer.nested();
-        first.onCancel(() -> ran.add("first"));
-        Cancellation second = outer.nested();
-        second.onCancel(() -> ran.add("second"));
+    void runsListenersOnCancelOrImmediatelyIfCanceled() {
+        Cancellation parent = new Cancellation();
+        Cancellation first = parent.nested();
+        first.onCancel(() -> notified.add("first"));
+        Cancellation second = parent.nested();
+        second.onCancel(() -> notified.add("second"));
         first.cancel(canceled);
-        assertEquals(List.of("first"), ran);
-        ran.clear();
-        first.onCancel(() -> ran.add("late"));
-        assertEquals(List.of("late"), ran);
-        ran.clear();
-        outer.cancel(canceled);
-        assertTrue(ran.contains("second"), ran.toString());
-        outer.nested().onCancel(() -> ran.add("latest"));
-        assertTrue(ran.contains("latest"), ran.toString());
+        assertEquals(List.of("first"), notified);
+        notified.clear();
+        first.onCancel(() -> notified.add("late"));
+        assertEquals(List.of("late"), notified);
+        notified.clear();
+        parent.cancel(canceled);
+        assertTrue(notified.contains("second"), notified.toString());
+        parent.nested().onCancel(() -> notified.add("latest"));
+        assertTrue(notified.contains("latest"), notified.toString());
     }
 
     @Test
-    void aClosedRegistrationIsSilentOnBothLevels() {
-        Cancellation outer = new Cancellation();
-        Cancellation inner = outer.nested();
-        inner.onCancel(() -> ran.add("closed")).close();
-        inner.cancel(canceled);
-        outer.cancel(canceled);
-        assertEquals(List.of(), ran);
+    void closedRegistrationIsNotNotified() {
+        Cancellation parent = new Cancellation();
+        Cancellation child = parent.nested();
+        child.onCancel(() -> notified.add("closed")).close();
+        child.cancel(canceled);
+        parent.cancel(canceled);
+        assertEquals(List.of(), notified);
     }
 
     @Test
-    void whatIsNeverCancelledRefusesToBe() {
+    void neverTokenCannotBeCanceled() {
         assertThrows(
                 UnsupportedOperationException.class, () -> Cancellation.never().cancel(canceled));
-        Cancellation.never().onCancel(() -> ran.add("never")).close();
+        Cancellation.never().onCancel(() -> notified.add("never")).close();
         assertFalse(Cancellation.never().isCancelled());
     }
 }

@@ -18,7 +18,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Interleavings;
 
-/** Signals wake every waiter, and cancellations reach every listener, whoever comes first. A lost wake-up hangs. */
+/** Tests signals and cancellation under thread races. A lost wakeup appears as a timeout. */
 @Tag(Interleavings.TAG)
 @Timeout(120)
 class EnvInterleavingTest {
@@ -29,7 +29,7 @@ class EnvInterleavingTest {
     }
 
     @Test
-    void setWakesAllWhoWaitOrComeLater() {
+    void setReleasesCurrentAndFutureWaiters() {
         explore(() -> {
             Signal signal = new Signal();
             int[] written = new int[1];
@@ -46,7 +46,7 @@ class EnvInterleavingTest {
     }
 
     @Test
-    void anInterruptEndsTheWaitOrIsKept() {
+    void uninterruptibleWaitPreservesInterrupt() {
         explore(() -> {
             Signal signal = new Signal();
             AtomicBoolean interrupted = new AtomicBoolean();
@@ -69,22 +69,22 @@ class EnvInterleavingTest {
     }
 
     @Test
-    void aListenerHearsOfACancellationThatComesAsItIsAdded() {
+    void notifiesListenerRegisteredDuringCancel() {
         explore(() -> {
-            Cancellation outer = new Cancellation();
-            Cancellation inner = outer.nested();
-            Signal heard = new Signal();
-            inParallel(() -> outer.cancel(reason("outer")), () -> {
-                try (Cancellation.Registration registration = inner.onCancel(heard::set)) {
-                    waits.await(heard, Waits.NO_DEADLINE);
+            Cancellation parent = new Cancellation();
+            Cancellation child = parent.nested();
+            Signal notified = new Signal();
+            inParallel(() -> parent.cancel(reason("outer")), () -> {
+                try (Cancellation.Registration registration = child.onCancel(notified::set)) {
+                    waits.await(notified, Waits.NO_DEADLINE);
                 }
-                assertTrue(inner.isCancelled());
+                assertTrue(child.isCancelled());
             });
         });
     }
 
     @Test
-    void oneReasonAloneIsKept() {
+    void concurrentCancelsKeepOneReason() {
         explore(() -> {
             Cancellation cancellation = new Cancellation();
             List<TarnException> reasons = List.of(reason("one"), reason("two"));
@@ -92,28 +92,28 @@ class EnvInterleavingTest {
             AtomicInteger calls = new AtomicInteger();
             try (Cancellation.Registration registration = cancellation.onCancel(calls::incrementAndGet)) {
                 inParallel(() -> cancellation.cancel(reasons.get(0)), () -> cancellation.cancel(reasons.get(1)), () -> {
-                    TarnException why = cancellation.reason();
-                    if (why != null) {
-                        seen.add(why);
+                    TarnException observed = cancellation.reason();
+                    if (observed != null) {
+                        seen.add(observed);
                     }
                 });
             }
-            TarnException kept = cancellation.reason();
-            seen.forEach(earlier -> assertSame(kept, earlier));
+            TarnException finalReason = cancellation.reason();
+            seen.forEach(earlier -> assertSame(finalReason, earlier));
             assertEquals(1, calls.get());
         });
     }
 
     @Test
-    void aFollowerIsCancelledWhileItFollows() {
+    void followPropagatesConcurrentCancel() {
         explore(() -> {
             Cancellation leader = new Cancellation();
             Cancellation follower = new Cancellation();
-            Signal followed = new Signal();
+            Signal notified = new Signal();
             inParallel(() -> leader.cancel(reason("stop")), () -> {
                 try (Cancellation.Registration following = follower.follow(leader);
-                        Cancellation.Registration listening = follower.onCancel(followed::set)) {
-                    waits.await(followed, Waits.NO_DEADLINE);
+                        Cancellation.Registration listening = follower.onCancel(notified::set)) {
+                    waits.await(notified, Waits.NO_DEADLINE);
                 }
             });
             assertTrue(follower.isCancelled());

@@ -4,36 +4,36 @@ import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 
-/** Makes some operations fail: those of a kind, on paths of a pattern, after some have passed. */
+/** A rule that lets a number of matching file operations succeed and then fails a number of them. */
 final class FaultRule {
     private final SimulatedFileSystem.Operation operation;
     private final PathMatcher paths;
     final SimulatedFileSystem.Fault fault;
-    private long passing;
-    private long failing;
+    private long skipCount;
+    private long failCount;
 
     FaultRule(
             SimulatedFileSystem.Operation operation,
             String glob,
-            long passing,
-            long failing,
+            long skipCount,
+            long failCount,
             SimulatedFileSystem.Fault fault) {
         this.operation = operation;
         this.paths = FileSystems.getDefault().getPathMatcher("glob:" + glob);
-        this.passing = passing;
-        this.failing = failing;
+        this.skipCount = skipCount;
+        this.failCount = failCount;
         this.fault = fault;
     }
 
     boolean strikes(SimulatedFileSystem.Operation attempted, Path path) {
-        if (attempted != operation || !paths.matches(path) || failing == 0) {
+        if (attempted != operation || !paths.matches(path) || failCount == 0) {
             return false;
         }
-        if (passing > 0) {
-            passing--;
+        if (skipCount > 0) {
+            skipCount--;
             return false;
         }
-        failing--;
+        failCount--;
         return true;
     }
 }

@@ -18,7 +18,7 @@ import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** What {@link FileSystem} promises, of both implementations. */
+/** Tests the {@link FileSystem} contract against the local and the simulated implementation. */
 class FileSystemContractTest {
     @TempDir
     Path directory;
@@ -29,7 +29,7 @@ class FileSystemContractTest {
 
     @ParameterizedTest
     @MethodSource("fileSystems")
-    void bytesAreReadAtTheirPositions(FileSystem files) {
+    void readsAndWritesByPosition(FileSystem files) {
         Path path = newDirectory(files).resolve("file");
         try (FileHandle file = files.open(path, OpenMode.CREATE)) {
             file.write(0, bytes("hello"), 0, 5);
@@ -53,58 +53,58 @@ class FileSystemContractTest {
 
     @ParameterizedTest
     @MethodSource("fileSystems")
-    void namesAreListedRenamedAndDeleted(FileSystem files) {
-        Path in = newDirectory(files);
-        create(files, in.resolve("b"), "old");
-        create(files, in.resolve("a"), "new");
-        files.createDirectories(in.resolve("c").resolve("d"));
-        assertEquals(List.of(in.resolve("a"), in.resolve("b"), in.resolve("c")), files.list(in));
-        files.rename(in.resolve("a"), in.resolve("b"));
-        files.syncDirectory(in);
-        assertFalse(files.exists(in.resolve("a")));
-        try (FileHandle file = files.open(in.resolve("b"), OpenMode.READ)) {
+    void listsRenamesAndDeletesFiles(FileSystem files) {
+        Path parent = newDirectory(files);
+        create(files, parent.resolve("b"), "old");
+        create(files, parent.resolve("a"), "new");
+        files.createDirectories(parent.resolve("c").resolve("d"));
+        assertEquals(List.of(parent.resolve("a"), parent.resolve("b"), parent.resolve("c")), files.list(parent));
+        files.rename(parent.resolve("a"), parent.resolve("b"));
+        files.syncDirectory(parent);
+        assertFalse(files.exists(parent.resolve("a")));
+        try (FileHandle file = files.open(parent.resolve("b"), OpenMode.READ)) {
             assertEquals("new", read(file, 0, 9));
         }
-        files.delete(in.resolve("b"));
-        assertEquals(List.of(in.resolve("c")), files.list(in));
-        assertTrue(files.isDirectory(in.resolve("c")));
-        assertEquals(List.of(), files.list(in.resolve("nowhere")));
+        files.delete(parent.resolve("b"));
+        assertEquals(List.of(parent.resolve("c")), files.list(parent));
+        assertTrue(files.isDirectory(parent.resolve("c")));
+        assertEquals(List.of(), files.list(parent.resolve("nowhere")));
     }
 
     @ParameterizedTest
     @MethodSource("fileSystems")
-    void aLinkIsTheSameFileAndTakesNoTakenName(FileSystem files) {
-        Path in = newDirectory(files);
-        Path below = in.resolve("below");
-        files.createDirectories(below);
-        create(files, in.resolve("a"), "first");
-        create(files, in.resolve("b"), "second");
-        assertTrue(files.link(in.resolve("a"), below.resolve("c")));
-        assertFalse(files.link(in.resolve("b"), below.resolve("c")));
-        assertFalse(files.link(in.resolve("a"), below));
-        files.delete(in.resolve("a"));
-        try (FileHandle file = files.open(below.resolve("c"), OpenMode.READ)) {
+    void linkSharesContentsAndNeverOverwrites(FileSystem files) {
+        Path parent = newDirectory(files);
+        Path subdirectory = parent.resolve("below");
+        files.createDirectories(subdirectory);
+        create(files, parent.resolve("a"), "first");
+        create(files, parent.resolve("b"), "second");
+        assertTrue(files.link(parent.resolve("a"), subdirectory.resolve("c")));
+        assertFalse(files.link(parent.resolve("b"), subdirectory.resolve("c")));
+        assertFalse(files.link(parent.resolve("a"), subdirectory));
+        files.delete(parent.resolve("a"));
+        try (FileHandle file = files.open(subdirectory.resolve("c"), OpenMode.READ)) {
             assertEquals("first", read(file, 0, 9));
         }
-        assertIoError(in.resolve("a"), () -> files.link(in.resolve("a"), in.resolve("d")));
+        assertIoError(parent.resolve("a"), () -> files.link(parent.resolve("a"), parent.resolve("d")));
     }
 
     @ParameterizedTest
     @MethodSource("fileSystems")
-    void aStatusIsEmptyWhereThereIsNothing(FileSystem files) {
-        Path in = newDirectory(files);
-        create(files, in.resolve("file"), "12345");
-        assertEquals(5, files.status(in.resolve("file")).orElseThrow().sizeBytes());
-        assertFalse(files.status(in.resolve("file")).orElseThrow().directory());
-        assertTrue(files.status(in).orElseThrow().directory());
-        assertEquals(Optional.empty(), files.status(in.resolve("missing")));
-        assertEquals(Optional.empty(), files.status(in.resolve("missing").resolve("below")));
-        assertEquals(Optional.empty(), files.status(in.resolve("file").resolve("below")));
+    void statusIsEmptyForMissingPath(FileSystem files) {
+        Path parent = newDirectory(files);
+        create(files, parent.resolve("file"), "12345");
+        assertEquals(5, files.status(parent.resolve("file")).orElseThrow().sizeBytes());
+        assertFalse(files.status(parent.resolve("file")).orElseThrow().directory());
+        assertTrue(files.status(parent).orElseThrow().directory());
+        assertEquals(Optional.empty(), files.status(parent.resolve("missing")));
+        assertEquals(Optional.empty(), files.status(parent.resolve("missing").resolve("below")));
+        assertEquals(Optional.empty(), files.status(parent.resolve("file").resolve("below")));
     }
 
     @ParameterizedTest
     @MethodSource("fileSystems")
-    void missingAndExistingFilesAreErrorsThatNameThem(FileSystem files) {
+    void errorsIncludePath(FileSystem files) {
         Path path = newDirectory(files).resolve("file");
         for (OpenMode mode : List.of(OpenMode.READ, OpenMode.READ_WRITE)) {
             assertIoError(path, () -> files.open(path, mode));
@@ -117,27 +117,27 @@ class FileSystemContractTest {
 
     @ParameterizedTest
     @MethodSource("fileSystems")
-    void aPrivateDirectoryIsMadeOnceAndDeletedWhenItIsEmpty(FileSystem files) {
-        Path in = newDirectory(files).resolve("private");
-        assertIoError(in.resolve("sub"), () -> files.createPrivateDirectory(in.resolve("sub")));
-        assertIoError(in, () -> files.deleteDirectory(in));
-        files.createPrivateDirectory(in);
-        assertTrue(files.isDirectory(in));
-        assertIoError(in, () -> files.createPrivateDirectory(in));
-        create(files, in.resolve("file"), "x");
-        assertIoError(in, () -> files.deleteDirectory(in));
-        assertIoError(in.resolve("file"), () -> files.deleteDirectory(in.resolve("file")));
-        files.delete(in.resolve("file"));
-        files.createPrivateDirectory(in.resolve("sub"));
-        assertIoError(in, () -> files.deleteDirectory(in));
-        files.deleteDirectory(in.resolve("sub"));
-        files.deleteDirectory(in);
-        assertFalse(files.exists(in));
+    void createsPrivateDirectoryAndDeletesItOnlyWhenEmpty(FileSystem files) {
+        Path parent = newDirectory(files).resolve("private");
+        assertIoError(parent.resolve("sub"), () -> files.createPrivateDirectory(parent.resolve("sub")));
+        assertIoError(parent, () -> files.deleteDirectory(parent));
+        files.createPrivateDirectory(parent);
+        assertTrue(files.isDirectory(parent));
+        assertIoError(parent, () -> files.createPrivateDirectory(parent));
+        create(files, parent.resolve("file"), "x");
+        assertIoError(parent, () -> files.deleteDirectory(parent));
+        assertIoError(parent.resolve("file"), () -> files.deleteDirectory(parent.resolve("file")));
+        files.delete(parent.resolve("file"));
+        files.createPrivateDirectory(parent.resolve("sub"));
+        assertIoError(parent, () -> files.deleteDirectory(parent));
+        files.deleteDirectory(parent.resolve("sub"));
+        files.deleteDirectory(parent);
+        assertFalse(files.exists(parent));
     }
 
     @ParameterizedTest
     @MethodSource("fileSystems")
-    void lockIsHeldOnceAndNamesItsOwner(FileSystem files) {
+    void lockIsExclusiveAndReportsOwner(FileSystem files) {
         Path lock = newDirectory(files).resolve("lock");
         FileLease first = files.lock(lock, "process 17 on host h");
         for (int attempt = 0; attempt < 3; attempt++) {
@@ -155,21 +155,21 @@ class FileSystemContractTest {
 
     @ParameterizedTest
     @MethodSource("fileSystems")
-    void anInterruptDisturbsNothingAndStaysPending(FileSystem files) {
-        Path in = newDirectory(files);
+    void operationsIgnoreAndPreserveInterrupt(FileSystem files) {
+        Path parent = newDirectory(files);
         Thread.currentThread().interrupt();
-        try (FileLease lease = files.lock(in.resolve("lock"), "me");
-                FileHandle file = files.open(in.resolve("file"), OpenMode.CREATE)) {
+        try (FileLease lease = files.lock(parent.resolve("lock"), "me");
+                FileHandle file = files.open(parent.resolve("file"), OpenMode.CREATE)) {
             file.write(0, bytes("abc"), 0, 3);
             file.force();
-            files.createDirectories(in.resolve("sub"));
-            files.syncDirectory(in);
-            files.rename(in.resolve("file"), in.resolve("renamed"));
+            files.createDirectories(parent.resolve("sub"));
+            files.syncDirectory(parent);
+            files.rename(parent.resolve("file"), parent.resolve("renamed"));
             assertEquals(3, file.size());
             assertEquals("abc", read(file, 0, 3));
             file.truncate(1);
-            assertEquals(3, files.list(in).size());
-            assertThrows(TarnException.class, () -> files.lock(in.resolve("lock"), "still held"));
+            assertEquals(3, files.list(parent).size());
+            assertThrows(TarnException.class, () -> files.lock(parent.resolve("lock"), "still held"));
         } finally {
             assertTrue(Thread.interrupted());
         }

@@ -17,25 +17,25 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** What a user reads for the exceptions that the JDK has, on the machines that it runs on. */
+/** Tests the translation of platform-specific I/O exceptions into error messages. */
 class IoFailureTest {
     static Stream<Arguments> exceptions() {
         return Stream.of(
-                Arguments.of(new FileNotFoundException("/db/f (Read-only file system)"), "is read-only"),
-                Arguments.of(new FileSystemException("/db/f", null, "Read-only file system"), "is read-only"),
-                Arguments.of(new FileNotFoundException("/db/f (Permission denied)"), "may not"),
-                Arguments.of(new AccessDeniedException("/db/f"), "may not"),
+                Arguments.of(new FileNotFoundException("/db/f (Read-only file system)"), "read-only file system"),
+                Arguments.of(new FileSystemException("/db/f", null, "Read-only file system"), "read-only file system"),
+                Arguments.of(new FileNotFoundException("/db/f (Permission denied)"), "permission denied"),
+                Arguments.of(new AccessDeniedException("/db/f"), "permission denied"),
                 Arguments.of(new NoSuchFileException("/db/f"), "NoSuchFile"),
                 Arguments.of(new IOException("Input/output error"), "Input/output error"));
     }
 
     @ParameterizedTest
     @MethodSource("exceptions")
-    void theMessageSaysWhatIsWrong(IOException cause, String reason) {
+    void messageIncludesReason(IOException cause, String reason) {
         TarnException e = IoFailure.of("lock", Path.of("/db/f"), cause);
         String message = String.valueOf(e.getMessage());
         assertEquals(ErrorCode.IO_ERROR, e.code());
-        assertTrue(message.startsWith("Cannot lock /db/f: ") && message.contains(reason), message);
+        assertTrue(message.startsWith("could not lock \"/db/f\": ") && message.contains(reason), message);
         assertFalse(message.contains("FileNotFound"), message);
     }
 
@@ -48,7 +48,7 @@ class IoFailureTest {
 
     @ParameterizedTest
     @MethodSource("fullDisks")
-    void aFullDiskHasItsOwnCode(IOException cause) {
+    void recognizesFullDisk(IOException cause) {
         assertEquals(
                 ErrorCode.DISK_FULL,
                 IoFailure.of("write to", Path.of("/db/f"), cause).code());

@@ -3,7 +3,7 @@ package org.tarndb.storage.env;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A clock that moves when a test says so. Both of its times begin at zero (1970 for the wall clock). */
+/** A clock that advances only on request. It starts at zero, which is 1970-01-01 for the wall clock. */
 public final class ManualClock implements Clock {
     private final AtomicLong nanos = new AtomicLong();
 

@@ -2,7 +2,7 @@ package org.tarndb.storage.env;
 
 import java.util.Arrays;
 
-/** A growing array of bytes; what is skipped is zero. */
+/** A growable byte array. Unwritten gaps read as zeros. */
 final class SimulatedBytes {
     private byte[] bytes = new byte[256];
     private int size;

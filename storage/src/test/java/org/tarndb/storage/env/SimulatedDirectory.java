@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A directory's names: as the operating system shows them, as the disk has them, and the changes between the two. */
+/** A simulated directory that tracks its visible entries, its durable entries and the unsynced changes. */
 final class SimulatedDirectory {
     private sealed interface Change {}
 
@@ -64,12 +64,12 @@ final class SimulatedDirectory {
         pending.clear();
     }
 
-    /** What the disk has after a crash: nothing, all, the first or any of the pending changes. */
-    NavigableMap<String, SimulatedFile> afterCrash(Random random, int keepOdds) {
+    /** Returns the entries after a crash, which keeps a random prefix or subset of the unsynced changes. */
+    NavigableMap<String, SimulatedFile> afterCrash(Random random, int keepPercent) {
         NavigableMap<String, SimulatedFile> disk = new TreeMap<>(durable);
         boolean inOrder = random.nextBoolean();
         for (Change change : pending) {
-            if (random.nextInt(100) < keepOdds) {
+            if (random.nextInt(100) < keepPercent) {
                 apply(disk, change);
             } else if (inOrder) {
                 break;
@@ -78,7 +78,7 @@ final class SimulatedDirectory {
         return disk;
     }
 
-    /** A copy with each file replaced by its copy. */
+    /** Returns a deep copy, using {@code copyOf} to copy each file. */
     SimulatedDirectory copy(UnaryOperator<SimulatedFile> copyOf) {
         SimulatedDirectory copy = new SimulatedDirectory();
         current.forEach((name, file) -> copy.current.put(name, copyOf.apply(file)));

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
-/** A file's content: as the operating system shows it, as the disk has it, and the changes between the two. */
+/** A simulated file that tracks its visible contents, its durable contents and the unforced changes. */
 final class SimulatedFile {
     private static final int SECTOR_BYTES = 512;
 
@@ -19,7 +19,6 @@ final class SimulatedFile {
     private final SimulatedBytes durable;
     private final List<Change> pending;
 
-    /** The handles that have it open. */
     int openHandles;
 
     SimulatedFile() {
@@ -61,60 +60,60 @@ final class SimulatedFile {
         pending.clear();
     }
 
-    /** A failed force: the changes are still shown, and no later force brings them to the disk. */
+    /** Simulates a failed fsync: pending changes stay visible to reads but never become durable. */
     void loseDirty() {
         pending.clear();
     }
 
     /**
-     * What the disk has after a crash: the durable content, with each pending change kept, lost or torn; in half of the
-     * crashes, nothing of what comes after the first that is not kept.
+     * Returns the contents after a crash, in which each unforced change is kept, lost or torn. Half of the crashes also
+     * lose everything after the first incomplete change.
      *
-     * @param keepOdds of a hundred, for each truncation and each sector of a write to be kept; at 0 nothing is
-     * @param stale what may be found in a part of the file that never reached the disk
+     * @param keepPercent the percent probability that a truncation or a written sector survives
+     * @param stale contents of deleted files, which can appear in regions that were never written to disk
      */
-    SimulatedBytes afterCrash(Random random, int keepOdds, List<byte[]> stale) {
+    SimulatedBytes afterCrash(Random random, int keepPercent, List<byte[]> stale) {
         SimulatedBytes disk = durable.copy();
-        if (keepOdds == 0) {
+        if (keepPercent == 0) {
             return disk;
         }
         boolean inOrder = random.nextBoolean();
         for (Change change : pending) {
-            boolean whole;
+            boolean complete;
             if (change instanceof Written written) {
-                whole = crashWrite(disk, written, random, keepOdds, inOrder, stale);
+                complete = crashWrite(disk, written, random, keepPercent, inOrder, stale);
             } else {
-                whole = random.nextInt(100) < keepOdds;
-                if (whole) {
+                complete = random.nextInt(100) < keepPercent;
+                if (complete) {
                     disk.truncate(((Truncated) change).size);
                 }
             }
-            if (inOrder && !whole) {
+            if (inOrder && !complete) {
                 break;
             }
         }
         return disk;
     }
 
-    /** Writes some sectors; gives whether all. */
+    /** Applies a random subset of a write's sectors and returns whether the entire write survived. */
     private static boolean crashWrite(
-            SimulatedBytes disk, Written written, Random random, int keepOdds, boolean inOrder, List<byte[]> stale) {
-        boolean whole = true;
+            SimulatedBytes disk, Written written, Random random, int keepPercent, boolean inOrder, List<byte[]> stale) {
+        boolean complete = true;
         int length;
-        for (int done = 0; done < written.bytes.length && (whole || !inOrder); done += length) {
+        for (int done = 0; done < written.bytes.length && (complete || !inOrder); done += length) {
             long position = written.position + done;
             length = (int) Math.min(SECTOR_BYTES - position % SECTOR_BYTES, written.bytes.length - done);
-            int kept = random.nextInt(100) < keepOdds ? length : random.nextBoolean() ? 0 : random.nextInt(length);
+            int kept = random.nextInt(100) < keepPercent ? length : random.nextBoolean() ? 0 : random.nextInt(length);
             disk.write(position, written.bytes, done, kept);
             if (kept < length && random.nextBoolean()) {
                 fillUnwritten(disk, position + kept, position + length, random, stale);
             }
-            whole &= kept == length;
+            complete &= kept == length;
         }
-        return whole;
+        return complete;
     }
 
-    /** The size reached the disk, the bytes did not: zeros, or what another file left there. */
+    /** Simulates a file that grew without its data reaching the disk, by filling the gap with zeros or stale data. */
     private static void fillUnwritten(SimulatedBytes disk, long from, long to, Random random, List<byte[]> stale) {
         long start = Math.max(from, disk.size());
         if (start >= to) {

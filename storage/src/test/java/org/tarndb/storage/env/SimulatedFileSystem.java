@@ -17,22 +17,22 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Files in memory, with a disk below that a crash shows. The fault model, as {@link FileSystem} allows it:
+ * An in-memory file system that simulates the failures that the {@link FileSystem} contract allows.
  *
  * <ul>
- *   <li>After a {@link #crash} forced bytes and synced names are there. Of the rest, each name change and each sector
- *       of each write is kept or lost by the seed; a lost sector may be torn at any byte; a file may have grown without
- *       its bytes, which are then zeros or what a deleted file left.
- *   <li>An operation fails by kind, path and count ({@link #fail}). A failed write has written its first half. A failed
- *       force loses what was written since the last one, while reads go on showing it.
- *   <li>The power goes at a given change ({@link #cutPowerAt}): that change is done but not durable, and every
- *       operation from there on fails.
+ *   <li>{@link #crash} keeps forced bytes and synced directory entries. A seed decides which other changes survive.
+ *       Sectors can be torn at any byte, and a file that grew can contain zeros or data from deleted files.
+ *   <li>{@link #fail} injects errors. A failed write stores the first half of its data. After a failed force, unforced
+ *       data remains readable but never becomes durable.
+ *   <li>{@link #cutPowerAt} simulates power loss. The chosen operation is applied but is not durable, and it and all
+ *       later operations throw.
  * </ul>
  *
- * A crash or a kill gives a new file system, so what still runs on the old one disturbs nobody. Thread-safe.
+ * <p>{@link #crash} and {@link #kill} return a new instance, so threads that still use the old one cannot affect
+ * recovery. Thread-safe.
  */
 public final class SimulatedFileSystem implements FileSystem {
-    /** What can be made to fail. Those from {@link #CREATE} on change something. */
+    /** An operation that can fail. {@link #CREATE} and all later constants modify the file system. */
     public enum Operation {
         OPEN,
         READ,
@@ -55,18 +55,18 @@ public final class SimulatedFileSystem implements FileSystem {
         }
     }
 
-    /** How an operation fails. */
+    /** The error to inject. */
     public enum Fault {
         IO_ERROR,
         DISK_FULL
     }
 
-    /** {@link #fail}'s number for always. */
+    /** A count for {@link #fail} that makes the fault permanent. */
     public static final long ALWAYS = Long.MAX_VALUE;
 
     private static final int STALE_FILES = 8;
 
-    /** Nothing here tells the time, so no file is ever old: who removes old ones would take those in use. */
+    /** A modification time far in the future, so that age-based cleanup never deletes files that are in use. */
     private static final Instant MODIFIED = Instant.parse("9999-01-01T00:00:00Z");
 
     @GuardedBy("this")
@@ -96,43 +96,44 @@ public final class SimulatedFileSystem implements FileSystem {
     @GuardedBy("this")
     private int openHandles;
 
-    // What a test does to the file system.
+    // Fault injection and inspection
 
     /**
-     * Makes operations of a kind fail.
+     * Injects a fault into matching operations.
      *
-     * @param glob of the whole path, such as <code>**&#47;journal/*</code>
-     * @param passing how many of them pass before
-     * @param failing how many of them fail then
+     * @param glob a pattern for the whole path, such as <code>**&#47;journal/*</code>
+     * @param skipCount the number of matching operations that succeed first
+     * @param failCount the number of matching operations that then fail
      */
-    public synchronized void fail(Operation operation, String glob, long passing, long failing, Fault fault) {
-        faults.add(new FaultRule(operation, glob, passing, failing, fault));
+    public synchronized void fail(Operation operation, String glob, long skipCount, long failCount, Fault fault) {
+        faults.add(new FaultRule(operation, glob, skipCount, failCount, fault));
     }
 
+    /** Removes all faults injected with {@link #fail}. */
     public synchronized void heal() {
         faults.clear();
     }
 
-    /** Cuts the power at the n-th change from the beginning, the first being 0; see {@link #changes}. */
+    /** Schedules power loss at the modifying operation with this zero-based number. See {@link #changes}. */
     public synchronized void cutPowerAt(long change) {
         powerCutAt = change;
     }
 
-    /** What a machine finds on its disk if it crashes now. Handles, locks, faults are gone; counters begin at 0. */
+    /** Returns the state after a system crash. Handles, locks, faults and counters are reset. */
     public synchronized SimulatedFileSystem crash(long seed) {
         Random random = new Random(seed);
-        int[] odds = {0, 50, 90, 100};
+        int[] keepPercents = {0, 50, 90, 100};
         SimulatedFileSystem after = new SimulatedFileSystem();
         synchronized (after) {
             for (Map.Entry<Path, SimulatedDirectory> entry : directories.entrySet()) {
                 NavigableMap<String, SimulatedFile> disk = new TreeMap<>();
-                int nameOdds = odds[random.nextInt(odds.length)];
-                int byteOdds = odds[random.nextInt(odds.length)];
-                List<byte[]> leftOver = stale;
+                int entryKeepPercent = keepPercents[random.nextInt(keepPercents.length)];
+                int dataKeepPercent = keepPercents[random.nextInt(keepPercents.length)];
+                List<byte[]> staleData = stale;
                 entry.getValue()
-                        .afterCrash(random, nameOdds)
-                        .forEach((name, file) ->
-                                disk.put(name, SimulatedFile.ofDurable(file.afterCrash(random, byteOdds, leftOver))));
+                        .afterCrash(random, entryKeepPercent)
+                        .forEach((name, file) -> disk.put(
+                                name, SimulatedFile.ofDurable(file.afterCrash(random, dataKeepPercent, staleData))));
                 after.directories.put(entry.getKey(), SimulatedDirectory.ofDurable(disk));
             }
             after.stale.addAll(stale);
@@ -140,7 +141,7 @@ public final class SimulatedFileSystem implements FileSystem {
         return after;
     }
 
-    /** What a process finds after another was killed: all that was written, and still not durable. */
+    /** Returns the state after a process crash. All writes are visible, but unforced writes are still not durable. */
     public synchronized SimulatedFileSystem kill() {
         SimulatedFileSystem after = new SimulatedFileSystem();
         Map<SimulatedFile, SimulatedFile> copies = new IdentityHashMap<>();
@@ -155,12 +156,12 @@ public final class SimulatedFileSystem implements FileSystem {
         return after;
     }
 
-    /** A file's content as reads show it. */
+    /** Returns a file's visible contents. */
     public synchronized byte[] contents(Path file) {
-        return existing(file).current.toArray();
+        return requireFile(file).current.toArray();
     }
 
-    /** Replaces a file's content, or makes the file, durably. */
+    /** Durably creates or replaces a file. */
     public synchronized void setContents(Path file, byte[] bytes) {
         SimulatedBytes content = new SimulatedBytes();
         content.write(0, bytes, 0, bytes.length);
@@ -169,7 +170,7 @@ public final class SimulatedFileSystem implements FileSystem {
         directory.sync();
     }
 
-    /** The changes since the beginning: operations from {@link Operation#CREATE} on, failed ones included. */
+    /** Returns the number of modifying operations so far, including failed ones. */
     public synchronized long changes() {
         return changes;
     }
@@ -182,7 +183,7 @@ public final class SimulatedFileSystem implements FileSystem {
         return openHandles;
     }
 
-    /** Every file there is, sorted. */
+    /** Returns all files, sorted by directory and name. */
     public synchronized List<Path> allFiles() {
         List<Path> all = new ArrayList<>();
         directories.forEach(
@@ -190,20 +191,20 @@ public final class SimulatedFileSystem implements FileSystem {
         return all;
     }
 
-    // The file system itself.
+    // FileSystem implementation
 
     @Override
     public synchronized FileHandle open(Path file, OpenMode mode) {
         if (mode == OpenMode.CREATE) {
             if (exists(file)) {
-                throw failure(Fault.IO_ERROR, Operation.CREATE, file, "it exists");
+                throw failure(Fault.IO_ERROR, Operation.CREATE, file, "file exists");
             }
-            SimulatedDirectory in = directory(file);
-            perform(Operation.CREATE, file, () -> in.link(name(file), new SimulatedFile()), () -> {});
+            SimulatedDirectory parentDirectory = directory(file);
+            perform(Operation.CREATE, file, () -> parentDirectory.link(name(file), new SimulatedFile()), () -> {});
         } else {
             perform(Operation.OPEN, file, () -> {}, () -> {});
         }
-        SimulatedFile opened = existing(file);
+        SimulatedFile opened = requireFile(file);
         opened.openHandles++;
         openHandles++;
         return new Handle(file, opened, mode != OpenMode.READ);
@@ -250,8 +251,8 @@ public final class SimulatedFileSystem implements FileSystem {
     public synchronized void createDirectories(Path directory) {
         Map<Path, SimulatedDirectory> all = directories;
         Runnable create = () -> {
-            for (Path at = directory; at != null; at = at.getParent()) {
-                all.computeIfAbsent(at, path -> new SimulatedDirectory());
+            for (Path ancestor = directory; ancestor != null; ancestor = ancestor.getParent()) {
+                all.computeIfAbsent(ancestor, path -> new SimulatedDirectory());
             }
         };
         perform(Operation.CREATE_DIRECTORY, directory, create, () -> {});
@@ -260,8 +261,7 @@ public final class SimulatedFileSystem implements FileSystem {
     @Override
     public synchronized void createPrivateDirectory(Path directory) {
         if (exists(directory) || !directories.containsKey(parent(directory))) {
-            throw failure(
-                    Fault.IO_ERROR, Operation.CREATE_DIRECTORY, directory, "it exists, or the one above does not");
+            throw failure(Fault.IO_ERROR, Operation.CREATE_DIRECTORY, directory, "path exists or parent is missing");
         }
         Map<Path, SimulatedDirectory> all = directories;
         perform(Operation.CREATE_DIRECTORY, directory, () -> all.put(directory, new SimulatedDirectory()), () -> {});
@@ -270,9 +270,9 @@ public final class SimulatedFileSystem implements FileSystem {
     @Override
     public synchronized void deleteDirectory(Path directory) {
         SimulatedDirectory deleted = directories.get(directory);
-        boolean isAbove = directories.keySet().stream().anyMatch(path -> directory.equals(path.getParent()));
-        if (deleted == null || isAbove || !deleted.current.isEmpty()) {
-            throw failure(Fault.IO_ERROR, Operation.DELETE, directory, "it is no empty directory");
+        boolean hasSubdirectory = directories.keySet().stream().anyMatch(path -> directory.equals(path.getParent()));
+        if (deleted == null || hasSubdirectory || !deleted.current.isEmpty()) {
+            throw failure(Fault.IO_ERROR, Operation.DELETE, directory, "not an empty directory");
         }
         Map<Path, SimulatedDirectory> all = directories;
         perform(Operation.DELETE, directory, () -> all.remove(directory), () -> {});
@@ -281,27 +281,27 @@ public final class SimulatedFileSystem implements FileSystem {
     @Override
     public synchronized void rename(Path from, Path to) {
         if (!parent(from).equals(parent(to))) {
-            throw new IllegalArgumentException("A rename stays in its directory: " + from + " to " + to);
+            throw new IllegalArgumentException("cannot rename across directories: " + from + " to " + to);
         }
-        existing(from);
-        SimulatedDirectory in = directory(from);
-        perform(Operation.RENAME, from, () -> in.rename(name(from), name(to)), () -> {});
+        requireFile(from);
+        SimulatedDirectory parentDirectory = directory(from);
+        perform(Operation.RENAME, from, () -> parentDirectory.rename(name(from), name(to)), () -> {});
     }
 
     @Override
     public synchronized boolean link(Path file, Path name) {
-        SimulatedFile linked = existing(file);
+        SimulatedFile linked = requireFile(file);
         if (exists(name)) {
             return false;
         }
-        SimulatedDirectory in = directory(name);
-        perform(Operation.LINK, name, () -> in.link(name(name), linked), () -> {});
+        SimulatedDirectory parentDirectory = directory(name);
+        perform(Operation.LINK, name, () -> parentDirectory.link(name(name), linked), () -> {});
         return true;
     }
 
     /**
-     * From now on a file may be deleted while it is open, and is read to its end, as POSIX has it: for files that other processes
-     * read. A database's own files never are.
+     * Allows open files to be deleted, as POSIX does. Use this for files that other processes read; a database must
+     * never delete its own files while they are open.
      */
     public synchronized SimulatedFileSystem deletingOpenFiles() {
         deletesOpenFiles = true;
@@ -310,21 +310,23 @@ public final class SimulatedFileSystem implements FileSystem {
 
     @Override
     public synchronized void delete(Path file) {
-        SimulatedFile deleted = existing(file);
-        if (deleted.openHandles > 0 && isOnlyName(deleted) && !deletesOpenFiles) {
+        SimulatedFile deleted = requireFile(file);
+        if (deleted.openHandles > 0 && hasSingleLink(deleted) && !deletesOpenFiles) {
             throw new IllegalStateException(file + " is deleted while it is open");
         }
-        SimulatedDirectory in = directory(file);
-        perform(Operation.DELETE, file, () -> in.unlink(name(file)), () -> {});
+        SimulatedDirectory parentDirectory = directory(file);
+        perform(Operation.DELETE, file, () -> parentDirectory.unlink(name(file)), () -> {});
         stale.add(deleted.current.toArray());
         if (stale.size() > STALE_FILES) {
             stale.remove(0);
         }
     }
 
-    /** The other names of a linked file are not those that its handles were opened by. */
+    /**
+     * Returns whether the file has exactly one link. Otherwise its handles may have been opened through another link.
+     */
     @GuardedBy("this")
-    private boolean isOnlyName(SimulatedFile file) {
+    private boolean hasSingleLink(SimulatedFile file) {
         return directories.values().stream()
                         .flatMap(directory -> directory.current.values().stream())
                         .filter(named -> named == file)
@@ -336,7 +338,7 @@ public final class SimulatedFileSystem implements FileSystem {
     public synchronized void syncDirectory(Path directory) {
         SimulatedDirectory synced = directories.get(directory);
         if (synced == null) {
-            throw failure(Fault.IO_ERROR, Operation.SYNC_DIRECTORY, directory, "there is none");
+            throw failure(Fault.IO_ERROR, Operation.SYNC_DIRECTORY, directory, "no such directory");
         }
         perform(Operation.SYNC_DIRECTORY, directory, synced::sync, () -> {});
     }
@@ -360,9 +362,9 @@ public final class SimulatedFileSystem implements FileSystem {
     }
 
     /**
-     * Counts an operation, and does it unless it fails.
+     * Counts an operation and runs it, unless a fault applies.
      *
-     * @param onFault what is done of it when it fails
+     * @param onFault the partial effect of the operation when a fault is injected
      */
     @GuardedBy("this")
     private void perform(Operation operation, Path path, Runnable action, Runnable onFault) {
@@ -377,7 +379,7 @@ public final class SimulatedFileSystem implements FileSystem {
         for (FaultRule rule : faults) {
             if (rule.strikes(operation, path)) {
                 onFault.run();
-                throw failure(rule.fault, operation, path, "the test wants it");
+                throw failure(rule.fault, operation, path, "injected fault");
             }
         }
         boolean powerFails = operation.changes() && change == powerCutAt;
@@ -390,35 +392,35 @@ public final class SimulatedFileSystem implements FileSystem {
         }
     }
 
-    /** A close is no operation of its own: no count and no power cut meets it, a wanted fault does. */
+    /** Applies injected faults to a close. Closes are not counted and are unaffected by power loss. */
     @GuardedBy("this")
     private void failClose(Path path) {
         for (FaultRule rule : faults) {
             if (rule.strikes(Operation.CLOSE, path)) {
-                throw failure(rule.fault, Operation.CLOSE, path, "the test wants it");
+                throw failure(rule.fault, Operation.CLOSE, path, "injected fault");
             }
         }
     }
 
-    private static TarnException failure(Fault fault, Operation operation, Path path, String why) {
+    private static TarnException failure(Fault fault, Operation operation, Path path, String reason) {
         ErrorCode code = fault == Fault.DISK_FULL ? ErrorCode.DISK_FULL : ErrorCode.IO_ERROR;
-        return new TarnException(code, "Simulated " + fault + ": " + operation + " " + path + ", " + why);
+        return new TarnException(code, "simulated " + fault + ": " + operation + " " + path + ", " + reason);
     }
 
     @GuardedBy("this")
     private SimulatedDirectory directory(Path file) {
         SimulatedDirectory directory = directories.get(parent(file));
         if (directory == null) {
-            throw failure(Fault.IO_ERROR, Operation.OPEN, file, "there is no such directory");
+            throw failure(Fault.IO_ERROR, Operation.OPEN, file, "no such directory");
         }
         return directory;
     }
 
     @GuardedBy("this")
-    private SimulatedFile existing(Path file) {
+    private SimulatedFile requireFile(Path file) {
         SimulatedFile found = directory(file).find(name(file));
         if (found == null) {
-            throw failure(Fault.IO_ERROR, Operation.OPEN, file, "there is no such file");
+            throw failure(Fault.IO_ERROR, Operation.OPEN, file, "no such file");
         }
         return found;
     }
@@ -460,8 +462,8 @@ public final class SimulatedFileSystem implements FileSystem {
             synchronized (SimulatedFileSystem.this) {
                 checkOpen(true);
                 Runnable write = () -> file.write(position, source, offset, length);
-                Runnable half = () -> file.write(position, source, offset, length / 2);
-                perform(Operation.WRITE, path, write, half);
+                Runnable partialWrite = () -> file.write(position, source, offset, length / 2);
+                perform(Operation.WRITE, path, write, partialWrite);
             }
         }
 
@@ -509,7 +511,7 @@ public final class SimulatedFileSystem implements FileSystem {
         }
     }
 
-    /** The whole environment on these files: the machine's threads and clock, random numbers from a seed. */
+    /** Returns an environment with this file system, real threads, the system clock and seeded randomness. */
     public Env env(long seed) {
         Random random = new Random(seed);
         Env system = Env.system();

@@ -16,7 +16,7 @@ import org.tarndb.storage.env.SimulatedFileSystem.Fault;
 import org.tarndb.storage.env.SimulatedFileSystem.Operation;
 import org.tarndb.storage.error.TarnException;
 
-/** The fault model does what it says, both ways: what must survive does, what may be lost is, for some seed. */
+/** Tests the fault model: durable data always survives, and each permitted kind of loss occurs for some seed. */
 class SimulatedFileSystemTest {
     private static final Path DIRECTORY = Path.of("/d").toAbsolutePath();
     private static final Path FILE = DIRECTORY.resolve("file");
@@ -29,7 +29,7 @@ class SimulatedFileSystemTest {
     }
 
     @Test
-    void forcedBytesAndSyncedNamesSurviveEveryCrash() {
+    void syncedDataSurvivesEveryCrash() {
         writeForced(filled(3000, 1));
         files.syncDirectory(DIRECTORY);
         for (long seed = 0; seed < SEEDS; seed++) {
@@ -39,7 +39,7 @@ class SimulatedFileSystemTest {
     }
 
     @Test
-    void bytesThatWereNotForcedAreKeptLostOrTorn() {
+    void unforcedBytesAreKeptLostOrTorn() {
         files.setContents(FILE, filled(2048, 1));
         try (FileHandle file = files.open(FILE, OpenMode.READ_WRITE)) {
             file.write(0, filled(4096, 2), 0, 4096);
@@ -47,14 +47,15 @@ class SimulatedFileSystemTest {
         Set<String> outcomes = new HashSet<>();
         for (long seed = 0; seed < SEEDS; seed++) {
             byte[] disk = files.crash(seed).contents(FILE);
-            assertArrayEquals(disk, files.crash(seed).contents(FILE), "the seed decides");
+            assertArrayEquals(disk, files.crash(seed).contents(FILE), "the same seed gives the same result");
             outcomes.add(Arrays.equals(disk, filled(4096, 2)) ? "kept" : "not kept");
             outcomes.add(Arrays.equals(disk, filled(2048, 1)) ? "lost" : "not lost");
             outcomes.add(disk.length + " bytes");
-            for (int at = 1; at < Math.min(disk.length, 2048); at++) {
-                if (disk[at] != disk[at - 1]) {
-                    outcomes.add(at % 512 == 0 ? "between sectors" : "within a sector");
-                    outcomes.add(disk[at] == 2 ? "later part without the earlier" : "earlier part without the later");
+            for (int offset = 1; offset < Math.min(disk.length, 2048); offset++) {
+                if (disk[offset] != disk[offset - 1]) {
+                    outcomes.add(offset % 512 == 0 ? "between sectors" : "within a sector");
+                    outcomes.add(
+                            disk[offset] == 2 ? "later part without the earlier" : "earlier part without the later");
                 }
             }
         }
@@ -71,7 +72,7 @@ class SimulatedFileSystemTest {
     }
 
     @Test
-    void namesThatWereNotSyncedAreKeptOrLostInAnyOrder() {
+    void unsyncedDirectoryChangesSurviveIndependently() {
         files.setContents(FILE, filled(10, 1));
         files.setContents(DIRECTORY.resolve("other"), filled(10, 3));
         Path temporary = DIRECTORY.resolve("temporary");
@@ -85,14 +86,14 @@ class SimulatedFileSystemTest {
         for (long seed = 0; seed < SEEDS; seed++) {
             SimulatedFileSystem after = files.crash(seed);
             byte[] content = after.contents(FILE);
-            assertEquals(10, content.length, "the old file or the new one, whole");
+            assertEquals(10, content.length, "rename must be atomic");
             outcomes.add(content[0] + " " + after.exists(DIRECTORY.resolve("other")));
         }
         assertEquals(Set.of("1 true", "1 false", "2 true", "2 false"), outcomes);
     }
 
     @Test
-    void aFailedForceLosesWhatWasDirtyForGood() {
+    void failedForceLosesDirtyDataPermanently() {
         writeForced(filled(100, 1));
         files.syncDirectory(DIRECTORY);
         files.fail(Operation.FORCE, "**/file", 0, 1, Fault.IO_ERROR);
@@ -108,7 +109,7 @@ class SimulatedFileSystemTest {
     }
 
     @Test
-    void faultsStrikeByOperationPathAndCount() {
+    void injectsFaultsByOperationPathAndCount() {
         files.fail(Operation.CREATE, "/d/a*", 1, 2, Fault.DISK_FULL);
         int failed = 0;
         for (String name : List.of("a1", "b1", "a2", "b2", "a3", "a4")) {
@@ -124,7 +125,7 @@ class SimulatedFileSystemTest {
     }
 
     @Test
-    void whenThePowerIsOffNothingWorks() {
+    void operationsFailAfterPowerLoss() {
         writeForced(filled(10, 1));
         files.cutPowerAt(files.changes());
         try (FileHandle file = files.open(FILE, OpenMode.READ_WRITE)) {

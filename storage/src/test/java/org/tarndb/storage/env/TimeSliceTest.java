@@ -10,33 +10,33 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.testkit.SetProcessors;
 
-/** When a thread that works for long rests; virtual time moves on by work and by rests alone. */
+/** Tests when {@link TimeSlice} sleeps. Virtual time advances only through simulated work and sleeps. */
 class TimeSliceTest {
-    private static final long PIECE_NANOS = 50_000;
+    private static final long STEP_NANOS = 50_000;
 
     private final DeterministicScheduler scheduler = new DeterministicScheduler(1);
     private final SetProcessors processors = new SetProcessors();
-    private long othersWork;
+    private long foregroundActivity;
     private final TimeSlice slice = new TimeSlice(
             new Env(FileSystem.local(), scheduler, scheduler, scheduler, Entropy.system(), processors),
-            () -> othersWork);
+            () -> foregroundActivity);
 
     @AfterEach
     void close() {
         scheduler.close();
     }
 
-    /** The share of the time that was rested, in a second of work. */
-    private double rested(long othersEveryNanos) {
+    /** Simulates one second of background work and returns the fraction of elapsed time spent sleeping. */
+    private double measureSleepFraction(long activityIntervalNanos) {
         long start = scheduler.nanoTime();
         long worked = 0;
         long next = 0;
         while (worked < 1_000_000_000) {
-            scheduler.advance(PIECE_NANOS);
-            worked += PIECE_NANOS;
+            scheduler.advance(STEP_NANOS);
+            worked += STEP_NANOS;
             if (worked >= next) {
-                othersWork++;
-                next += othersEveryNanos;
+                foregroundActivity++;
+                next += activityIntervalNanos;
             }
             slice.pass();
         }
@@ -44,21 +44,21 @@ class TimeSliceTest {
     }
 
     @Test
-    void aThirdOfTheTimeIsForOthersThatWork() {
-        assertEquals(1.0 / 3, rested(TimeSlice.RECENT_NANOS / 2), 0.001);
+    void sleepsOneThirdOfTimeWhileForegroundIsActive() {
+        assertEquals(1.0 / 3, measureSleepFraction(TimeSlice.RECENT_NANOS / 2), 0.001);
     }
 
     @Test
-    void nobodyRestsForOthersThatDoNotWork() {
-        rested(1_000_000);
+    void doesNotSleepWhileForegroundIsIdle() {
+        measureSleepFraction(1_000_000);
         scheduler.advance(TimeSlice.RECENT_NANOS);
-        assertEquals(0, rested(Long.MAX_VALUE / 2), 0.05);
+        assertEquals(0, measureSleepFraction(Long.MAX_VALUE / 2), 0.05);
     }
 
     @Test
-    void theRestEndsSoonAfterTheOthersDid() {
-        double share = rested(TimeSlice.RECENT_NANOS * 5);
-        assertTrue(share > 0.04 && share < 0.1, "two bursts in a second: " + share);
+    void stopsSleepingSoonAfterForegroundStops() {
+        double fraction = measureSleepFraction(TimeSlice.RECENT_NANOS * 5);
+        assertTrue(fraction > 0.04 && fraction < 0.1, "two bursts in a second: " + fraction);
     }
 
     @ParameterizedTest
@@ -71,15 +71,15 @@ class TimeSliceTest {
         "16, 0.8, false",
         "16, 0.9, true"
     })
-    void noOneRestsWhereProcessorsAreFree(int count, double load, boolean rests) {
+    void sleepsOnlyWhenFewProcessorsAreIdle(int count, double load, boolean sleeps) {
         processors.count = count;
         processors.load = load;
-        assertEquals(rests, rested(1_000_000) > 0);
+        assertEquals(sleeps, measureSleepFraction(1_000_000) > 0);
     }
 
     @Test
-    void aSliceIsWorkedWhole() {
-        othersWork++;
+    void doesNotSleepBeforeSliceExpires() {
+        foregroundActivity++;
         scheduler.advance(TimeSlice.WORK_NANOS - 1);
         long before = scheduler.nanoTime();
         slice.pass();
@@ -90,8 +90,8 @@ class TimeSliceTest {
     }
 
     @Test
-    void anInterruptIsKept() {
-        othersWork++;
+    void preservesInterrupt() {
+        foregroundActivity++;
         Thread.currentThread().interrupt();
         scheduler.advance(TimeSlice.WORK_NANOS);
         slice.pass();

@@ -22,7 +22,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Interleavings;
 
-/** What is added is taken once and in order, or refused; the journal's thread never sleeps over it. */
+/** Tests that each record is delivered once and in order, or rejected, and that no wakeup is lost. */
 @Tag(Interleavings.TAG)
 @Timeout(120)
 class AppendQueueInterleavingTest {
@@ -33,24 +33,24 @@ class AppendQueueInterleavingTest {
     }
 
     @Test
-    void everyRecordIsTakenOnceAndInOrder() {
+    void deliversEachRecordOnceInOrder() {
         explore(() -> {
             AppendQueue queue = new AppendQueue();
-            AtomicInteger adders = new AtomicInteger(2);
-            Object order = new Object();
+            AtomicInteger producers = new AtomicInteger(2);
+            Object commitLatch = new Object();
             long[] lastCsn = new long[1];
-            Interleavings.Action adder = () -> {
+            Interleavings.Action producer = () -> {
                 for (int i = 0; i < 2; i++) {
-                    synchronized (order) { // as the commit latch does
+                    synchronized (commitLatch) { // Stands in for the commit latch.
                         add(queue, ++lastCsn[0]);
                     }
                 }
-                if (adders.decrementAndGet() == 0) {
+                if (producers.decrementAndGet() == 0) {
                     queue.close();
                 }
             };
             List<Long> taken = new ArrayList<>();
-            inParallel(adder, adder, () -> takeAll(queue, taken));
+            inParallel(producer, producer, () -> takeAll(queue, taken));
             assertEquals(List.of(1L, 2L, 3L, 4L), taken);
             assertEquals(0, queue.bytes());
         });
@@ -59,16 +59,16 @@ class AppendQueueInterleavingTest {
     private void takeAll(AppendQueue queue, List<Long> taken) throws InterruptedException {
         boolean closing = false;
         while (!closing) {
-            AppendQueue.Work work = queue.await(waits, Waits.NO_DEADLINE);
-            work.entries().forEach(entry -> taken.add(entry.csn()));
-            queue.done(work.bytes());
-            closing = work.closing();
+            AppendQueue.Work batch = queue.await(waits, Waits.NO_DEADLINE);
+            batch.entries().forEach(entry -> taken.add(entry.csn()));
+            queue.done(batch.bytes());
+            closing = batch.closing();
         }
     }
 
-    /** As a commit that waits for its record: nobody else comes and wakes the thread. */
+    /** The producer waits for its record, so no later call can hide a lost wakeup. */
     @Test
-    void aRecordThatIsAloneIsTaken() {
+    void singleRecordWakesConsumer() {
         explore(() -> {
             AppendQueue queue = new AppendQueue();
             Signal taken = new Signal();
@@ -79,16 +79,16 @@ class AppendQueueInterleavingTest {
                         queue.close();
                     },
                     () -> {
-                        for (AppendQueue.Work work = AppendQueue.NO_WORK; !work.closing(); ) {
-                            work = queue.await(waits, Waits.NO_DEADLINE);
-                            work.entries().forEach(entry -> taken.set());
+                        for (AppendQueue.Work batch = AppendQueue.NO_WORK; !batch.closing(); ) {
+                            batch = queue.await(waits, Waits.NO_DEADLINE);
+                            batch.entries().forEach(entry -> taken.set());
                         }
                     });
         });
     }
 
     @Test
-    void aReleaseWakesTheThreadToo() {
+    void releaseWakesConsumer() {
         explore(() -> {
             AppendQueue queue = new AppendQueue();
             List<Long> released = new ArrayList<>();
@@ -104,12 +104,12 @@ class AppendQueueInterleavingTest {
         });
     }
 
-    /** When the thread has failed: each record is either reported to have been dropped, or refused to who adds it. */
+    /** When the journal thread fails, each record is either reported as discarded or rejected by add(). */
     @Test
-    void noRecordIsForgottenWhenTheThreadEnds() {
+    void terminationAccountsForEveryRecord() {
         explore(() -> {
             AppendQueue queue = new AppendQueue();
-            TarnException cause = new TarnException(ErrorCode.IO_ERROR, "by the test");
+            TarnException cause = new TarnException(ErrorCode.IO_ERROR, "injected failure");
             Set<Long> accepted = ConcurrentHashMap.newKeySet();
             Set<Long> firstDropped = ConcurrentHashMap.newKeySet();
             inParallel(
@@ -128,7 +128,7 @@ class AppendQueueInterleavingTest {
                             firstDropped.add(first);
                         }
                     });
-            assertEquals(Long.MAX_VALUE, queue.drop(), "a record waits for nobody");
+            assertEquals(Long.MAX_VALUE, queue.drop(), "no record may remain queued");
             assertTrue(accepted.containsAll(firstDropped));
             assertEquals(accepted.isEmpty(), firstDropped.isEmpty());
             assertEquals(accepted.isEmpty() ? Set.of() : Set.of(1L), first(firstDropped));

@@ -12,8 +12,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * A journal in memory that holds its records until a test says what becomes of them. The test's thread is the
- * journal's thread: the listener is called in the test's call, with no lock held.
+ * An in-memory journal whose records stay pending until the test acknowledges or rejects them. The listener runs in the
+ * calling thread with no lock held.
  */
 public final class ControlledJournal implements Journal {
     @GuardedBy("this")
@@ -39,27 +39,27 @@ public final class ControlledJournal implements Journal {
 
     private volatile LongConsumer atAppend = csn -> {};
 
-    /** Has this called with the CSN of each record that is appended, by the thread that appends it, which may hold latches. */
+    /** Sets a callback that receives each appended CSN. It runs in the appending thread, which may hold latches. */
     public void atAppend(LongConsumer observer) {
         atAppend = observer;
     }
 
     /** Makes every record up to this CSN durable. */
     public void acknowledge(long csn) {
-        Listener told;
+        Listener target;
         synchronized (this) {
-            NavigableMap<Long, JournalRecord> done = pending.headMap(csn, true);
-            if (done.isEmpty()) {
+            NavigableMap<Long, JournalRecord> acknowledged = pending.headMap(csn, true);
+            if (acknowledged.isEmpty()) {
                 return;
             }
-            durable.putAll(done);
-            done.clear();
-            told = started();
+            durable.putAll(acknowledged);
+            acknowledged.clear();
+            target = requireListener();
         }
-        told.durable(csn);
+        target.durable(csn);
     }
 
-    /** Makes all that is pending durable. */
+    /** Makes all pending records durable. */
     public void acknowledgeAll() {
         List<Long> csns = pendingCsns();
         if (!csns.isEmpty()) {
@@ -67,7 +67,7 @@ public final class ControlledJournal implements Journal {
         }
     }
 
-    /** Drops the pending records from this CSN on; the journal can be used again. */
+    /** Rejects the pending records starting at the CSN. The journal remains usable. */
     public void reject(long fromCsn) {
         drop(
                 fromCsn,
@@ -75,12 +75,12 @@ public final class ControlledJournal implements Journal {
                 new TarnException(ErrorCode.COMMIT_ROLLED_BACK, "Rejected by the test from CSN " + fromCsn));
     }
 
-    /** Drops the pending records from this CSN on, and refuses all that come. */
+    /** Rejects the pending records starting at the CSN and fails the journal permanently. */
     public void fail(long fromCsn) {
         fail(fromCsn, new TarnException(ErrorCode.IO_ERROR, "Failed by the test from CSN " + fromCsn));
     }
 
-    /** As {@link #fail(long)}, with a cause, such as {@code DISK_FULL} or {@code OUTCOME_UNKNOWN}. */
+    /** Fails the journal permanently with a specific cause, such as DISK_FULL or OUTCOME_UNKNOWN. */
     public void fail(long fromCsn, TarnException cause) {
         synchronized (this) {
             failure = cause;
@@ -88,10 +88,7 @@ public final class ControlledJournal implements Journal {
         drop(fromCsn, true, cause);
     }
 
-    /**
-     * Tells the listener of records refused after {@link #fail}: call it when such a record was appended, as the thread
-     * of a file journal would.
-     */
+    /** Rejects records appended after {@link #fail}, as the thread of a {@link FileJournal} would. */
     public void refusePending() {
         TarnException cause;
         List<Long> csns = pendingCsns();
@@ -104,20 +101,19 @@ public final class ControlledJournal implements Journal {
     }
 
     private void drop(long fromCsn, boolean permanent, TarnException cause) {
-        Listener told;
+        Listener target;
         synchronized (this) {
             pending.tailMap(fromCsn, true).clear();
-            told = started();
+            target = requireListener();
         }
-        told.failed(fromCsn, permanent, cause);
+        target.failed(fromCsn, permanent, cause);
     }
 
-    /** The CSNs of the records whose fate is open, ascending. */
+    /** Returns the CSNs of the pending records in ascending order. */
     public synchronized List<Long> pendingCsns() {
         return List.copyOf(pending.keySet());
     }
 
-    /** A record whose fate is open. */
     public synchronized JournalRecord pendingRecord(long csn) {
         JournalRecord record = pending.get(csn);
         if (record == null) {
@@ -126,17 +122,17 @@ public final class ControlledJournal implements Journal {
         return record;
     }
 
-    /** What a recovery would read: a copy. */
+    /** Returns a copy of the records that recovery would read. */
     public synchronized NavigableMap<Long, JournalRecord> durableRecords() {
         return new TreeMap<>(durable);
     }
 
-    /** What a record asked for; null for one that never came. */
+    /** Returns the durability that a record requested, or null if it was never appended. */
     public synchronized @Nullable Durability durability(long csn) {
         return durabilities.get(csn);
     }
 
-    /** The highest CSN given to {@link #releaseUpTo}; {@code Long.MIN_VALUE} before the first. */
+    /** Returns the highest CSN passed to {@link #releaseUpTo}, or {@code Long.MIN_VALUE} if there is none. */
     public synchronized long releasedCsn() {
         return releasedCsn;
     }
@@ -146,7 +142,7 @@ public final class ControlledJournal implements Journal {
     }
 
     @GuardedBy("this")
-    private Listener started() {
+    private Listener requireListener() {
         if (listener == null) {
             throw new IllegalStateException("not started");
         }
@@ -154,8 +150,8 @@ public final class ControlledJournal implements Journal {
     }
 
     @Override
-    public synchronized void start(Listener toldOfRecords) {
-        listener = toldOfRecords;
+    public synchronized void start(Listener newListener) {
+        listener = newListener;
     }
 
     @Override

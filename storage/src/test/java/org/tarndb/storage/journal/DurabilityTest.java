@@ -14,7 +14,7 @@ import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.env.Threads;
 import org.tarndb.storage.env.Waits;
 
-/** What survives a power cut when the records of one journal ask for different durabilities. */
+/** Tests which records survive power loss when they request different durability levels. */
 @Timeout(60)
 class DurabilityTest {
     private static final int BUDGET = Integer.getInteger("tarn.test.budget", 1);
@@ -27,97 +27,98 @@ class DurabilityTest {
         return JournalRig.open(files, 0, JournalOptions.of(policy), env);
     }
 
-    private static void append(JournalRig rig, long csn, Durability durability) throws InterruptedException {
-        rig.journal.append(csn, JournalRecord.of(new byte[50]), durability);
-        assertTrue(rig.fate.awaitDurable(csn));
+    private static void append(JournalRig fixture, long csn, Durability durability) throws InterruptedException {
+        fixture.journal.append(csn, JournalRecord.of(new byte[50]), durability);
+        assertTrue(fixture.fate.awaitDurable(csn));
     }
 
     /**
-     * Random records one after the other, under each policy. The model: a record of SYNC makes all up to it safe; one of
-     * INTERVAL does so when the interval has passed and the journal's thread has run; one of OFF does nothing.
+     * Appends random records under each policy. In the model, a SYNC record makes itself and all earlier records safe.
+     * An INTERVAL record does so once the interval has elapsed, and an OFF record guarantees nothing.
      */
     @Test
-    void aPowerCutTakesNoMoreThanEachRecordAllows() throws InterruptedException {
+    void powerLossRespectsRequestedDurability() throws InterruptedException {
         for (long seed = 0; seed < 200L * BUDGET; seed++) {
             Random random = new Random(seed);
             SyncPolicy policy = List.of(SyncPolicy.SYNC, SyncPolicy.OFF, SyncPolicy.interval(INTERVAL_NANOS))
                     .get(random.nextInt(3));
             policy = new SyncPolicy(policy.durability(), INTERVAL_NANOS);
-            JournalRig rig = open(JournalRig.newFiles(), policy, seed);
+            JournalRig fixture = open(JournalRig.newFiles(), policy, seed);
             long safeCsn = 0;
-            boolean intervalWaits = false;
+            boolean forcePending = false;
             long csn = 0;
             for (int i = random.nextInt(12); i > 0; i--) {
-                Durability asked = Durability.values()[random.nextInt(4)];
-                Durability got = asked == Durability.DEFAULT ? policy.durability() : asked;
-                append(rig, ++csn, asked);
-                intervalWaits |= got == Durability.INTERVAL;
-                if (got == Durability.SYNC) {
+                Durability requested = Durability.values()[random.nextInt(4)];
+                Durability effective = requested == Durability.DEFAULT ? policy.durability() : requested;
+                append(fixture, ++csn, requested);
+                forcePending |= effective == Durability.INTERVAL;
+                if (effective == Durability.SYNC) {
                     safeCsn = csn;
-                    intervalWaits = false;
+                    forcePending = false;
                 } else if (random.nextInt(4) == 0) {
                     clock.advanceNanos(INTERVAL_NANOS);
-                    // When the second is reported, the thread has done with the first, and looked at the clock.
-                    append(rig, ++csn, Durability.OFF);
-                    append(rig, ++csn, Durability.OFF);
-                    safeCsn = intervalWaits ? Math.max(safeCsn, csn - 2) : safeCsn;
-                    intervalWaits = false;
+                    // Once the second record is acknowledged, the journal thread has checked the force deadline.
+                    append(fixture, ++csn, Durability.OFF);
+                    append(fixture, ++csn, Durability.OFF);
+                    safeCsn = forcePending ? Math.max(safeCsn, csn - 2) : safeCsn;
+                    forcePending = false;
                 }
             }
-            SimulatedFileSystem disk = rig.files.crash(random.nextLong());
-            SimulatedFileSystem killed = rig.files.kill();
-            rig.journal.close();
-            long found = JournalRig.read(disk, 0).end().lastCsn();
-            assertTrue(found >= safeCsn, "seed " + seed + ": found up to " + found + ", safe up to " + safeCsn);
-            assertTrue(found <= csn, "seed " + seed);
+            SimulatedFileSystem disk = fixture.files.crash(random.nextLong());
+            SimulatedFileSystem killed = fixture.files.kill();
+            fixture.journal.close();
+            long recoveredCsn = JournalRig.read(disk, 0).end().lastCsn();
+            assertTrue(
+                    recoveredCsn >= safeCsn,
+                    "seed " + seed + ": found up to " + recoveredCsn + ", safe up to " + safeCsn);
+            assertTrue(recoveredCsn <= csn, "seed " + seed);
             assertEquals(csn, JournalRig.read(killed, 0).end().lastCsn(), "a killed process loses nothing");
         }
     }
 
-    /** Under OFF nothing is forced until something asks for it; then all before it is. */
     @Test
-    void oneSyncRecordMakesAllBeforeItSafe() throws InterruptedException {
+    void syncRecordForcesEarlierRecords() throws InterruptedException {
         for (long seed = 0; seed < 20; seed++) {
-            JournalRig rig = open(JournalRig.newFiles(), SyncPolicy.OFF, seed);
+            JournalRig fixture = open(JournalRig.newFiles(), SyncPolicy.OFF, seed);
             for (long csn = 1; csn <= 5; csn++) {
-                append(rig, csn, Durability.DEFAULT);
+                append(fixture, csn, Durability.DEFAULT);
             }
-            assertEquals(0, rig.journal.statistics().forces());
-            append(rig, 6, Durability.SYNC);
-            assertEquals(1, rig.journal.statistics().forces());
-            append(rig, 7, Durability.DEFAULT);
-            SimulatedFileSystem disk = rig.files.crash(seed);
-            rig.journal.close();
+            assertEquals(0, fixture.journal.statistics().forces());
+            append(fixture, 6, Durability.SYNC);
+            assertEquals(1, fixture.journal.statistics().forces());
+            append(fixture, 7, Durability.DEFAULT);
+            SimulatedFileSystem disk = fixture.files.crash(seed);
+            fixture.journal.close();
             assertTrue(JournalRig.read(disk, 0).end().lastCsn() >= 6);
         }
     }
 
-    /** The time counts from the first record that waits, and one force serves all that wait. */
+    /** The interval starts at the first unforced INTERVAL record. */
     @Test
-    void recordsThatWaitForTheIntervalShareAForce() throws InterruptedException {
-        JournalRig rig = open(JournalRig.newFiles(), new SyncPolicy(Durability.OFF, INTERVAL_NANOS), 1);
-        append(rig, 1, Durability.OFF);
+    void intervalRecordsShareOneForce() throws InterruptedException {
+        JournalRig fixture = open(JournalRig.newFiles(), new SyncPolicy(Durability.OFF, INTERVAL_NANOS), 1);
+        append(fixture, 1, Durability.OFF);
         clock.advanceNanos(INTERVAL_NANOS);
-        append(rig, 2, Durability.INTERVAL);
+        append(fixture, 2, Durability.INTERVAL);
         clock.advanceNanos(INTERVAL_NANOS / 2);
-        append(rig, 3, Durability.INTERVAL);
-        append(rig, 4, Durability.OFF);
-        assertEquals(0, rig.journal.statistics().forces(), "record 1 asked for nothing, record 2 may still wait");
+        append(fixture, 3, Durability.INTERVAL);
+        append(fixture, 4, Durability.OFF);
+        assertEquals(0, fixture.journal.statistics().forces(), "the interval of record 2 has not elapsed");
         clock.advanceNanos(INTERVAL_NANOS - INTERVAL_NANOS / 2);
-        append(rig, 5, Durability.OFF);
-        append(rig, 6, Durability.OFF);
-        assertEquals(1, rig.journal.statistics().forces());
-        rig.journal.close();
+        append(fixture, 5, Durability.OFF);
+        append(fixture, 6, Durability.OFF);
+        assertEquals(1, fixture.journal.statistics().forces());
+        fixture.journal.close();
     }
 
     @Test
-    void statisticsCountWhatWasWritten() throws InterruptedException {
-        JournalRig rig = open(JournalRig.newFiles(), SyncPolicy.SYNC, 1);
-        assertEquals(JournalStatistics.NONE, rig.journal.statistics());
+    void statisticsCountWrites() throws InterruptedException {
+        JournalRig fixture = open(JournalRig.newFiles(), SyncPolicy.SYNC, 1);
+        assertEquals(JournalStatistics.NONE, fixture.journal.statistics());
         for (long csn = 1; csn <= 10; csn++) {
-            append(rig, csn, csn % 2 == 0 ? Durability.DEFAULT : Durability.OFF);
+            append(fixture, csn, csn % 2 == 0 ? Durability.DEFAULT : Durability.OFF);
         }
-        assertEquals(new JournalStatistics(10, 500, 10, 5), rig.journal.statistics());
-        rig.journal.close();
+        assertEquals(new JournalStatistics(10, 500, 10, 5), fixture.journal.statistics());
+        fixture.journal.close();
     }
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** A listener that remembers what it was told, checks the order of it, and lets a test wait. */
+/** A journal listener that records notifications, verifies their order and lets tests wait for them. */
 final class Fate implements Journal.Listener {
     record Failure(long fromCsn, boolean permanent, TarnException cause) {}
 
@@ -35,7 +35,7 @@ final class Fate implements Journal.Listener {
         notifyAll();
     }
 
-    /** Waits until a record is durable or refused. */
+    /** Waits until the record is durable or the journal fails, and returns whether the record is durable. */
     synchronized boolean awaitDurable(long csn) throws InterruptedException {
         while (durableCsn < csn && failures.isEmpty()) {
             wait();
@@ -58,7 +58,7 @@ final class Fate implements Journal.Listener {
         return List.copyOf(failures);
     }
 
-    /** From where on no record may ever be found; {@code Long.MAX_VALUE} for nowhere. */
+    /** Returns the first CSN that recovery must not find, or {@code Long.MAX_VALUE} if none was definitely rejected. */
     synchronized long refusedFrom() {
         @Nullable Failure first = failures.isEmpty() ? null : failures.get(0);
         return first == null || first.cause.code() == ErrorCode.OUTCOME_UNKNOWN ? Long.MAX_VALUE : first.fromCsn;

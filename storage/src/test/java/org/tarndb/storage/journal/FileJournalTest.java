@@ -27,200 +27,200 @@ import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** What a {@link FileJournal} promises while the machine does not crash. */
+/** Tests {@link FileJournal} in normal operation. */
 @Timeout(60)
 class FileJournalTest {
     @TempDir
     Path temporary;
 
     @Test
-    void recordsOfAllSizesAreReadBack() throws InterruptedException {
+    void roundTripsRecordsOfAllSizes() throws InterruptedException {
         Random random = new Random(3);
         int mib = 1 << 20;
         int[] sizes = {0, 1, 7, 8, 9, 1000, mib - 1, mib, mib + 1, 2 * mib, 5 * mib + 3, 0, 12};
-        JournalRig rig = JournalRig.open(new JournalOptions(SyncPolicy.SYNC, 2 << 20));
+        JournalRig fixture = JournalRig.open(new JournalOptions(SyncPolicy.SYNC, 2 << 20));
         Map<Long, byte[]> expected = new TreeMap<>();
         long csn = 5;
         for (int size : sizes) {
             expected.put(csn, JournalRig.bytes(random, size));
-            assertTrue(rig.append(csn, expected.get(csn).clone()));
+            assertTrue(fixture.append(csn, expected.get(csn).clone()));
             csn += 1 + random.nextInt(3);
         }
-        rig.journal.close();
-        assertFound(expected, JournalRig.read(rig.files, 0));
-        assertFound(expected, JournalRig.read(rig.files, 4));
-        assertEquals(0, rig.files.openHandles());
-        assertEquals(0, rig.journal.queuedBytes());
+        fixture.journal.close();
+        assertRecords(expected, JournalRig.read(fixture.files, 0));
+        assertRecords(expected, JournalRig.read(fixture.files, 4));
+        assertEquals(0, fixture.files.openHandles());
+        assertEquals(0, fixture.journal.queuedBytes());
     }
 
     @Test
-    void readingBeginsAfterAnyCsn() throws InterruptedException {
-        JournalRig rig = JournalRig.open(JournalRig.SMALL_SEGMENTS);
+    void startsReadingAfterAnyCsn() throws InterruptedException {
+        JournalRig fixture = JournalRig.open(JournalRig.SMALL_SEGMENTS);
         TreeMap<Long, byte[]> expected = new TreeMap<>();
         for (long csn = 2; csn <= 60; csn += 2) {
             expected.put(csn, new byte[] {(byte) csn});
-            rig.append(csn, expected.get(csn));
+            fixture.append(csn, expected.get(csn));
         }
-        rig.journal.close();
-        assertTrue(rig.files.allFiles().size() > 3, "several segments");
+        fixture.journal.close();
+        assertTrue(fixture.files.allFiles().size() > 3, "several segments");
         for (long after = 0; after <= 61; after++) {
-            assertFound(expected.tailMap(after, false), JournalRig.read(rig.files, after));
+            assertRecords(expected.tailMap(after, false), JournalRig.read(fixture.files, after));
         }
     }
 
     @Test
-    void aJournalGoesOnAfterEachOpening() throws InterruptedException {
+    void resumesAfterReopen() throws InterruptedException {
         SimulatedFileSystem files = JournalRig.newFiles();
         TreeMap<Long, byte[]> expected = new TreeMap<>();
         for (long csn = 1; csn <= 20; csn++) {
-            JournalRig rig = JournalRig.open(files, 0, JournalRig.SMALL_SEGMENTS, csn);
-            assertFound(expected, rig.found);
-            assertEquals(csn - 1, rig.found.end().lastCsn());
+            JournalRig fixture = JournalRig.open(files, 0, JournalRig.SMALL_SEGMENTS, csn);
+            assertRecords(expected, fixture.found);
+            assertEquals(csn - 1, fixture.found.end().lastCsn());
             if (csn % 3 != 0) {
                 expected.put(csn, new byte[] {(byte) csn, 1});
-                rig.append(csn, expected.get(csn));
+                fixture.append(csn, expected.get(csn));
             } else {
                 expected.put(csn, new byte[0]);
-                rig.append(csn, new byte[0]);
+                fixture.append(csn, new byte[0]);
             }
-            rig.journal.close();
-            rig.journal.close();
+            fixture.journal.close();
+            fixture.journal.close();
         }
         assertEquals(0, files.openHandles());
     }
 
     @Test
-    void manyWaitingRecordsTakeOneForce() throws InterruptedException {
-        JournalRig rig = JournalRig.open(JournalRig.ONE_SEGMENT);
-        rig.append(1, new byte[10]);
-        long before = rig.files.changes();
-        // The journal's thread is kept busy by the file system's lock while the records queue up.
-        synchronized (rig.files) {
+    void queuedRecordsShareOneForce() throws InterruptedException {
+        JournalRig fixture = JournalRig.open(JournalRig.ONE_SEGMENT);
+        fixture.append(1, new byte[10]);
+        long before = fixture.files.changes();
+        // Holding the file system's monitor blocks the journal thread while the records queue up.
+        synchronized (fixture.files) {
             for (long csn = 2; csn <= 500; csn++) {
-                rig.enqueue(csn, new byte[100]);
+                fixture.enqueue(csn, new byte[100]);
             }
         }
-        rig.fate.awaitDurable(500);
-        long changes = rig.files.changes() - before;
+        fixture.fate.awaitDurable(500);
+        long changes = fixture.files.changes() - before;
         assertTrue(changes <= 4, "at most two writes and two forces, not " + changes);
-        rig.journal.close();
+        fixture.journal.close();
     }
 
     @Test
-    void withoutSyncRecordsAreReportedWhenWrittenAndForcedAtClose() throws InterruptedException {
-        JournalRig rig = JournalRig.open(JournalOptions.of(SyncPolicy.OFF));
-        rig.append(1, new byte[10]);
-        rig.files.fail(Operation.FORCE, "**", 0, SimulatedFileSystem.ALWAYS, Fault.IO_ERROR);
-        assertTrue(rig.append(2, new byte[10]));
-        assertEquals(2, JournalRig.read(rig.files.kill(), 0).records().size());
-        rig.files.heal();
-        rig.journal.close();
-        assertEquals(2, JournalRig.read(rig.files.crash(1), 0).records().size());
+    void offPolicyAcknowledgesOnWriteAndForcesOnClose() throws InterruptedException {
+        JournalRig fixture = JournalRig.open(JournalOptions.of(SyncPolicy.OFF));
+        fixture.append(1, new byte[10]);
+        fixture.files.fail(Operation.FORCE, "**", 0, SimulatedFileSystem.ALWAYS, Fault.IO_ERROR);
+        assertTrue(fixture.append(2, new byte[10]));
+        assertEquals(2, JournalRig.read(fixture.files.kill(), 0).records().size());
+        fixture.files.heal();
+        fixture.journal.close();
+        assertEquals(2, JournalRig.read(fixture.files.crash(1), 0).records().size());
     }
 
     @Test
-    void anIntervalForcesByItself() throws InterruptedException {
+    void intervalPolicyForcesAtDeadline() throws InterruptedException {
         SimulatedFileSystem files = JournalRig.newFiles();
         ManualClock clock = new ManualClock();
         Env env = new Env(files, clock, Waits.parking(clock), Threads.daemon(), new Random(1)::nextLong);
-        JournalRig rig = JournalRig.open(files, 0, JournalOptions.of(SyncPolicy.interval(1_000_000)), env);
+        JournalRig fixture = JournalRig.open(files, 0, JournalOptions.of(SyncPolicy.interval(1_000_000)), env);
         files.fail(Operation.FORCE, "**.journal", 0, 1, Fault.IO_ERROR);
-        assertTrue(rig.append(1, new byte[10]));
+        assertTrue(fixture.append(1, new byte[10]));
         clock.advanceNanos(999_999);
-        assertTrue(rig.append(2, new byte[10]));
-        assertEquals(List.of(), rig.fate.failures(), "not forced yet");
+        assertTrue(fixture.append(2, new byte[10]));
+        assertEquals(List.of(), fixture.fate.failures(), "not forced yet");
         clock.advanceNanos(1);
-        Fate.Failure failure = rig.fate.awaitFailure(0);
+        Fate.Failure failure = fixture.fate.awaitFailure(0);
         assertEquals(Long.MAX_VALUE, failure.fromCsn(), "no record was waiting");
         assertEquals(ErrorCode.IO_ERROR, failure.cause().code());
-        rig.journal.close();
+        fixture.journal.close();
     }
 
     @Test
-    void releasedSegmentsAreDeletedAndTheSizeShrinks() throws InterruptedException {
-        JournalRig rig = JournalRig.open(JournalRig.SMALL_SEGMENTS);
+    void deletesReleasedSegments() throws InterruptedException {
+        JournalRig fixture = JournalRig.open(JournalRig.SMALL_SEGMENTS);
         for (long csn = 1; csn <= 50; csn++) {
-            rig.append(csn, new byte[50]);
+            fixture.append(csn, new byte[50]);
         }
-        int before = rig.files.allFiles().size();
-        long sizeBefore = rig.journal.sizeBytes();
-        rig.journal.releaseUpTo(25);
-        // When the second is reported, the thread has done all that was wanted with the first.
-        rig.append(51, new byte[50]);
-        rig.append(52, new byte[50]);
-        assertTrue(rig.files.allFiles().size() < before);
-        assertTrue(rig.journal.sizeBytes() < sizeBefore * 2 / 3);
-        assertEquals(27, JournalRig.read(rig.files, 25).records().size());
-        TarnException e = assertThrows(TarnException.class, () -> JournalRig.read(rig.files, 3));
+        int before = fixture.files.allFiles().size();
+        long sizeBefore = fixture.journal.sizeBytes();
+        fixture.journal.releaseUpTo(25);
+        // Once the second record is acknowledged, the journal thread has processed the release.
+        fixture.append(51, new byte[50]);
+        fixture.append(52, new byte[50]);
+        assertTrue(fixture.files.allFiles().size() < before);
+        assertTrue(fixture.journal.sizeBytes() < sizeBefore * 2 / 3);
+        assertEquals(27, JournalRig.read(fixture.files, 25).records().size());
+        TarnException e = assertThrows(TarnException.class, () -> JournalRig.read(fixture.files, 3));
         assertEquals(ErrorCode.FILE_CORRUPTED, e.code());
-        rig.journal.releaseUpTo(52);
-        rig.journal.close();
-        assertEquals(0, rig.journal.sizeBytes());
-        assertEquals(1, rig.files.allFiles().size());
-        assertEquals(0, JournalRig.read(rig.files, 52).records().size());
+        fixture.journal.releaseUpTo(52);
+        fixture.journal.close();
+        assertEquals(0, fixture.journal.sizeBytes());
+        assertEquals(1, fixture.files.allFiles().size());
+        assertEquals(0, JournalRig.read(fixture.files, 52).records().size());
     }
 
-    /** However small the checkpoints: one that left out the last record leaves a fraction of what makes the next due. */
+    /** Even if a checkpoint misses the last record, the remaining journal must not trigger another checkpoint. */
     @Test
-    void aCheckpointUnderConstantWritesLeavesLittle() throws InterruptedException {
+    void releaseShrinksJournalWellBelowCheckpointThreshold() throws InterruptedException {
         for (long checkpointBytes : new long[] {1 << 20, 3 << 20, 8 << 20}) {
-            JournalRig rig = JournalRig.open(JournalOptions.of(SyncPolicy.OFF, checkpointBytes));
+            JournalRig fixture = JournalRig.open(JournalOptions.of(SyncPolicy.OFF, checkpointBytes));
             long csn = 0;
-            while (rig.journal.sizeBytes() <= checkpointBytes) {
-                rig.append(++csn, new byte[20_000]);
+            while (fixture.journal.sizeBytes() <= checkpointBytes) {
+                fixture.append(++csn, new byte[20_000]);
             }
-            rig.journal.releaseUpTo(csn - 1);
-            rig.append(++csn, new byte[20_000]);
-            rig.append(++csn, new byte[20_000]);
+            fixture.journal.releaseUpTo(csn - 1);
+            fixture.append(++csn, new byte[20_000]);
+            fixture.append(++csn, new byte[20_000]);
             assertTrue(
-                    rig.journal.sizeBytes() < checkpointBytes / 2,
-                    () -> checkpointBytes + " leaves " + rig.journal.sizeBytes());
-            rig.journal.close();
+                    fixture.journal.sizeBytes() < checkpointBytes / 2,
+                    () -> checkpointBytes + " leaves " + fixture.journal.sizeBytes());
+            fixture.journal.close();
         }
         assertEquals(JournalOptions.of(SyncPolicy.SYNC), JournalOptions.of(SyncPolicy.SYNC, Long.MAX_VALUE));
     }
 
     @Test
-    void aReleaseThatCannotDeleteDisturbsNobody() throws InterruptedException {
-        JournalRig rig = JournalRig.open(JournalRig.SMALL_SEGMENTS);
+    void toleratesFailedSegmentDeletion() throws InterruptedException {
+        JournalRig fixture = JournalRig.open(JournalRig.SMALL_SEGMENTS);
         for (long csn = 1; csn <= 30; csn++) {
-            rig.append(csn, new byte[50]);
+            fixture.append(csn, new byte[50]);
         }
-        rig.files.fail(Operation.DELETE, "**", 1, 3, Fault.IO_ERROR);
-        rig.journal.releaseUpTo(20);
-        assertTrue(rig.append(31, new byte[50]));
-        rig.files.heal();
-        rig.journal.releaseUpTo(30);
-        assertTrue(rig.append(32, new byte[50]));
-        rig.journal.close();
-        assertEquals(2, JournalRig.read(rig.files, 30).records().size());
-        assertTrue(rig.files.allFiles().size() <= 2);
+        fixture.files.fail(Operation.DELETE, "**", 1, 3, Fault.IO_ERROR);
+        fixture.journal.releaseUpTo(20);
+        assertTrue(fixture.append(31, new byte[50]));
+        fixture.files.heal();
+        fixture.journal.releaseUpTo(30);
+        assertTrue(fixture.append(32, new byte[50]));
+        fixture.journal.close();
+        assertEquals(2, JournalRig.read(fixture.files, 30).records().size());
+        assertTrue(fixture.files.allFiles().size() <= 2);
     }
 
     @Test
-    void anInterruptDoesNotCutClosingShort() throws InterruptedException {
-        JournalRig rig = JournalRig.open(JournalRig.ONE_SEGMENT);
+    void closeCompletesDespiteInterrupt() throws InterruptedException {
+        JournalRig fixture = JournalRig.open(JournalRig.ONE_SEGMENT);
         for (long csn = 1; csn <= 100; csn++) {
-            rig.enqueue(csn, new byte[2000]);
+            fixture.enqueue(csn, new byte[2000]);
         }
         Thread.currentThread().interrupt();
-        rig.journal.close();
+        fixture.journal.close();
         assertTrue(Thread.interrupted());
-        assertEquals(100, rig.fate.durableCsn());
-        assertEquals(100, JournalRig.read(rig.files.crash(1), 0).records().size());
+        assertEquals(100, fixture.fate.durableCsn());
+        assertEquals(100, JournalRig.read(fixture.files.crash(1), 0).records().size());
     }
 
     @Test
-    void aClosedJournalTakesNothing() {
-        JournalRig rig = JournalRig.open(JournalRig.ONE_SEGMENT);
-        rig.journal.close();
-        TarnException e = assertThrows(TarnException.class, () -> rig.enqueue(1, new byte[1]));
+    void rejectsAppendAfterClose() {
+        JournalRig fixture = JournalRig.open(JournalRig.ONE_SEGMENT);
+        fixture.journal.close();
+        TarnException e = assertThrows(TarnException.class, () -> fixture.enqueue(1, new byte[1]));
         assertEquals(ErrorCode.DATABASE_CLOSED, e.code());
     }
 
-    /** The same on this machine's files, opened, read and closed with the interrupt flag set. */
+    /** Uses real files, because an interrupt would close a real FileChannel. */
     @Test
-    void anInterruptedThreadCanOpenReadAndClose() throws InterruptedException {
+    void opensReadsAndClosesOnInterruptedThread() throws InterruptedException {
         Env env = Env.system();
         UUID database = UUID.randomUUID();
         for (int round = 0; round < 3; round++) {
@@ -248,7 +248,7 @@ class FileJournalTest {
         }
     }
 
-    private static void assertFound(Map<Long, byte[]> expected, JournalRig.Found found) {
+    private static void assertRecords(Map<Long, byte[]> expected, JournalRig.Found found) {
         assertEquals(List.copyOf(expected.keySet()), List.copyOf(found.records().keySet()));
         expected.forEach(
                 (csn, record) -> assertArrayEquals(record, found.records().get(csn)));

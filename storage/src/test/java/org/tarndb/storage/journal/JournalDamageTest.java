@@ -17,140 +17,140 @@ import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Damage is told from a torn tail, names file and offset, and changes nothing. */
+/** Tests that corruption is distinguished from a torn tail and is reported without modifying any file. */
 @Timeout(60)
 class JournalDamageTest {
     private static final Pattern OFFSET = Pattern.compile("at offset (\\d+)");
 
-    /** Two segments by two openings, each of some records; the second closed or not. */
+    /** Writes two segments of four records each. The second ends with a clean close or a process kill. */
     private static SimulatedFileSystem journal(boolean closed) throws InterruptedException {
         SimulatedFileSystem files = JournalRig.newFiles();
-        for (int opening = 0; opening < 2; opening++) {
-            JournalRig rig = JournalRig.open(files, 0, JournalRig.ONE_SEGMENT, opening);
+        for (int restart = 0; restart < 2; restart++) {
+            JournalRig fixture = JournalRig.open(files, 0, JournalRig.ONE_SEGMENT, restart);
             for (int i = 1; i <= 4; i++) {
-                rig.append(opening * 4L + i, new byte[17 * i]);
+                fixture.append(restart * 4L + i, new byte[17 * i]);
             }
-            if (opening == 1 && !closed) {
+            if (restart == 1 && !closed) {
                 files = files.kill();
             }
-            rig.journal.close();
+            fixture.journal.close();
         }
         return files;
     }
 
     @Test
-    void everyFlippedByteOfAClosedJournalIsFound() throws InterruptedException {
+    void detectsCorruptionAtEveryByteOfClosedJournal() throws InterruptedException {
         SimulatedFileSystem files = journal(true);
         for (Path path : files.allFiles()) {
-            byte[] good = files.contents(path);
+            byte[] original = files.contents(path);
             boolean last = path.equals(files.allFiles().get(1));
-            long closingFrame = good.length - JournalLayout.frameBytes(0);
-            for (int at = 0; at < good.length; at++) {
-                flip(files, path, good, at);
-                if (last && at >= closingFrame) {
-                    assertCut(files, path, closingFrame, 8);
+            long closingFrame = original.length - JournalLayout.frameBytes(0);
+            for (int position = 0; position < original.length; position++) {
+                flipBit(files, path, original, position);
+                if (last && position >= closingFrame) {
+                    assertTornTail(files, path, closingFrame, 8);
                 } else {
-                    assertDamage(files, path, at);
+                    assertCorruptedAt(files, path, position);
                 }
             }
-            files.setContents(path, good);
+            files.setContents(path, original);
         }
         assertEquals(8, JournalRig.read(files, 0).records().size());
     }
 
-    /** The last record was forced, but nothing says so: it can't be told from one that was being written. */
+    /** No later frame proves that the last record was forced, so its corruption looks like a torn write. */
     @Test
-    void onlyTheLastRecordOfAKilledJournalCanPassForTorn() throws InterruptedException {
+    void treatsOnlyLastRecordAsTornAfterKill() throws InterruptedException {
         SimulatedFileSystem files = journal(false);
         Path last = files.allFiles().get(1);
-        byte[] good = files.contents(last);
-        long lastRecord = good.length - JournalLayout.frameBytes(17 * 4);
-        for (int at = 0; at < good.length; at++) {
-            flip(files, last, good, at);
-            if (at >= lastRecord) {
-                assertCut(files, last, lastRecord, 7);
+        byte[] original = files.contents(last);
+        long lastRecord = original.length - JournalLayout.frameBytes(17 * 4);
+        for (int position = 0; position < original.length; position++) {
+            flipBit(files, last, original, position);
+            if (position >= lastRecord) {
+                assertTornTail(files, last, lastRecord, 7);
             } else {
-                assertDamage(files, last, at);
+                assertCorruptedAt(files, last, position);
             }
         }
     }
 
     @Test
-    void aJournalCutAnywhereInItsLastWriteIsTorn() throws InterruptedException {
+    void treatsIncompleteLastWriteAsTorn() throws InterruptedException {
         SimulatedFileSystem files = journal(false);
         Path last = files.allFiles().get(1);
-        byte[] good = files.contents(last);
-        int lastRecord = (int) (good.length - JournalLayout.frameBytes(17 * 4));
-        for (int length = lastRecord + 1; length < good.length; length++) {
-            files.setContents(last, Arrays.copyOf(good, length));
-            assertCut(files, last, lastRecord, 7);
+        byte[] original = files.contents(last);
+        int lastRecord = (int) (original.length - JournalLayout.frameBytes(17 * 4));
+        for (int length = lastRecord + 1; length < original.length; length++) {
+            files.setContents(last, Arrays.copyOf(original, length));
+            assertTornTail(files, last, lastRecord, 7);
         }
-        // The same length as before, the end being zeros.
-        for (int length = lastRecord + 1; length < good.length; length++) {
-            byte[] zeroed = Arrays.copyOf(Arrays.copyOf(good, length), good.length);
-            if (!Arrays.equals(zeroed, good)) {
+        // Keep the file length but zero the tail.
+        for (int length = lastRecord + 1; length < original.length; length++) {
+            byte[] zeroed = Arrays.copyOf(Arrays.copyOf(original, length), original.length);
+            if (!Arrays.equals(zeroed, original)) {
                 files.setContents(last, zeroed);
-                assertCut(files, last, lastRecord, 7);
+                assertTornTail(files, last, lastRecord, 7);
             }
         }
     }
 
-    /** A part that is missing at the end is a torn tail, and takes the whole record with it; elsewhere it is damage. */
+    /** An invalid frame in the last record discards the entire record. In an earlier record it is corruption. */
     @Test
-    void everyFlippedByteOfARecordInParts() throws InterruptedException {
+    void detectsCorruptionInMultiFrameRecord() throws InterruptedException {
         for (boolean lastRecord : new boolean[] {true, false}) {
-            JournalRig rig = JournalRig.open(JournalRig.ONE_SEGMENT);
-            rig.append(1, new byte[10]);
-            rig.journal.append(2, JournalRig.divided(new byte[150], 5), Durability.DEFAULT);
-            assertTrue(rig.fate.awaitDurable(2));
+            JournalRig fixture = JournalRig.open(JournalRig.ONE_SEGMENT);
+            fixture.append(1, new byte[10]);
+            fixture.journal.append(2, JournalRig.divided(new byte[150], 5), Durability.DEFAULT);
+            assertTrue(fixture.fate.awaitDurable(2));
             if (!lastRecord) {
-                rig.append(3, new byte[10]);
+                fixture.append(3, new byte[10]);
             }
-            SimulatedFileSystem files = rig.files.kill();
-            rig.journal.close();
+            SimulatedFileSystem files = fixture.files.kill();
+            fixture.journal.close();
             Path segment = files.allFiles().get(0);
-            byte[] good = files.contents(segment);
+            byte[] original = files.contents(segment);
             int record = JournalLayout.HEADER_BYTES + JournalLayout.frameBytes(10);
             int end = record + 5 * JournalLayout.frameBytes(30);
-            for (int at = record; at < end; at++) {
-                flip(files, segment, good, at);
+            for (int position = record; position < end; position++) {
+                flipBit(files, segment, original, position);
                 if (lastRecord) {
-                    assertCut(files, segment, record, 1);
+                    assertTornTail(files, segment, record, 1);
                 } else {
-                    assertDamage(files, segment, at);
+                    assertCorruptedAt(files, segment, position);
                 }
             }
         }
     }
 
     @Test
-    void aTornTailIsCutWhenWritingStarts() throws InterruptedException {
+    void truncatesTornTailOnOpen() throws InterruptedException {
         SimulatedFileSystem files = journal(false);
         Path last = files.allFiles().get(1);
-        byte[] good = files.contents(last);
-        files.setContents(last, Arrays.copyOf(good, good.length - 9));
-        JournalRig rig = JournalRig.open(files, 0, JournalRig.ONE_SEGMENT, 5);
-        TornTail torn = rig.found.end().tornTail().orElseThrow();
+        byte[] original = files.contents(last);
+        files.setContents(last, Arrays.copyOf(original, original.length - 9));
+        JournalRig fixture = JournalRig.open(files, 0, JournalRig.ONE_SEGMENT, 5);
+        TornTail torn = fixture.found.end().tornTail().orElseThrow();
         assertEquals(last, torn.file());
-        assertEquals(good.length - JournalLayout.frameBytes(17 * 4), torn.offset());
+        assertEquals(original.length - JournalLayout.frameBytes(17 * 4), torn.offset());
         assertEquals(JournalLayout.frameBytes(17 * 4) - 9, torn.bytes());
         assertTrue(torn.note().contains(last.toString()), torn.note());
         assertEquals(torn.offset(), files.contents(last).length);
-        assertTrue(rig.append(8, new byte[] {1}));
-        rig.journal.close();
+        assertTrue(fixture.append(8, new byte[] {1}));
+        fixture.journal.close();
         JournalRig.Found found = JournalRig.read(files.crash(1), 0);
         assertEquals(8, found.records().size());
         assertTrue(found.end().tornTail().isEmpty());
     }
 
     @Test
-    void aMissingOrShortenedSegmentIsDamage() throws InterruptedException {
+    void detectsMissingOrTruncatedSegment() throws InterruptedException {
         SimulatedFileSystem files = JournalRig.newFiles();
-        JournalRig rig = JournalRig.open(files, 0, JournalRig.SMALL_SEGMENTS, 1);
+        JournalRig fixture = JournalRig.open(files, 0, JournalRig.SMALL_SEGMENTS, 1);
         for (long csn = 1; csn <= 30; csn++) {
-            rig.append(csn, new byte[60]);
+            fixture.append(csn, new byte[60]);
         }
-        rig.journal.close();
+        fixture.journal.close();
         List<Path> segments = files.allFiles();
         for (Path missing : segments.subList(0, segments.size() - 1)) {
             SimulatedFileSystem damaged = files.kill();
@@ -161,16 +161,16 @@ class JournalDamageTest {
             assertTrue(e.toString().contains(start), e::toString);
         }
         Path second = segments.get(1);
-        byte[] good = files.contents(second);
-        for (int length = 0; length < good.length; length++) {
-            files.setContents(second, Arrays.copyOf(good, length));
-            assertDamage(files, second, length);
+        byte[] original = files.contents(second);
+        for (int length = 0; length < original.length; length++) {
+            files.setContents(second, Arrays.copyOf(original, length));
+            assertCorruptedAt(files, second, length);
         }
     }
 
-    /** A checkpoint leaves the last segment, so none at all was deleted by somebody, with records after the checkpoint. */
+    /** A checkpoint never deletes the last segment, so an empty directory means that records may be lost. */
     @Test
-    void noSegmentAtAllBesideACheckpointIsDamage() throws InterruptedException {
+    void rejectsEmptyJournalAfterCheckpoint() throws InterruptedException {
         SimulatedFileSystem files = journal(false);
         files.allFiles().forEach(files::delete);
         assertThrowsCorrupted(() -> JournalRig.read(files, 2), JournalRig.DIRECTORY.toString());
@@ -178,7 +178,7 @@ class JournalDamageTest {
     }
 
     @Test
-    void aSegmentOfAnotherDatabaseOrPlaceIsDamage() throws InterruptedException {
+    void rejectsSegmentWithWrongDatabaseOrName() throws InterruptedException {
         SimulatedFileSystem files = journal(true);
         Path first = files.allFiles().get(0);
         Path second = files.allFiles().get(1);
@@ -189,11 +189,11 @@ class JournalDamageTest {
     }
 
     @Test
-    void aNewerFormatIsNamed() throws InterruptedException {
+    void rejectsNewerFormatVersion() throws InterruptedException {
         SimulatedFileSystem files = journal(true);
         Path last = files.allFiles().get(1);
         byte[] newer = files.contents(last);
-        newer[11] = 9; // the version
+        newer[11] = 9; // The low byte of the format version.
         int crc = org.tarndb.storage.format.Crc32c.of(newer, 0, JournalLayout.HEADER_BYTES - 4);
         java.nio.ByteBuffer.wrap(newer).putInt(JournalLayout.HEADER_BYTES - 4, crc);
         files.setContents(last, newer);
@@ -202,13 +202,13 @@ class JournalDamageTest {
         assertTrue(e.toString().contains("version 9") && e.toString().contains("version 2"), e::toString);
     }
 
-    private static void flip(SimulatedFileSystem files, Path path, byte[] good, int at) {
-        byte[] bad = good.clone();
-        bad[at] ^= (byte) (1 << (at % 8));
-        files.setContents(path, bad);
+    private static void flipBit(SimulatedFileSystem files, Path path, byte[] original, int position) {
+        byte[] corrupted = original.clone();
+        corrupted[position] ^= (byte) (1 << (position % 8));
+        files.setContents(path, corrupted);
     }
 
-    private static void assertCut(SimulatedFileSystem files, Path path, long offset, int records) {
+    private static void assertTornTail(SimulatedFileSystem files, Path path, long offset, int records) {
         JournalRig.Found found = JournalRig.read(files, 0);
         assertEquals(records, found.records().size());
         TornTail torn = found.end().tornTail().orElseThrow();
@@ -216,16 +216,16 @@ class JournalDamageTest {
         assertEquals(offset, torn.offset());
     }
 
-    /** An error that names the file and an offset at or before the damage, in its frame or header; nothing changed. */
-    private static void assertDamage(SimulatedFileSystem files, Path path, int at) {
+    /** Asserts that reading fails with the file name and an offset near the corruption, and modifies nothing. */
+    private static void assertCorruptedAt(SimulatedFileSystem files, Path path, int position) {
         long changes = files.changes();
         String message = assertThrowsCorrupted(() -> JournalRig.read(files, 0), path.toString());
         Matcher offset = OFFSET.matcher(message);
         if (!offset.find()) {
             fail(message);
         }
-        long named = Long.parseLong(offset.group(1));
-        assertTrue(named <= at + 8L && named >= at - 300L, at + ": " + message);
+        long reportedOffset = Long.parseLong(offset.group(1));
+        assertTrue(reportedOffset <= position + 8L && reportedOffset >= position - 300L, position + ": " + message);
         assertEquals(changes, files.changes());
         assertEquals(0, files.openHandles());
     }

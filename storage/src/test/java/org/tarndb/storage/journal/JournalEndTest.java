@@ -24,13 +24,13 @@ import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Whatever ends the journal's thread, nobody waits for it. */
+/** Tests that no caller waits forever when the journal thread dies unexpectedly. */
 @Timeout(60)
 class JournalEndTest {
-    /** Greater than any that the tests get to: how many depends on when the journal's thread waits. */
-    private static final long AFTER_ALL_CSN = 1L << 40;
+    /** A CSN above any that the tests append. The number of appends depends on thread scheduling. */
+    private static final long UNUSED_CSN = 1L << 40;
 
-    /** Waits that end with an error when the test wants it. */
+    /** A {@link Waits} implementation that throws an injected error at the end of a wait. */
     private static final class FailingWaits implements Waits {
         private final Waits real = Waits.parking(Clock.system());
         private final AtomicReference<@Nullable Error> next = new AtomicReference<>();
@@ -46,7 +46,7 @@ class JournalEndTest {
         }
     }
 
-    /** A listener of which some calls throw, before they are heard. */
+    /** A listener that throws from a configurable number of calls. */
     private static final class ThrowingListener implements Journal.Listener {
         private final Fate fate = new Fate();
         private final Error error;
@@ -89,7 +89,7 @@ class JournalEndTest {
     }
 
     @Test
-    void anErrorWhileWaitingRefusesWhatIsQueuedAndWhatFollows() throws InterruptedException {
+    void errorWhileWaitingRejectsQueuedAndLaterRecords() throws InterruptedException {
         for (Error error : errors()) {
             SimulatedFileSystem files = JournalRig.newFiles();
             FailingWaits waits = new FailingWaits();
@@ -99,7 +99,7 @@ class JournalEndTest {
             JournalRig.enqueue(journal, 1, new byte[10]);
             assertTrue(fate.awaitDurable(1));
             waits.next.set(error);
-            // Taken with the one before, or the one that the error meets.
+            // The thread can pick up a record without waiting, so keep appending until it hits the error.
             for (long csn = 2; fate.failures().isEmpty(); csn++) {
                 if (!tryAppend(journal, csn)) {
                     break;
@@ -108,34 +108,34 @@ class JournalEndTest {
                 assertTrue(durable || fate.awaitFailure(0).fromCsn() == csn);
             }
             assertTrue(fate.awaitFailure(0).permanent());
-            assertEnded(journal, fate, files);
+            assertTerminated(journal, fate, files);
         }
     }
 
-    /** Only the first call throws, or all do: then at least no later append waits. */
+    /** The listener throws once or always. In both cases later appends must fail instead of waiting. */
     @ParameterizedTest
     @ValueSource(ints = {1, 1000})
-    void aListenerThatThrowsLeavesNobodyWaiting(int throwing) throws InterruptedException {
+    void errorInFailureCallbackTerminatesJournal(int throwCount) throws InterruptedException {
         for (Error error : errors()) {
             SimulatedFileSystem files = JournalRig.newFiles();
-            ThrowingListener listener = new ThrowingListener(error, 0, throwing);
+            ThrowingListener listener = new ThrowingListener(error, 0, throwCount);
             FileJournal journal = open(files, files.env(1), listener);
             JournalRig.enqueue(journal, 1, new byte[10]);
             assertTrue(listener.fate.awaitDurable(1));
             files.fail(Operation.FORCE, "**/journal/*", 0, 1, Fault.IO_ERROR);
             JournalRig.enqueue(journal, 2, new byte[10]);
-            if (throwing == 1) {
+            if (throwCount == 1) {
                 Fate.Failure failure = listener.fate.awaitFailure(0);
                 assertEquals(2, failure.fromCsn());
                 assertEquals(ErrorCode.IO_ERROR, failure.cause().code());
             }
-            assertEnded(journal, listener.fate, files);
+            assertTerminated(journal, listener.fate, files);
             assertEquals(1, JournalRig.read(files.crash(1), 0).records().size());
         }
     }
 
     @Test
-    void aListenerThatThrowsOnGoodNewsIsToldThatTheJournalFailed() throws InterruptedException {
+    void errorInDurableCallbackFailsJournal() throws InterruptedException {
         for (Error error : errors()) {
             SimulatedFileSystem files = JournalRig.newFiles();
             ThrowingListener listener = new ThrowingListener(error, 1, 0);
@@ -152,14 +152,14 @@ class JournalEndTest {
         }
     }
 
-    /** Closing waits for the thread, so it has ended when that returns. */
-    private static void assertEnded(FileJournal journal, Fate fate, SimulatedFileSystem files) {
+    /** Closes the journal, which joins its thread, and asserts that appends fail and no files remain open. */
+    private static void assertTerminated(FileJournal journal, Fate fate, SimulatedFileSystem files) {
         journal.close();
         int failures = fate.failures().size();
-        assertThrows(TarnException.class, () -> JournalRig.enqueue(journal, AFTER_ALL_CSN, new byte[1]));
+        assertThrows(TarnException.class, () -> JournalRig.enqueue(journal, UNUSED_CSN, new byte[1]));
         assertEquals(failures, fate.failures().size());
         assertEquals(0, files.openHandles());
-        assertFalse(fate.durableCsn() >= AFTER_ALL_CSN);
+        assertFalse(fate.durableCsn() >= UNUSED_CSN);
     }
 
     private static boolean tryAppend(FileJournal journal, long csn) {

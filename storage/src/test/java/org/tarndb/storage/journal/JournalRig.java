@@ -12,14 +12,14 @@ import java.util.UUID;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
 
-/** A journal on simulated files. */
+/** A started {@link FileJournal} on a simulated file system. */
 final class JournalRig {
     static final Path DIRECTORY = Path.of("/db/journal").toAbsolutePath();
     static final UUID DATABASE = new UUID(17, 42);
     static final JournalOptions SMALL_SEGMENTS = new JournalOptions(SyncPolicy.SYNC, 400);
     static final JournalOptions ONE_SEGMENT = JournalOptions.of(SyncPolicy.SYNC);
 
-    /** What a reading found. */
+    /** The result of reading a journal. */
     record Found(Map<Long, byte[]> records, JournalEnd end) {}
 
     final SimulatedFileSystem files;
@@ -63,13 +63,13 @@ final class JournalRig {
         }
     }
 
-    /** Appends and waits for the fate. */
+    /** Appends a record, waits for its outcome and returns whether it is durable. */
     boolean append(long csn, byte[] record) throws InterruptedException {
         enqueue(csn, record);
         return fate.awaitDurable(csn);
     }
 
-    /** Appends, as the policy says, and does not wait. */
+    /** Appends a record with the default durability without waiting. */
     void enqueue(long csn, byte[] record) {
         enqueue(journal, csn, record);
     }
@@ -78,16 +78,16 @@ final class JournalRig {
         journal.append(csn, JournalRecord.of(record), Durability.DEFAULT);
     }
 
-    /** The same bytes in a number of parts. */
+    /** Creates a record that is split into the specified number of parts. */
     static JournalRecord divided(byte[] record, int parts) {
-        List<byte[]> divided = new ArrayList<>();
+        List<byte[]> chunks = new ArrayList<>();
         for (int i = 0; i < parts; i++) {
-            divided.add(Arrays.copyOfRange(record, record.length * i / parts, record.length * (i + 1) / parts));
+            chunks.add(Arrays.copyOfRange(record, record.length * i / parts, record.length * (i + 1) / parts));
         }
-        return JournalRecord.ofParts(divided);
+        return JournalRecord.ofParts(chunks);
     }
 
-    /** A record's parts, joined. */
+    /** Concatenates a record's parts. */
     static byte[] bytes(JournalRecord record) {
         ByteArrayOutputStream joined = new ByteArrayOutputStream();
         record.parts().forEach(joined::writeBytes);

@@ -7,7 +7,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The entries of a map, as a source for a run; and a run's entries, as a map. */
+/** An adapter between sorted maps and {@link EntrySource}. */
 public final class MapEntries implements EntrySource {
     private final Iterator<Map.Entry<byte[], byte[]>> iterator;
     private Map.@Nullable Entry<byte[], byte[]> current;
@@ -20,7 +20,7 @@ public final class MapEntries implements EntrySource {
         return new MapEntries(map);
     }
 
-    /** An empty map in the order of keys. */
+    /** Returns an empty map in unsigned key order. */
     public static NavigableMap<byte[], byte[]> newMap() {
         return new TreeMap<>(Arrays::compareUnsigned);
     }
@@ -33,7 +33,7 @@ public final class MapEntries implements EntrySource {
         return map;
     }
 
-    /** Whether both hold the same bytes. */
+    /** Returns whether two maps have equal keys and values. */
     public static boolean same(NavigableMap<byte[], byte[]> left, NavigableMap<byte[], byte[]> right) {
         EntrySource a = of(left);
         EntrySource b = of(right);

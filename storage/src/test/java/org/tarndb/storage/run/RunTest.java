@@ -32,7 +32,7 @@ class RunTest {
     }
 
     @Test
-    void runsReadAsTheMapTheyWereWrittenFrom() {
+    void roundTripsRandomMaps() {
         for (long seed = 0; seed < 30; seed++) {
             Random random = new Random(seed);
             NavigableMap<byte[], byte[]> model = randomMap(random);
@@ -76,7 +76,7 @@ class RunTest {
         return map;
     }
 
-    /** With long common prefixes, empty keys and bytes above 127. */
+    /** Generates keys that include long common prefixes, empty keys and bytes above 127. */
     private static byte[] randomKey(Random random) {
         byte[] key = new byte[random.nextInt(12)];
         for (int i = 0; i < key.length; i++) {
@@ -86,35 +86,35 @@ class RunTest {
     }
 
     @Test
-    void oneFlippedBitAnywhereIsFound() {
+    void detectsBitFlipsAndTruncation() {
         NavigableMap<byte[], byte[]> small = MapEntries.newMap();
         for (int i = 0; i < 9; i++) {
             small.put(("key" + i).getBytes(UTF_8), new byte[i]);
         }
         write(small);
-        assertEveryFlipFound(1);
+        assertDetectsCorruption(1);
 
         NavigableMap<byte[], byte[]> large = MapEntries.newMap();
         for (int i = 0; i < 3000; i++) {
             large.put(String.format(Locale.ROOT, "%05d", i).getBytes(UTF_8), new byte[30]);
         }
         write(large);
-        assertEveryFlipFound(401);
+        assertDetectsCorruption(401);
     }
 
-    private void assertEveryFlipFound(int stride) {
-        byte[] good = files.contents(FILE);
-        for (int at = 0; at < good.length; at += stride) {
-            byte[] bad = good.clone();
-            bad[at] ^= (byte) (1 << (at % 8));
-            assertDamaged(bad, "flipped byte " + at + " of " + good.length);
+    private void assertDetectsCorruption(int stride) {
+        byte[] original = files.contents(FILE);
+        for (int position = 0; position < original.length; position += stride) {
+            byte[] corrupted = original.clone();
+            corrupted[position] ^= (byte) (1 << (position % 8));
+            assertCorrupted(corrupted, "flipped byte " + position + " of " + original.length);
         }
-        for (int length = 0; length < good.length; length += stride) {
-            assertDamaged(Arrays.copyOf(good, length), "cut to " + length);
+        for (int length = 0; length < original.length; length += stride) {
+            assertCorrupted(Arrays.copyOf(original, length), "truncated to " + length);
         }
     }
 
-    private void assertDamaged(byte[] content, String context) {
+    private void assertCorrupted(byte[] content, String context) {
         files.setContents(FILE, content);
         TarnException e = assertThrows(TarnException.class, this::readAll, context);
         assertEquals(ErrorCode.FILE_CORRUPTED, e.code(), context);
@@ -131,7 +131,7 @@ class RunTest {
     }
 
     @Test
-    void keysMustAscend() {
+    void rejectsKeysOutOfOrder() {
         try (RunWriter writer = RunWriter.create(files, FILE)) {
             writer.add(new byte[] {1}, new byte[0]);
             writer.add(new byte[] {(byte) 0x80}, new byte[0]);
@@ -143,7 +143,7 @@ class RunTest {
     }
 
     @Test
-    void theFingerprintStandsForTheContent() {
+    void fingerprintDependsOnContents() {
         NavigableMap<byte[], byte[]> map = MapEntries.newMap();
         for (int i = 0; i < 5000; i++) {
             map.put(String.format(Locale.ROOT, "%05d", i).getBytes(UTF_8), new byte[20]);
@@ -154,9 +154,8 @@ class RunTest {
         assertNotEquals(first.fingerprint(), write(map).fingerprint());
     }
 
-    /** So that a later engine can search a run without loading it. */
     @Test
-    void aSeekReadsOneBlock() {
+    void seekReadsOneBlock() {
         NavigableMap<byte[], byte[]> map = MapEntries.newMap();
         for (int i = 0; i < 20_000; i++) {
             map.put(String.format(Locale.ROOT, "%05d", i).getBytes(UTF_8), new byte[50]);

@@ -24,13 +24,13 @@ import org.tarndb.storage.env.SimulatedFileSystem.Operation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Sorts of random entries with random budgets against {@link Arrays#sort}, and what failures leave. */
+/** Tests {@link EntrySorter} against {@link Arrays#sort}, and its cleanup after failures and cancellation. */
 class EntrySorterTest {
     private static final int SEEDS = 40 * Integer.getInteger("tarn.test.budget", 1);
     private static final Path TEMPORARY = Path.of("/db/tmp");
 
-    /** What the entries are like. */
-    enum Entries {
+    /** A distribution of generated entries. */
+    enum Distribution {
         RANDOM {
             @Override
             byte[] entry(Random random, int number) {
@@ -39,7 +39,7 @@ class EntrySorterTest {
                 return bytes;
             }
         },
-        /** Few values, each with many row keys that come in order: long rows of equal prefixes. */
+        /** Few distinct index keys followed by ascending row keys, which produces many equal prefixes. */
         FEW_VALUES {
             @Override
             byte[] entry(Random random, int number) {
@@ -50,7 +50,7 @@ class EntrySorterTest {
                         .array();
             }
         },
-        /** Entries that begin with each other and differ in zeros at their end alone. */
+        /** Entries that are often prefixes of each other or differ only in trailing zeros. */
         NESTED {
             @Override
             byte[] entry(Random random, int number) {
@@ -61,7 +61,7 @@ class EntrySorterTest {
                 return bytes;
             }
         },
-        /** The same for long, so that many rounds of eight bytes are needed. */
+        /** Entries with long common prefixes, which need many radix sort rounds. */
         DEEP {
             @Override
             byte[] entry(Random random, int number) {
@@ -71,7 +71,7 @@ class EntrySorterTest {
                 return bytes;
             }
         },
-        /** Now and then one that is larger than a block, a slab, or the budget. */
+        /** Occasional entries that exceed a block, a slab or the memory budget. */
         LARGE {
             @Override
             byte[] entry(Random random, int number) {
@@ -89,7 +89,7 @@ class EntrySorterTest {
         return hash % 3 == 0 ? null : Arrays.copyOf(entry, Math.floorMod(hash, 200));
     }
 
-    private static byte[][] entries(Entries kind, Random random, int count) {
+    private static byte[][] entries(Distribution kind, Random random, int count) {
         byte[][] entries = new byte[count][];
         for (int i = 0; i < count; i++) {
             entries[i] = kind.entry(random, i);
@@ -131,7 +131,7 @@ class EntrySorterTest {
 
     @ParameterizedTest
     @EnumSource
-    void entriesComeInOrderWhateverTheBudget(Entries kind) {
+    void sortsWithAnyMemoryBudget(Distribution kind) {
         int spilled = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);
@@ -152,10 +152,9 @@ class EntrySorterTest {
         assertTrue(spilled > SEEDS / 10 && spilled < SEEDS, "spilled " + spilled + " times");
     }
 
-    /** More runs than are merged at once: some are merged into one first. */
     @Test
-    void manyRunsAreMergedInPasses() {
-        byte[][] entries = entries(Entries.RANDOM, new Random(1), 6_000);
+    void mergesInSeveralPassesWhenRunsExceedFanIn() {
+        byte[][] entries = entries(Distribution.RANDOM, new Random(1), 6_000);
         SimulatedFileSystem files = new SimulatedFileSystem();
         AtomicLong spilledBytes = new AtomicLong();
         try (EntrySorter sorter = new EntrySorter(options(files, 2 << 10, spilledBytes), entries.length, false)) {
@@ -172,30 +171,30 @@ class EntrySorterTest {
         return fault == Fault.DISK_FULL ? ErrorCode.DISK_FULL : ErrorCode.IO_ERROR;
     }
 
-    /** Each operation fails in its turn: the sort fails with it, but not with a deletion, and leaves nothing that could be deleted. */
+    /** Fails each file operation in turn. Only a failed deletion may leave a file, and it must not fail the sort. */
     @ParameterizedTest
     @EnumSource
-    void aFailingDiskFailsTheSort(Fault fault) {
-        byte[][] entries = entries(Entries.RANDOM, new Random(2), 600);
+    void cleansUpAfterIoFailure(Fault fault) {
+        byte[][] entries = entries(Distribution.RANDOM, new Random(2), 600);
         for (Operation operation : Operation.values()) {
-            boolean struck = true;
-            for (int passing = 0; struck; passing += 1 + passing / 4) {
+            boolean faultTriggered = true;
+            for (int skipCount = 0; faultTriggered; skipCount += 1 + skipCount / 4) {
                 SimulatedFileSystem files = new SimulatedFileSystem();
-                files.fail(operation, "/db/tmp/*", passing, 1, fault);
-                TarnException failure = runToItsEnd(files, entries);
-                int left = files.allFiles().size();
-                assertEquals(left > 0, operation == Operation.DELETE && left == 1, operation::toString);
-                struck = failure != null || left > 0;
+                files.fail(operation, "/db/tmp/*", skipCount, 1, fault);
+                TarnException failure = trySort(files, entries);
+                int remaining = files.allFiles().size();
+                assertEquals(remaining > 0, operation == Operation.DELETE && remaining == 1, operation::toString);
+                faultTriggered = failure != null || remaining > 0;
                 if (failure != null) {
                     assertEquals(codeOf(fault), failure.code());
-                    assertEquals(0, left, operation::toString);
+                    assertEquals(0, remaining, operation::toString);
                 }
                 assertEquals(0, files.openHandles());
             }
         }
     }
 
-    private static @Nullable TarnException runToItsEnd(SimulatedFileSystem files, byte[][] entries) {
+    private static @Nullable TarnException trySort(SimulatedFileSystem files, byte[][] entries) {
         try (EntrySorter sorter = new EntrySorter(options(files, 2 << 10), entries.length, false)) {
             addAll(sorter, entries, false);
             assertSorted(entries, sorter.sort(), false);
@@ -206,24 +205,25 @@ class EntrySorterTest {
     }
 
     @Test
-    void aFullDiskIsNamedAndWhatToDoAboutIt() {
+    void diskFullErrorIncludesHint() {
         SimulatedFileSystem files = new SimulatedFileSystem();
         files.fail(Operation.WRITE, "/db/tmp/*", 2, SimulatedFileSystem.ALWAYS, Fault.DISK_FULL);
-        TarnException failure = runToItsEnd(files, entries(Entries.RANDOM, new Random(2), 600));
-        assertTrue(failure != null && String.valueOf(failure.getMessage()).contains("give an index build more memory"));
+        TarnException failure = trySort(files, entries(Distribution.RANDOM, new Random(2), 600));
+        assertTrue(
+                failure != null && String.valueOf(failure.getMessage()).contains("give the index build more memory"));
         assertEquals(List.of(), files.allFiles());
     }
 
     @Test
-    void aSortCanBeCanceledAtAnyCheck() {
-        byte[][] entries = entries(Entries.FEW_VALUES, new Random(3), 6_000);
+    void cleansUpAfterCancellation() {
+        byte[][] entries = entries(Distribution.FEW_VALUES, new Random(3), 6_000);
         boolean canceled = true;
         int last = 0;
-        for (int at = 1; canceled; at += 1 + at / 8) {
+        for (int cancelAt = 1; canceled; cancelAt += 1 + cancelAt / 8) {
             SimulatedFileSystem files = new SimulatedFileSystem();
-            AtomicInteger left = new AtomicInteger(at);
+            AtomicInteger remaining = new AtomicInteger(cancelAt);
             SortOptions options = options(files, 20 << 10, () -> {
-                if (left.decrementAndGet() == 0) {
+                if (remaining.decrementAndGet() == 0) {
                     throw new TarnException(ErrorCode.QUERY_CANCELED, "canceled");
                 }
             });
@@ -237,7 +237,7 @@ class EntrySorterTest {
             } catch (TarnException e) {
                 assertEquals(ErrorCode.QUERY_CANCELED, e.code());
                 canceled = true;
-                last = at;
+                last = cancelAt;
             }
             assertEquals(List.of(), files.allFiles());
             assertEquals(0, files.openHandles());
@@ -245,40 +245,41 @@ class EntrySorterTest {
         assertTrue(last > 10, "only " + last + " checks");
     }
 
-    /** Sorting in memory, writing a run, merging some of many runs, and giving the last merge. */
     @ParameterizedTest
     @EnumSource
-    void aCheckIsNeverFarAwayWhateverTheSortDoes(Loop loop) {
-        byte[][] entries = loop.entries();
+    void checksCancellationInEveryPhase(Phase phase) {
+        byte[][] entries = phase.entries();
         long[] checks = new long[1];
-        SortOptions options = options(new SimulatedFileSystem(), loop.memoryBytes, () -> checks[0]++);
+        SortOptions options = options(new SimulatedFileSystem(), phase.memoryBytes, () -> checks[0]++);
         try (EntrySorter sorter = new EntrySorter(options, entries.length, false)) {
             addAll(sorter, entries, false);
-            long added = checks[0];
+            long checksAfterAdd = checks[0];
             SortedEntries sorted = sorter.sort();
-            long begun = checks[0];
+            long checksAfterSort = checks[0];
             assertSorted(entries, sorted, false);
-            long counted = loop == Loop.RUN ? added : loop == Loop.LAST_MERGE ? checks[0] - begun : begun - added;
-            assertTrue(counted >= loop.checks, counted + " checks, not " + loop.checks);
+            long phaseChecks = phase == Phase.SPILL
+                    ? checksAfterAdd
+                    : phase == Phase.LAST_MERGE ? checks[0] - checksAfterSort : checksAfterSort - checksAfterAdd;
+            assertTrue(phaseChecks >= phase.checks, phaseChecks + " checks, expected at least " + phase.checks);
         }
     }
 
-    /** A loop of a sort, and how many checks it must have made. */
-    enum Loop {
-        /** Each entry is looked at for its prefix, counted by its highest byte, and moved to its place. */
+    /** A phase of the sort, with a workload and the minimum number of cancellation checks expected. */
+    enum Phase {
+        /** The in-memory sort touches each entry three times: to load its prefix, to count it and to move it. */
         SORT(100_000, 8 << 20, 18, 100_000 * 3 / (1 << 16)),
-        /** They begin with each other, so 64 KB are compared at a time: 16 MB between two checks. */
+        /** The entries are prefixes of each other, so each comparison reads 64 KB. A check is due every 16 MB. */
         SORT_OF_LONG_ENTRIES(200, 32 << 20, 64 << 10, 5) {
             @Override
             byte[] entry(Random random, int number) {
                 return new byte[64 * 1024 - number];
             }
         },
-        /** The entries of all runs but the last one. */
-        RUN(30_000, 200 << 10, 9, 20_000 / 1024),
-        /** 32 runs are merged at once; here it is about 120, so each entry is written twice. */
-        MERGE_OF_SOME(30_000, 8 << 10, 9, 30_000 / 1024),
-        /** Blocks of a 16th of the memory. */
+        /** All runs except the last are spilled while entries are being added. */
+        SPILL(30_000, 200 << 10, 9, 20_000 / 1024),
+        /** The number of runs exceeds the fan-in, so each entry is written at least twice. */
+        INTERMEDIATE_MERGE(30_000, 8 << 10, 9, 30_000 / 1024),
+        /** The final merge checks once per block, and a block is one sixteenth of the budget. */
         LAST_MERGE(30_000, 32 << 10, 9, 30_000 * 10 / (2 << 10));
 
         private final int count;
@@ -286,7 +287,7 @@ class EntrySorterTest {
         private final int length;
         private final long checks;
 
-        Loop(int count, long memoryBytes, int length, long checks) {
+        Phase(int count, long memoryBytes, int length, long checks) {
             this.count = count;
             this.memoryBytes = memoryBytes;
             this.length = length;
@@ -309,10 +310,9 @@ class EntrySorterTest {
         }
     }
 
-    /** A byte that changed, or an end that is gone, is noticed: a wrong order is never given. */
     @Test
-    void damageToATemporaryFileIsNoticed() {
-        byte[][] entries = entries(Entries.RANDOM, new Random(4), 400);
+    void detectsCorruptedSpillFile() {
+        byte[][] entries = entries(Distribution.RANDOM, new Random(4), 400);
         Random random = new Random(5);
         for (int i = 0; i < 150; i++) {
             SimulatedFileSystem files = new SimulatedFileSystem();
@@ -320,7 +320,7 @@ class EntrySorterTest {
                 addAll(sorter, entries, false);
                 List<Path> runs = files.allFiles();
                 Path file = runs.get(random.nextInt(runs.size()));
-                files.setContents(file, damaged(files.contents(file), random));
+                files.setContents(file, corrupt(files.contents(file), random));
                 TarnException failure =
                         assertThrows(TarnException.class, () -> assertSorted(entries, sorter.sort(), false));
                 assertEquals(ErrorCode.IO_ERROR, failure.code());
@@ -330,7 +330,7 @@ class EntrySorterTest {
         }
     }
 
-    private static byte[] damaged(byte[] bytes, Random random) {
+    private static byte[] corrupt(byte[] bytes, Random random) {
         if (random.nextInt(4) == 0) {
             return Arrays.copyOf(bytes, random.nextInt(bytes.length));
         }
@@ -339,10 +339,10 @@ class EntrySorterTest {
     }
 
     @Test
-    void whatACrashLeftIsDeletedAndNothingElse() {
+    void deletesOnlySpillFilesAfterCrash() {
         SimulatedFileSystem files = new SimulatedFileSystem();
         EntrySorter killed = new EntrySorter(options(files, 2 << 10), 1_000, false);
-        addAll(killed, entries(Entries.RANDOM, new Random(6), 1_000), false);
+        addAll(killed, entries(Distribution.RANDOM, new Random(6), 1_000), false);
         SimulatedFileSystem after = files.kill();
         assertFalse(after.allFiles().isEmpty());
         Path other = TEMPORARY.resolve("notes.txt");
@@ -352,9 +352,9 @@ class EntrySorterTest {
         assertEquals(List.of(), SortFiles.deleteLeftovers(new SimulatedFileSystem(), TEMPORARY));
     }
 
-    /** Twelve bytes for each entry beside its own, and slabs: what it takes is within the budget until it spills. */
+    /** The budget covers the slabs and 12 bytes of overhead per entry. */
     @Test
-    void theBudgetIsForAllThatASortHolds() {
+    void bufferStaysWithinBudget() {
         long budget = 4 << 20;
         SortBuffer buffer = new SortBuffer(budget, Long.MAX_VALUE, false);
         byte[] entry = new byte[25];

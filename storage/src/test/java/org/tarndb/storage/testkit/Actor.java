@@ -10,8 +10,8 @@ import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
 
 /**
- * A thread of a {@link DeterministicScheduler}: it runs only when it has the turn, and gives it back when it waits, yields
- * or has nothing more to do. Its state is touched only by the holder of the turn.
+ * A thread controlled by a {@link DeterministicScheduler}. It runs only during its turn, which ends when it waits,
+ * yields or runs out of actions. Only the thread whose turn it is may access the actor's state.
  */
 public final class Actor {
     /** An action without a result. */
@@ -36,20 +36,20 @@ public final class Actor {
     private boolean working;
     private boolean held;
     private boolean stopRequested;
-    private volatile boolean keptInterrupt;
+    private volatile boolean pendingInterrupt;
 
     Actor(DeterministicScheduler scheduler, Baton baton, String name, boolean background) {
         this.scheduler = scheduler;
         this.baton = baton;
         this.name = name;
         this.background = background;
-        this.thread = new Thread(this::work, name);
+        this.thread = new Thread(this::runActions, name);
         this.thread.setDaemon(true);
     }
 
-    // --- for the controller
+    // Methods for the controller thread
 
-    /** Adds an action, to be run when the scheduler lets the actor run. */
+    /** Queues an action without running it. */
     public <T extends @Nullable Object> Call<T> submit(Callable<? extends T> action) {
         Call<T> call = new Call<>(this, action);
         pending.add(call);
@@ -57,7 +57,7 @@ public final class Actor {
         return call;
     }
 
-    /** As {@link #submit(Callable)}. */
+    /** Queues an action that has no result. */
     public Call<@Nullable Void> submit(Action action) {
         return this.<@Nullable Void>submit(() -> {
             action.run();
@@ -65,14 +65,14 @@ public final class Actor {
         });
     }
 
-    /** Adds an action and runs the actor as {@link #proceed()} does. */
+    /** Queues an action and calls {@link #proceed()}. */
     public <T extends @Nullable Object> Call<T> call(Callable<? extends T> action) {
         Call<T> call = submit(action);
         proceed();
         return call;
     }
 
-    /** As {@link #call(Callable)}. */
+    /** Queues an action that has no result and calls {@link #proceed()}. */
     public Call<@Nullable Void> call(Action action) {
         Call<@Nullable Void> call = submit(action);
         proceed();
@@ -80,44 +80,47 @@ public final class Actor {
     }
 
     /**
-     * Runs the actor, and the background threads while it waits, until it has finished its actions or none of them can go
-     * on. Time stands still.
+     * Runs this actor, and background actors whenever it waits, until it finishes or none of them can run. Does not
+     * advance time.
      */
     public void proceed() {
         scheduler.proceed(this);
     }
 
-    /** Runs the actor until it waits, yields or has finished, if it can run. Time stands still. */
+    /** Gives this actor one turn if it is runnable. Does not advance time. */
     public void proceedOnce() {
         scheduler.proceedOnce(this);
     }
 
-    /** Lets the actor run only through {@link #proceed()}, {@link #proceedOnce()} and {@link DeterministicScheduler#runUntilBlocked}. */
+    /**
+     * Excludes this actor from automatic scheduling. It then runs only through {@link #proceed()},
+     * {@link #proceedOnce()} or {@link DeterministicScheduler#runUntilBlocked}.
+     */
     public void hold() {
         held = true;
     }
 
-    /** Ends {@link #hold()}. */
+    /** Returns this actor to automatic scheduling. */
     public void unhold() {
         held = false;
     }
 
-    /** Whether it waits for something that has not happened yet. */
+    /** Returns whether the actor is waiting and cannot run yet. */
     public boolean isBlocked() {
         return waitingFor != null && !canRun();
     }
 
-    /** Whether all its actions are finished. */
+    /** Returns whether all queued actions have finished. */
     public boolean isIdle() {
         return ended.isSet() || (!working && pending.isEmpty());
     }
 
-    /** The last action's result, as {@link Call#result()}. */
+    /** Returns the {@link Call#result()} of the last action. */
     public Object result() {
         return lastCall().result();
     }
 
-    /** What the last action threw, or null. */
+    /** Returns the exception thrown by the last action, or null. */
     public @Nullable Throwable failure() {
         return lastCall().failure();
     }
@@ -126,14 +129,14 @@ public final class Actor {
         return name;
     }
 
-    /** Interrupts the actor's thread; an actor that waits can go on then. */
+    /** Interrupts the actor, which makes it runnable if it is waiting. */
     public void interrupt() {
         keepInterrupt();
     }
 
     private Call<?> lastCall() {
         if (calls.isEmpty()) {
-            throw new AssertionError(this + " was given nothing to do");
+            throw new AssertionError(this + " has no actions");
         }
         return calls.get(calls.size() - 1);
     }
@@ -181,21 +184,21 @@ public final class Actor {
         return thread == other;
     }
 
-    /** Called by any thread, also without the turn. */
+    /** Records an interrupt for delivery on the actor's next turn. Thread-safe. */
     void keepInterrupt() {
-        keptInterrupt = true;
+        pendingInterrupt = true;
     }
 
-    // --- in the actor's own thread
+    // Methods for the actor's own thread
 
-    private void work() {
+    private void runActions() {
         baton.awaitTurn(this);
         restoreInterrupt();
         try {
             while (!stopRequested && !(background && pending.isEmpty())) {
                 Call<?> next = pending.poll();
                 if (next == null) {
-                    handOver();
+                    endTurn();
                 } else {
                     working = true;
                     next.run();
@@ -220,7 +223,7 @@ public final class Actor {
             }
             waitingFor = signal;
             deadlineNanos = deadline;
-            handOver();
+            endTurn();
             waitingFor = null;
             stopIfRequested();
         }
@@ -230,28 +233,28 @@ public final class Actor {
     void yieldTurn() {
         stopIfRequested();
         yielded = true;
-        handOver();
+        endTurn();
         yielded = false;
         stopIfRequested();
     }
 
-    private void handOver() {
+    private void endTurn() {
         baton.pass(null);
         baton.awaitTurn(this);
         restoreInterrupt();
     }
 
     private void restoreInterrupt() {
-        if (keptInterrupt) {
-            keptInterrupt = false;
+        if (pendingInterrupt) {
+            pendingInterrupt = false;
             thread.interrupt();
         }
     }
 
     private boolean isInterrupted() {
-        synchronized (
-                turnMonitor) { // between the flag's clearing and keepInterrupt in awaitTurn, the thread holds this
-            return keptInterrupt || thread.isInterrupted();
+        // Baton.awaitTurn holds this monitor while it moves the interrupt status to pendingInterrupt.
+        synchronized (turnMonitor) {
+            return pendingInterrupt || thread.isInterrupted();
         }
     }
 
@@ -261,17 +264,17 @@ public final class Actor {
         }
     }
 
-    // --- reports
+    // Diagnostics
 
     String describeState() {
         if (ended.isSet()) {
             return "ended";
         }
         if (waitingFor == null) {
-            return isIdle() ? "idle" : "can run";
+            return isIdle() ? "idle" : "runnable";
         }
         String until = deadlineNanos == Waits.NO_DEADLINE ? "without deadline" : "until " + deadlineNanos + " ns";
-        return (canRun() ? "can go on from a wait " : "waits ") + until;
+        return (canRun() ? "runnable after waiting " : "waits ") + until;
     }
 
     void describeTo(StringBuilder report) {

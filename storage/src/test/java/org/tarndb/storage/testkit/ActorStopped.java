@@ -1,6 +1,6 @@
 package org.tarndb.storage.testkit;
 
-/** Thrown out of a wait when its scheduler is closed, to unwind the actor's stack. */
+/** An error that unwinds a waiting actor's stack when the scheduler closes. */
 final class ActorStopped extends Error {
     private static final long serialVersionUID = 1L;
 

@@ -2,6 +2,8 @@ package org.tarndb.storage.testkit;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -28,20 +30,25 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** What holds in every module; the module's own test says what it may know. */
+/** Architecture rules for all modules. Each module extends this class and adds its own dependency rules. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class ArchitectureSuite {
     private static final String ENVIRONMENT = "org.tarndb.storage.env..";
+    private static final String[] ENGINE = {
+        "org.tarndb.storage..", "org.tarndb.txn..", "org.tarndb.parser..", "org.tarndb.planner..", "org.tarndb.jdbc.."
+    };
 
-    /** Of the module, without its tests. */
+    /** The module's classes, excluding tests. */
     protected final JavaClasses classes;
 
     private final String root;
     private final Set<String> exempt;
 
     /**
-     * @param root the package of the module
-     * @param exempt names of classes that may use the machine's threads and files
+     * Imports a module.
+     *
+     * @param root the module's root package
+     * @param exempt the names of classes that may use JDK threads and files directly
      */
     protected ArchitectureSuite(String root, String... exempt) {
         this.root = root;
@@ -51,8 +58,21 @@ public abstract class ArchitectureSuite {
                 .importPackages(root);
     }
 
+    /** Forbids every Tarn package outside the engine, so the rule also covers future extensions. */
     @Test
-    void packagesFormNoCycle() {
+    void engineDoesNotDependOnExtensionsOrCli() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(ENGINE)
+                .should()
+                .dependOnClassesThat(resideInAPackage("org.tarndb..").and(resideOutsideOfPackages(ENGINE)))
+                .because("the engine must work without the optional modules")
+                .allowEmptyShould(true)
+                .check(classes);
+    }
+
+    @Test
+    void packagesHaveNoCycles() {
         slices().matching(root + ".(**)")
                 .should()
                 .beFreeOfCycles()
@@ -61,7 +81,7 @@ public abstract class ArchitectureSuite {
     }
 
     @Test
-    void timeWaitsAndChanceComeFromTheEnvironment() {
+    void usesEnvForTimeWaitsAndRandomness() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage(ENVIRONMENT)
@@ -90,11 +110,11 @@ public abstract class ArchitectureSuite {
     }
 
     @Test
-    void threadsAndFilesComeFromTheEnvironment() {
+    void usesEnvForThreadsAndFiles() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage(ENVIRONMENT)
-                .and(DescribedPredicate.describe("are not exempt", each -> !exempt.contains(each.getName())))
+                .and(DescribedPredicate.describe("are not exempt", type -> !exempt.contains(type.getName())))
                 .should()
                 .callConstructorWhere(target(owner(assignableTo(Thread.class))))
                 .orShould()
@@ -111,7 +131,7 @@ public abstract class ArchitectureSuite {
                         CompletableFuture.class,
                         Timer.class,
                         ThreadLocalRandom.class)
-                .because("a test decides the order of threads and what becomes of files")
+                .because("tests must control thread scheduling and file system faults")
                 .check(classes);
     }
 }

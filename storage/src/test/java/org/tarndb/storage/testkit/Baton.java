@@ -4,12 +4,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The right to run. Either one actor has it or the controller does (null); all others are parked, each at its own monitor,
- * so that a turn wakes one thread. What the last holder did happens before what the next one does, so state that only
- * holders touch needs no other lock.
+ * The exclusive right to run, held by one actor or by the controller. Each waiting thread has its own monitor, so a
+ * handoff wakes only one thread. A handoff is a happens-before edge, so state accessed only by the holder needs no
+ * other lock.
  */
 final class Baton {
-    /** Set under the monitor of the one that gets the turn: the actor's, or this object's for the controller. */
+    /** The running actor, or null for the controller. Written under the recipient's monitor. */
     private volatile @Nullable Actor holder;
 
     @Nullable
@@ -17,7 +17,7 @@ final class Baton {
         return holder;
     }
 
-    /** Gives the turn away; returns at once. */
+    /** Hands the turn to an actor, or to the controller if {@code to} is null. Does not wait. */
     void pass(@Nullable Actor to) {
         Object monitor = to == null ? this : to.turnMonitor();
         synchronized (monitor) {
@@ -26,10 +26,7 @@ final class Baton {
         }
     }
 
-    /**
-     * Waits for the actor's turn. An interrupt does not end this wait; it is kept, and is there for the actor to see when
-     * its turn has come.
-     */
+    /** Waits for the actor's turn. Interrupts are deferred until the turn starts. */
     void awaitTurn(Actor actor) {
         Object monitor = actor.turnMonitor();
         synchronized (monitor) {
@@ -44,9 +41,9 @@ final class Baton {
     }
 
     /**
-     * Waits until the controller has the turn.
+     * Waits for the controller's turn.
      *
-     * @return false when that took longer than the real time given
+     * @return false if the timeout, measured in real time, expires first
      */
     synchronized boolean awaitController(long watchdogNanos) {
         long start = System.nanoTime();

@@ -4,10 +4,10 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One action of an actor: not begun, running, blocked, or finished with a result or a failure. For the controller. A
- * failure that no test looked at is thrown when the scheduler closes.
+ * A handle to an action submitted to an {@link Actor}, for use by the controller thread. If the test never inspects a
+ * failure, the scheduler throws it on close.
  *
- * @param <T> the type of the result
+ * @param <T> the result type
  */
 public final class Call<T extends @Nullable Object> {
     private final Actor actor;
@@ -35,27 +35,26 @@ public final class Call<T extends @Nullable Object> {
         done = true;
     }
 
-    /** Whether it finished, in whatever way. */
+    /** Returns whether the action has returned or thrown. */
     public boolean isDone() {
         return done;
     }
 
-    /** Whether it waits for something that has not happened yet. */
+    /** Returns whether the action is unfinished and its actor is blocked. */
     public boolean isBlocked() {
         return !done && actor.isBlocked();
     }
 
-    /** Whether it finished by throwing. */
     public boolean isFailed() {
         return failure != null;
     }
 
     /**
-     * The result of a finished call.
+     * Returns the action's result.
      *
-     * @throws AssertionError when it has not finished, or failed
+     * @throws AssertionError if the action is unfinished or failed
      */
-    @SuppressWarnings("NullAway") // null is a T when the action returned null
+    @SuppressWarnings("NullAway") // The result is null only if T is nullable.
     public T result() {
         requireDone();
         if (failure != null) {
@@ -66,9 +65,9 @@ public final class Call<T extends @Nullable Object> {
     }
 
     /**
-     * What a finished call threw.
+     * Returns the exception that the action threw.
      *
-     * @throws AssertionError when it has not finished, threw nothing, or threw something of another type
+     * @throws AssertionError if the action is unfinished, succeeded or threw a different type
      */
     public <E extends Throwable> E failure(Class<E> type) {
         requireDone();
@@ -76,7 +75,7 @@ public final class Call<T extends @Nullable Object> {
         if (!type.isInstance(thrown)) {
             observed = true;
             throw new AssertionError(
-                    actor + " was to fail with " + type.getSimpleName() + ", but: "
+                    actor + " was expected to throw " + type.getSimpleName() + ", but got "
                             + (thrown == null ? "result " + result : thrown),
                     thrown);
         }
@@ -84,7 +83,7 @@ public final class Call<T extends @Nullable Object> {
         return type.cast(thrown);
     }
 
-    /** What it threw, or null. */
+    /** Returns the exception that the action threw, or null. */
     public @Nullable Throwable failure() {
         observed = true;
         return failure;

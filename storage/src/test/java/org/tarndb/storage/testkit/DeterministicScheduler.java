@@ -17,24 +17,24 @@ import org.tarndb.storage.env.Threads;
 import org.tarndb.storage.env.Waits;
 
 /**
- * Runs a test's threads one at a time, in an order that the test writes down or a seed decides, on virtual time. Give it
- * to the code under test as its {@link Waits}, {@link Threads} and {@link Clock}.
+ * A scheduler that runs threads one at a time on virtual time, in a scripted or seeded order. Pass it to the code under
+ * test as its {@link Waits}, {@link Threads} and {@link Clock}.
  *
- * <p>The thread that makes the scheduler is the controller. An {@link Actor} runs, on a thread of its own, until it waits
- * for a {@link Signal}, calls {@link #yieldTurn()} or has finished; then the controller has the turn again. Threads that
- * the code starts through {@link Threads} are background actors. When the controller itself waits for a signal, it runs
- * actors until the signal is set. Real time plays no part, but for a watchdog that reports an actor which blocks in
- * another way.
+ * <p>The thread that creates the scheduler is the <em>controller</em>. Each {@link Actor} runs on its own thread until
+ * it waits for a {@link Signal}, calls {@link #yieldTurn()} or finishes, and then control returns to the controller.
+ * Threads started through {@link Threads} become background actors. When the controller waits for a signal, it runs
+ * actors until the signal is set. Real time is used only by a watchdog that detects actors blocked outside the
+ * scheduler.
  *
  * <pre>{@code
- * try (var s = new DeterministicScheduler(seed)) {
- *     Actor t1 = s.actor("T1");
- *     Actor t2 = s.actor("T2");
+ * try (var scheduler = new DeterministicScheduler(seed)) {
+ *     Actor t1 = scheduler.actor("T1");
+ *     Actor t2 = scheduler.actor("T2");
  *     t1.call(() -> locks.acquire(...)).result();
- *     Call<?> second = t2.call(() -> locks.acquire(...)); // runs until it is done or blocks
+ *     Call<?> second = t2.call(() -> locks.acquire(...)); // runs until it finishes or blocks
  *     assertTrue(second.isBlocked());
  *     t1.call(() -> locks.releaseAll(...)).result();
- *     s.runAll();
+ *     scheduler.runAll();
  *     second.result();
  * }
  * }</pre>
@@ -59,37 +59,37 @@ public final class DeterministicScheduler implements Waits, Threads, Clock, Auto
     private final AtomicLong nowNanos = new AtomicLong();
 
     /**
-     * A scheduler without actors, at time 0.
+     * Creates a scheduler at time 0.
      *
-     * @param seed decides who runs where the test leaves it open; part of every report
+     * @param seed the seed for choosing among runnable actors; included in failure reports
      */
     public DeterministicScheduler(long seed) {
         this.seed = seed;
         this.random = new Random(seed);
     }
 
-    // --- actors
+    // Creating actors
 
-    /** A new actor with nothing to do yet. */
+    /** Creates an idle actor. */
     public Actor actor(String name) {
         return add(name, false);
     }
 
-    /** A new actor with an action that it has not begun. */
+    /** Creates an actor and queues an action without running it. */
     public Actor actor(String name, Actor.Action action) {
         Actor actor = add(name, false);
         actor.submit(action);
         return actor;
     }
 
-    /** A new actor with an action that it has not begun. */
+    /** Creates an actor and queues an action without running it. */
     public Actor actor(String name, Callable<? extends @Nullable Object> action) {
         Actor actor = add(name, false);
         actor.submit(action);
         return actor;
     }
 
-    /** The newest background thread whose name contains this. */
+    /** Returns the most recently started background actor whose name contains the string. */
     public Actor background(String namePart) {
         for (int i = actors.size() - 1; i >= 0; i--) {
             Actor actor = actors.get(i);
@@ -97,10 +97,10 @@ public final class DeterministicScheduler implements Waits, Threads, Clock, Auto
                 return actor;
             }
         }
-        throw new AssertionError("No background thread has a name with \"" + namePart + "\"" + report());
+        throw new AssertionError("No background thread has a name containing \"" + namePart + "\"" + report());
     }
 
-    /** Background threads started from now on whose names match are held from the start, see {@link Actor#hold()}. */
+    /** Applies {@link Actor#hold()} to future background actors with matching names. */
     public void holdStarted(Predicate<String> names) {
         heldFromStart = names;
     }
@@ -123,18 +123,18 @@ public final class DeterministicScheduler implements Waits, Threads, Clock, Auto
         return actor;
     }
 
-    // --- running, for the controller
+    // Running actors (controller thread only)
 
-    /** Runs this actor alone until it waits for something that has not happened, or has finished. Time stands still. */
+    /** Runs only this actor until it blocks or finishes. Does not advance time. */
     public void runUntilBlocked(Actor actor) {
         while (actor.canRun()) {
-            turn(actor);
+            runTurn(actor);
         }
     }
 
     void proceedOnce(Actor actor) {
         if (actor.canRun()) {
-            turn(actor);
+            runTurn(actor);
         }
     }
 
@@ -144,66 +144,66 @@ public final class DeterministicScheduler implements Waits, Threads, Clock, Auto
             if (next == null) {
                 return;
             }
-            turn(next);
+            runTurn(next);
         }
     }
 
     /**
-     * Runs one actor, drawn from those that can run, until it gives the turn back.
+     * Gives one turn to a random runnable actor.
      *
-     * @return false when none can run
+     * @return false if no actor is runnable
      */
     public boolean runOne() {
         Actor next = pick(actor -> true);
         if (next == null) {
             return false;
         }
-        turn(next);
+        runTurn(next);
         return true;
     }
 
-    /** Runs actors until none can run. Time stands still. */
+    /** Runs actors until none is runnable. Does not advance time. */
     public void runUntilIdle() {
         while (runOne()) {
-            // the actors do the work
+            // Each iteration runs one turn.
         }
     }
 
     /**
-     * Runs actors until all but the background threads have finished, and these have nothing to do at this moment. When
-     * nobody can run, time jumps to the next deadline.
+     * Runs until all foreground actors have finished and no background actor is runnable. Whenever all actors are
+     * blocked, time advances to the next deadline.
      *
-     * @throws AssertionError when some actor waits for ever, with every actor's stack
+     * @throws AssertionError on deadlock, with the stack trace of every actor
      */
     public void runAll() {
         runUntilIdle();
         while (actors.stream().anyMatch(actor -> !actor.isBackground() && !actor.isIdle())) {
             if (!jumpTo(earliestDeadline())) {
-                throw new AssertionError("Stalled: nobody can run, and no wait has a deadline" + report());
+                throw new AssertionError("Stalled: no actor is runnable and no wait has a deadline" + report());
             }
             runUntilIdle();
         }
     }
 
-    /** Lets time pass; those whose deadlines it reaches can run then, but do not yet. */
+    /** Advances virtual time. Actors whose deadlines expire become runnable but are not run. */
     public void advance(long nanos) {
         nowNanos.addAndGet(nanos);
     }
 
-    private @Nullable Actor pick(Predicate<Actor> among) {
+    private @Nullable Actor pick(Predicate<Actor> filter) {
         List<Actor> candidates = actors.stream()
-                .filter(among)
+                .filter(filter)
                 .filter(actor -> !actor.isHeld() && actor.canRun())
                 .toList();
         return candidates.isEmpty() ? null : candidates.get(random.nextInt(candidates.size()));
     }
 
-    private void turn(Actor actor) {
+    private void runTurn(Actor actor) {
         if (Thread.currentThread() != controller) {
-            throw new IllegalStateException("Only the thread that made the scheduler may run actors");
+            throw new IllegalStateException("Only the thread that created the scheduler may run actors");
         }
         if (++turns > MAX_TURNS) {
-            throw new AssertionError("No end after " + MAX_TURNS + " turns" + report());
+            throw new AssertionError("Still running after " + MAX_TURNS + " turns" + report());
         }
         trace.addLast(actor.name());
         if (trace.size() > TRACE_LENGTH) {
@@ -213,7 +213,7 @@ public final class DeterministicScheduler implements Waits, Threads, Clock, Auto
         if (!baton.awaitController(WATCHDOG_NANOS)) {
             abandoned = true;
             throw new AssertionError(
-                    actor + " does not give the turn back: it blocks outside Waits, or loops" + report());
+                    actor + " did not end its turn: it is looping or blocked outside Waits" + report());
         }
     }
 
@@ -233,9 +233,9 @@ public final class DeterministicScheduler implements Waits, Threads, Clock, Auto
         return true;
     }
 
-    // --- waiting and time, for the code under test
+    // Waits and Clock implementation
 
-    /** Gives others a chance to run; for actors. */
+    /** Ends the calling actor's turn. Does nothing on the controller thread. */
     public void yieldTurn() {
         Actor actor = currentActor();
         if (actor != null) {
@@ -258,7 +258,7 @@ public final class DeterministicScheduler implements Waits, Threads, Clock, Auto
                 return false;
             }
             if (!runOne() && !jumpTo(Math.min(deadlineNanos, earliestDeadline()))) {
-                throw new AssertionError("Stalled: the test waits for something that nobody will do" + report());
+                throw new AssertionError("Stalled: the controller is waiting and no actor is runnable" + report());
             }
         }
         return true;
@@ -268,14 +268,14 @@ public final class DeterministicScheduler implements Waits, Threads, Clock, Auto
         return deadlineNanos != NO_DEADLINE && nowNanos.get() - deadlineNanos >= 0;
     }
 
-    /** The actor that calls, or null for the controller. */
+    /** Returns the calling actor, or null for the controller. */
     private @Nullable Actor currentActor() {
         Actor holder = baton.holder();
         Thread self = Thread.currentThread();
         if (holder == null ? self == controller : holder.isThread(self)) {
             return holder;
         }
-        throw new IllegalStateException("Thread " + self.getName() + " acts although "
+        throw new IllegalStateException("Thread " + self.getName() + " is running while "
                 + (holder == null ? "the test" : holder) + " has the turn; start threads through the scheduler");
     }
 
@@ -289,12 +289,12 @@ public final class DeterministicScheduler implements Waits, Threads, Clock, Auto
         return EPOCH.plusNanos(nowNanos.get());
     }
 
-    // --- the end
+    // Shutdown
 
     /**
-     * Unwinds the actors that still wait and ends all threads.
+     * Unwinds waiting actors and stops all threads.
      *
-     * @throws AssertionError when an action failed and the test did not look at it
+     * @throws AssertionError if an action failed and the test never inspected the failure
      */
     @Override
     public void close() {
@@ -308,7 +308,8 @@ public final class DeterministicScheduler implements Waits, Threads, Clock, Auto
             for (Call<?> call : actor.calls()) {
                 Throwable failure = call.unobservedFailure();
                 if (failure != null) {
-                    throw new AssertionError(actor + " failed unnoticed, seed " + seed + ": " + failure, failure);
+                    throw new AssertionError(
+                            actor + " has an unobserved failure, seed " + seed + ": " + failure, failure);
                 }
             }
         }
@@ -319,9 +320,9 @@ public final class DeterministicScheduler implements Waits, Threads, Clock, Auto
         for (int i = 0; !actor.ended().isSet(); i++) {
             if (i == MAX_TURNS_TO_STOP) {
                 abandoned = true;
-                throw new AssertionError(actor + " goes on after its scheduler was closed" + report());
+                throw new AssertionError(actor + " is still running after its scheduler was closed" + report());
             }
-            turn(actor);
+            runTurn(actor);
         }
     }
 

@@ -29,7 +29,7 @@ class DeterministicSchedulerTest {
     }
 
     @Test
-    void runsAnActorUntilItBlocksAndLeavesTheOthersAlone() {
+    void runUntilBlockedRunsOnlyOneActor() {
         Signal signal = new Signal();
         Actor a = scheduler.actor("A", () -> {
             log.add("a1");
@@ -76,7 +76,7 @@ class DeterministicSchedulerTest {
     }
 
     @Test
-    void timeJumpsToTheEarliestDeadlineWhenAllAreBlocked() {
+    void advancesToEarliestDeadlineWhenAllActorsBlock() {
         Signal never = new Signal();
         for (int millis : new int[] {30, 10, 20}) {
             scheduler.actor("A" + millis, () -> {
@@ -91,7 +91,7 @@ class DeterministicSchedulerTest {
     }
 
     @Test
-    void aDeadlineIsMetExactly() {
+    void waitTimesOutExactlyAtDeadline() {
         Actor a = scheduler.actor("A");
         Call<Boolean> wait = a.call(() -> scheduler.await(new Signal(), 100));
         scheduler.advance(99);
@@ -103,7 +103,7 @@ class DeterministicSchedulerTest {
     }
 
     @Test
-    void aSetSignalWinsOverAPassedDeadlineAndAnInterrupt() {
+    void signalTakesPrecedenceOverTimeoutAndInterrupt() {
         Signal signal = new Signal();
         Actor a = scheduler.actor("A");
         Call<Boolean> wait = a.call(() -> scheduler.await(signal, 100) && Thread.interrupted());
@@ -115,7 +115,7 @@ class DeterministicSchedulerTest {
     }
 
     @Test
-    void anInterruptEndsAWaitAndIsKeptWhileTheActorDoesNotWait() {
+    void interruptEndsCurrentOrNextWait() {
         Actor a = scheduler.actor("A");
         Call<?> wait = a.call(() -> scheduler.await(new Signal(), Waits.NO_DEADLINE));
         a.interrupt();
@@ -128,7 +128,7 @@ class DeterministicSchedulerTest {
     }
 
     @Test
-    void anInterruptByThreadReachesAWait() {
+    void threadInterruptEndsWait() {
         Actor a = scheduler.actor("A");
         Thread thread = a.call(Thread::currentThread).result();
         Call<?> wait = a.call(() -> scheduler.await(new Signal(), Waits.NO_DEADLINE));
@@ -138,18 +138,18 @@ class DeterministicSchedulerTest {
     }
 
     @Test
-    void aStallIsReportedWithTheStacksOfAll() {
-        Actor a = scheduler.actor("Patience", () -> scheduler.await(new Signal(), Waits.NO_DEADLINE));
+    void reportsDeadlockWithStackTraces() {
+        Actor a = scheduler.actor("Waiter", () -> scheduler.await(new Signal(), Waits.NO_DEADLINE));
         AssertionError stall = assertThrows(AssertionError.class, scheduler::runAll);
         String message = String.valueOf(stall.getMessage());
-        assertTrue(message.contains("Patience: waits without deadline"), message);
+        assertTrue(message.contains("Waiter: waits without deadline"), message);
         assertTrue(message.contains("DeterministicSchedulerTest"), message);
         assertTrue(message.contains("seed 1"), message);
         assertTrue(a.isBlocked());
     }
 
     @Test
-    void backgroundThreadsRunWhileAnActorWaitsForThem() {
+    void runsBackgroundActorsWhileActorWaits() {
         Signal work = new Signal();
         Signal done = new Signal();
         Threads.Handle handle = scheduler.start("journal", () -> {
@@ -169,7 +169,7 @@ class DeterministicSchedulerTest {
     }
 
     @Test
-    void aHeldBackgroundThreadRunsOnlyWhenToldTo() {
+    void heldActorRunsOnlyOnRequest() {
         scheduler.holdStarted(name -> name.equals("build"));
         Actor a = scheduler.actor("A");
         Call<?> wait = a.call(() ->
@@ -183,7 +183,7 @@ class DeterministicSchedulerTest {
     }
 
     @Test
-    void aWaitingTestRunsTheActors() throws InterruptedException {
+    void runsActorsWhileControllerWaits() throws InterruptedException {
         Signal signal = new Signal();
         scheduler.actor("A", () -> {
             assertFalse(scheduler.await(new Signal(), 50));
@@ -197,7 +197,7 @@ class DeterministicSchedulerTest {
     }
 
     @Test
-    void theSeedDecidesTheOrder() {
+    void seedDeterminesOrder() {
         assertEquals(orderFor(42), orderFor(42));
         Set<List<String>> orders = new HashSet<>();
         for (int seed = 0; seed < 20; seed++) {
@@ -223,7 +223,7 @@ class DeterministicSchedulerTest {
     }
 
     @Test
-    void closingUnwindsWhatStillWaits() {
+    void closeUnwindsWaitingActors() {
         Signal signal = new Signal();
         try (DeterministicScheduler closed = new DeterministicScheduler(1)) {
             Actor a = closed.actor("A", () -> {
@@ -239,7 +239,7 @@ class DeterministicSchedulerTest {
     }
 
     @Test
-    void closingReportsAFailureNobodyLookedAt() {
+    void closeReportsUnobservedFailure() {
         DeterministicScheduler closed = new DeterministicScheduler(1);
         closed.start("worker", () -> {
             throw new IllegalStateException("lost");
@@ -250,7 +250,7 @@ class DeterministicSchedulerTest {
     }
 
     @Test
-    void aStrangeThreadIsTurnedAway() {
+    void rejectsUnmanagedThread() {
         Actor a = scheduler.actor("A");
         DeterministicScheduler other = new DeterministicScheduler(1);
         a.call(() -> other.await(new Signal(), 5)).failure(IllegalStateException.class);

@@ -7,25 +7,25 @@ import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Runs a small scenario of a few threads many times, and hopes for all of their interleavings. By default on real threads,
- * where the machine decides. With the profile {@code fray} an explorer is found that runs one thread at a time and decides
- * at every lock, volatile field and park which goes on; it also sees when all threads wait for each other.
+ * A harness that repeats a small concurrent scenario to exercise different thread interleavings.
  *
- * <p>For code that synchronizes by itself, below what {@link DeterministicScheduler} can interrupt.
+ * <p>By default the scenario runs on ordinary threads. With the Maven profile {@code fray}, an {@link Explorer}
+ * controls the schedule at every lock, volatile access and park, and detects deadlocks. Use this class for low-level
+ * synchronization that {@link DeterministicScheduler} cannot intercept.
  */
 public final class Interleavings {
-    /** The tag of tests that call {@link #explore}: those that the profile {@code fray} runs. */
+    /** The JUnit tag that selects tests for the {@code fray} profile. */
     public static final String TAG = "interleaving";
 
     private static final int REAL_RUNS = 100 * Integer.getInteger("tarn.test.budget", 1);
 
-    /** Something that runs scenarios in its own way. */
+    /** A scheduling strategy, loaded through {@link ServiceLoader}. */
     public interface Explorer {
-        /** Runs it again and again, and throws what it throws. */
+        /** Runs the scenario repeatedly and propagates its first failure. */
         void explore(Runnable scenario);
     }
 
-    /** What one thread does. */
+    /** A task that can throw checked exceptions. */
     @FunctionalInterface
     public interface Action {
         void run() throws Exception;
@@ -34,9 +34,9 @@ public final class Interleavings {
     private Interleavings() {}
 
     /**
-     * Runs a scenario again and again.
+     * Runs a scenario repeatedly.
      *
-     * @param scenario makes all that its threads share, runs them with {@link #inParallel}, and throws if they did wrong
+     * @param scenario a task that creates fresh state, calls {@link #inParallel} and checks the result
      */
     public static void explore(Action scenario) {
         Runnable unchecked = () -> runUnchecked(scenario);
@@ -61,9 +61,9 @@ public final class Interleavings {
     }
 
     /**
-     * Runs each action on a thread of its own, and waits for all.
+     * Runs each action on its own thread and waits for all of them.
      *
-     * @throws AssertionError when one threw: the first, the others suppressed
+     * @throws AssertionError if an action throws; the first failure is the cause and the others are suppressed
      */
     public static void inParallel(Action... actions) throws InterruptedException {
         Queue<Throwable> failures = new ConcurrentLinkedQueue<>();

@@ -2,7 +2,7 @@ package org.tarndb.storage.testkit;
 
 import org.tarndb.storage.env.Processors;
 
-/** Processors that are what a test says: two that are used up, at first. For one thread. */
+/** A configurable {@link Processors} stub that initially reports two fully loaded CPUs. Not thread-safe. */
 public final class SetProcessors implements Processors {
     public int count = 2;
     public double load = 1;

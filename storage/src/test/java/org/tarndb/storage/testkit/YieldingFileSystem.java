@@ -8,7 +8,9 @@ import org.tarndb.storage.env.FileLease;
 import org.tarndb.storage.env.FileStatus;
 import org.tarndb.storage.env.FileSystem;
 
-/** Lets others run before each change of a file, so that whatever may happen between two changes does, for some schedule. */
+/**
+ * A file system wrapper that yields before every modification, so that the scheduler can interleave other actors there.
+ */
 public final class YieldingFileSystem implements FileSystem {
     private final FileSystem files;
     private final DeterministicScheduler scheduler;

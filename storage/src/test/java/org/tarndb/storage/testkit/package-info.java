@@ -1,7 +1,4 @@
-/**
- * Fixtures shared by the tests of all modules: threads that run one at a time in an order that a seed or a script
- * decides, on virtual time.
- */
+/** Test support shared by all modules: deterministic scheduling, interleaving exploration and architecture rules. */
 @NullMarked
 package org.tarndb.storage.testkit;
 

@@ -36,15 +36,15 @@ class CursorTest {
         return map;
     }
 
-    /** By single puts, a batch, or a sorted load: three shapes of one tree. */
+    /** Builds a tree by bulk load, batch edit or individual puts, which produce different node layouts. */
     private static Tree<Object> treeOf(NavigableMap<byte[], Object> map, Random random) {
         Fanout fanout = random.nextBoolean() ? new Fanout(4, 4) : new Fanout(8, 5);
-        int way = random.nextInt(3);
-        if (way == 0) {
+        int method = random.nextInt(3);
+        if (method == 0) {
             TreeBuilder<Object> builder = Tree.builder(fanout);
             map.forEach(builder::add);
             return builder.build();
-        } else if (way == 1) {
+        } else if (method == 1) {
             TreeEditor<Object> editor = Tree.empty(fanout).edit();
             map.descendingMap().forEach(editor::put);
             return editor.build();
@@ -58,17 +58,17 @@ class CursorTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void aRangeGivesItsEntriesInBothDirections(TestKeys keys, long seed) {
+    void scansRangeInBothDirections(TestKeys keys, long seed) {
         Random random = new Random(seed);
         int range = 1 << (1 + random.nextInt(9));
         NavigableMap<byte[], Object> map = randomMap(keys, random, range);
         Tree<Object> tree = treeOf(map, random);
         for (int i = 0; i < RANGES; i++) {
             KeyRange bounds = Model.randomRange(keys, random, range);
-            NavigableMap<byte[], Object> part = Model.part(map, bounds);
-            Model.assertSameEntries(part.entrySet(), tree.cursor(bounds));
-            Model.assertSameEntries(part.descendingMap().entrySet(), tree.cursor(bounds, true));
-            assertEquals(part.size(), tree.count(bounds));
+            NavigableMap<byte[], Object> inRange = Model.part(map, bounds);
+            Model.assertSameEntries(inRange.entrySet(), tree.cursor(bounds));
+            Model.assertSameEntries(inRange.descendingMap().entrySet(), tree.cursor(bounds, true));
+            assertEquals(inRange.size(), tree.count(bounds));
             byte[] key = keys.key(random, range);
             assertEquals(map.headMap(key, false).size(), tree.rank(key));
         }
@@ -76,7 +76,7 @@ class CursorTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void seekReadAndNextMayBeMixed(TestKeys keys, long seed) {
+    void supportsMixedSeekReadAndNext(TestKeys keys, long seed) {
         Random random = new Random(seed);
         int range = 1 << (1 + random.nextInt(9));
         NavigableMap<byte[], Object> map = randomMap(keys, random, range);
@@ -84,47 +84,48 @@ class CursorTest {
         for (int i = 0; i < RANGES; i++) {
             KeyRange bounds = Model.randomRange(keys, random, range);
             boolean descending = random.nextBoolean();
-            NavigableMap<byte[], Object> part = Model.part(map, bounds);
-            walk(descending ? part.descendingMap() : part, tree.cursor(bounds, descending), keys, random, range);
+            NavigableMap<byte[], Object> inRange = Model.part(map, bounds);
+            walk(descending ? inRange.descendingMap() : inRange, tree.cursor(bounds, descending), keys, random, range);
         }
     }
 
-    /** A walk at random; {@code rest} is always what the cursor has still to give. */
+    /** Applies random cursor operations. {@code remaining} tracks the entries that the cursor has yet to return. */
     private static void walk(
-            NavigableMap<byte[], Object> part, Cursor<Object> cursor, TestKeys keys, Random random, int range) {
-        NavigableMap<byte[], Object> rest = part;
+            NavigableMap<byte[], Object> inRange, Cursor<Object> cursor, TestKeys keys, Random random, int range) {
+        NavigableMap<byte[], Object> remaining = inRange;
         for (int step = 0; step < 20; step++) {
             int kind = random.nextInt(3);
             if (kind == 0) {
                 byte[] target = keys.key(random, range);
                 cursor.seek(target);
-                rest = part.tailMap(target, true);
+                remaining = inRange.tailMap(target, true);
             } else if (kind == 1) {
-                rest = readBlock(rest, cursor, random.nextInt(12));
+                remaining = readBlock(remaining, cursor, random.nextInt(12));
             } else {
-                assertEquals(!rest.isEmpty(), cursor.next());
-                rest = dropFirst(rest, cursor);
+                assertEquals(!remaining.isEmpty(), cursor.next());
+                remaining = dropFirst(remaining, cursor);
             }
         }
-        Model.assertSameEntries(rest.entrySet(), cursor);
+        Model.assertSameEntries(remaining.entrySet(), cursor);
     }
 
-    private static NavigableMap<byte[], Object> dropFirst(NavigableMap<byte[], Object> rest, Cursor<Object> cursor) {
-        if (rest.isEmpty()) {
-            return rest;
+    private static NavigableMap<byte[], Object> dropFirst(
+            NavigableMap<byte[], Object> remaining, Cursor<Object> cursor) {
+        if (remaining.isEmpty()) {
+            return remaining;
         }
-        assertSame(rest.firstEntry().getValue(), cursor.value());
-        assertArrayEquals(rest.firstKey(), cursor.key());
-        return rest.tailMap(rest.firstKey(), false);
+        assertSame(remaining.firstEntry().getValue(), cursor.value());
+        assertArrayEquals(remaining.firstKey(), cursor.key());
+        return remaining.tailMap(remaining.firstKey(), false);
     }
 
     private static NavigableMap<byte[], Object> readBlock(
-            NavigableMap<byte[], Object> rest, Cursor<Object> cursor, int max) {
+            NavigableMap<byte[], Object> remaining, Cursor<Object> cursor, int max) {
         byte[][] blockKeys = max % 3 == 0 ? null : new byte[max + 3][];
         Object[] blockValues = new Object[max + 3];
         int n = cursor.read(blockKeys, blockValues, 2, max);
-        assertEquals(Math.min(max, rest.size()), n);
-        NavigableMap<byte[], Object> after = rest;
+        assertEquals(Math.min(max, remaining.size()), n);
+        NavigableMap<byte[], Object> after = remaining;
         for (int i = 0; i < n; i++) {
             if (blockKeys != null) {
                 assertArrayEquals(after.firstKey(), blockKeys[2 + i]);
@@ -141,45 +142,45 @@ class CursorTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void keysOfTwoCursorsCompareAsTheyAre(TestKeys keys, long seed) {
+    void compareKeyMatchesUnsignedOrder(TestKeys keys, long seed) {
         Random random = new Random(seed);
         int range = 1 << (1 + random.nextInt(7));
         NavigableMap<byte[], Object> map = randomMap(keys, random, range);
-        Cursor<Object> one = treeOf(map, random).cursor(KeyRange.all());
-        while (one.next()) {
+        Cursor<Object> cursor = treeOf(map, random).cursor(KeyRange.all());
+        while (cursor.next()) {
             Cursor<Object> other = treeOf(map, random).nth(random.nextInt(map.size()));
             assertTrue(other.next());
             assertEquals(
-                    Integer.signum(Arrays.compareUnsigned(one.key(), other.key())),
-                    Integer.signum(one.compareKey(other)));
+                    Integer.signum(Arrays.compareUnsigned(cursor.key(), other.key())),
+                    Integer.signum(cursor.compareKey(other)));
         }
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void nthGoesOnFromThatEntry(TestKeys keys, long seed) {
+    void nthStartsAtRank(TestKeys keys, long seed) {
         Random random = new Random(seed);
         int range = 1 << (1 + random.nextInt(9));
         NavigableMap<byte[], Object> map = randomMap(keys, random, range);
         Tree<Object> tree = treeOf(map, random);
-        NavigableMap<byte[], Object> rest = map;
+        NavigableMap<byte[], Object> remaining = map;
         for (int i = 0; i < map.size(); i++) {
-            assertEquals(i, tree.rank(rest.firstKey()));
+            assertEquals(i, tree.rank(remaining.firstKey()));
             Cursor<Object> cursor = tree.nth(i);
             if (i % 50 == 0) {
-                Model.assertSameEntries(rest.entrySet(), cursor);
+                Model.assertSameEntries(remaining.entrySet(), cursor);
             } else {
                 assertTrue(cursor.next());
-                assertSame(rest.firstEntry().getValue(), cursor.value());
+                assertSame(remaining.firstEntry().getValue(), cursor.value());
             }
-            rest = rest.tailMap(rest.firstKey(), false);
+            remaining = remaining.tailMap(remaining.firstKey(), false);
         }
         assertFalse(tree.nth(map.size()).next());
         assertFalse(tree.nth(Long.MAX_VALUE).next());
     }
 
     @Test
-    void aCursorThatIsNotAtAnEntrySaysSo() {
+    void rejectsInvalidPosition() {
         Cursor<Object> cursor = Tree.empty().put(new byte[0], "x").cursor(KeyRange.all());
         assertThrows(TarnException.class, cursor::key);
         assertThrows(TarnException.class, cursor::value);

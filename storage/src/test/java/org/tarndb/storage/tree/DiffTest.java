@@ -26,12 +26,12 @@ class DiffTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void differencesAreThoseOfTwoMaps(TestKeys keys, long seed) {
+    void matchesDiffOfReferenceMaps(TestKeys keys, long seed) {
         Random random = new Random(seed);
         int range = 1 << (1 + random.nextInt(9));
         List<Tree<Object>> trees = new ArrayList<>();
         List<NavigableMap<byte[], Object>> models = new ArrayList<>();
-        makeVersions(keys, random, range, trees, models);
+        generateVersions(keys, random, range, trees, models);
         for (int i = 0; i < 40; i++) {
             int a = random.nextInt(trees.size());
             int b = random.nextInt(trees.size());
@@ -43,8 +43,8 @@ class DiffTest {
         }
     }
 
-    /** Versions that come from each other by few or many changes, by emptying, and by a sorted load of the same entries. */
-    private static void makeVersions(
+    /** Generates successive tree versions through random batches of changes and occasional bulk reloads. */
+    private static void generateVersions(
             TestKeys keys,
             Random random,
             int range,
@@ -56,10 +56,10 @@ class DiffTest {
         for (int version = 0; version < 14; version++) {
             TreeEditor<Object> editor = tree.edit();
             int changes = 1 << random.nextInt(9);
-            int putsOfTen = random.nextInt(11);
+            int putWeight = random.nextInt(11);
             for (int i = 0; i < changes; i++) {
                 byte[] key = keys.key(random, range);
-                if (random.nextInt(10) < putsOfTen) {
+                if (random.nextInt(10) < putWeight) {
                     editor.put(key, i);
                     model.put(key, editor.get(key));
                 } else {
@@ -101,13 +101,13 @@ class DiffTest {
     }
 
     @Test
-    void aTreeIsNotComparedWithItself() {
+    void identicalTreesVisitNoNodes() {
         assertEquals(0, nodesOpened(LARGE, LARGE, KeyRange.all(), 0));
         assertEquals(0, nodesOpened(LARGE, LARGE, new KeyRange(id(7), true, id(40_000), false), 0));
     }
 
     @Test
-    void aReplacedValueCostsItsPathOnly() {
+    void updateVisitsOnlyItsPath() {
         for (int i = 0; i < ENTRIES; i += 397) {
             Tree<Object> changed = LARGE.put(id(2L * i), "new");
             assertEquals(2L * HEIGHT, nodesOpened(LARGE, changed, KeyRange.all(), 1));
@@ -115,16 +115,16 @@ class DiffTest {
     }
 
     @Test
-    void changesThatMoveNodeBoundariesCostNodesNearThem() {
+    void splitsVisitOnlyNearbyNodes() {
         Random random = new Random(42);
         TreeEditor<Object> editor = LARGE.edit();
         int changes = 200;
         for (int i = 0; i < changes; i++) {
-            long place = random.nextInt(ENTRIES);
+            long position = random.nextInt(ENTRIES);
             if (random.nextBoolean()) {
-                editor.put(id(2 * place + 1), "new");
+                editor.put(id(2 * position + 1), "new");
             } else {
-                editor.put(id(2 * place), "changed");
+                editor.put(id(2 * position), "changed");
             }
         }
         Tree<Object> changed = editor.build();
@@ -134,7 +134,7 @@ class DiffTest {
     }
 
     @Test
-    void treesOfDifferentHeightsShareNodesToo() {
+    void skipsSharedNodesWhenHeightsDiffer() {
         TreeEditor<Object> editor = LARGE.edit();
         int added = 0;
         while (editor.root().level() == LARGE.root().level()) {
@@ -146,19 +146,19 @@ class DiffTest {
         assertTrue(opened <= 2 * newNodes + 4L * HEIGHT, "opened " + opened + " for " + newNodes + " new nodes");
 
         TreeEditor<Object> shrinking = LARGE.edit();
-        int left = 1_000;
-        for (int i = left; i < ENTRIES; i++) {
+        int remaining = 1_000;
+        for (int i = remaining; i < ENTRIES; i++) {
             shrinking.remove(id(2L * i));
         }
         Tree<Object> lower = shrinking.build();
         assertTrue(lower.root().level() < LARGE.root().level());
-        KeyRange kept = new KeyRange(null, true, id(2L * left - 2), true);
+        KeyRange kept = new KeyRange(null, true, id(2L * remaining - 2), true);
         opened = nodesOpened(lower, LARGE, kept, 0);
         assertTrue(opened <= 4L * HEIGHT, "opened " + opened + " nodes");
     }
 
     @Test
-    void aRangeIsNotPaidForOutsideOfIt() {
+    void skipsNodesOutsideRange() {
         TreeEditor<Object> editor = LARGE.edit();
         for (int i = 0; i < ENTRIES; i++) {
             editor.put(id(2L * i), "new");

@@ -3,12 +3,11 @@ package org.tarndb.storage.tree;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -23,10 +22,10 @@ class HeapBytesTest {
         for (int i = 0; i < size; i++) {
             editor.put(key(random.nextInt(4 * size)), new byte[random.nextInt(20)]);
         }
-        return random.nextBoolean() ? editor.build() : loaded(editor.build());
+        return random.nextBoolean() ? editor.build() : bulkLoad(editor.build());
     }
 
-    private static Tree<byte[]> loaded(Tree<byte[]> tree) {
+    private static Tree<byte[]> bulkLoad(Tree<byte[]> tree) {
         TreeBuilder<byte[]> builder = Tree.builder(tree.fanout());
         Cursor<byte[]> cursor = tree.cursor(KeyRange.all());
         while (cursor.next()) {
@@ -35,7 +34,7 @@ class HeapBytesTest {
         return builder.build();
     }
 
-    private static Tree<byte[]> changed(Random random, Tree<byte[]> tree, int changes) {
+    private static Tree<byte[]> applyRandomChanges(Random random, Tree<byte[]> tree, int changes) {
         TreeEditor<byte[]> editor = tree.edit();
         for (int i = 0; i < changes; i++) {
             byte[] key = key(random.nextInt((int) (4 * tree.size() + 4)));
@@ -48,36 +47,36 @@ class HeapBytesTest {
         return editor.build();
     }
 
-    /** What can be reached from a node, found by opening everything: the shared nodes too. */
+    /** Collects the nodes, arrays, keys and values of a tree by full traversal. */
     private static Set<Object> reachable(Node root) {
-        Set<Object> found = Collections.newSetFromMap(new IdentityHashMap<>());
-        collect(root, found);
-        return found;
+        Set<Object> objects = Collections.newSetFromMap(new IdentityHashMap<>());
+        collect(root, objects);
+        return objects;
     }
 
-    private static void collect(Node node, Set<Object> found) {
-        found.add(node);
-        found.add(node.prefixes);
+    private static void collect(Node node, Set<Object> objects) {
+        objects.add(node);
+        objects.add(node.prefixes);
         if (node.packed == null) {
-            found.add(node.keys);
+            objects.add(node.keys);
         } else {
-            found.add(node.packed);
+            objects.add(node.packed);
         }
         if (node instanceof Inner inner) {
-            found.add(inner.children);
-            found.add(inner.counts);
+            objects.add(inner.children);
+            objects.add(inner.counts);
             for (int i = 0; i < inner.size(); i++) {
-                collect(inner.children[i], found);
+                collect(inner.children[i], objects);
             }
         } else if (node instanceof Leaf leaf) {
             if (leaf.common() == null) {
-                found.add(leaf.values());
+                objects.add(leaf.values());
             }
             for (int i = 0; i < leaf.keyCount; i++) {
                 if (leaf.packed == null) {
-                    found.add(leaf.keys[i]);
+                    objects.add(leaf.keys[i]);
                 }
-                found.add(leaf.value(i));
+                objects.add(leaf.value(i));
             }
         }
     }
@@ -98,24 +97,24 @@ class HeapBytesTest {
     }
 
     @Test
-    void countsWhatIsReachableFromOneTreeOnly() {
+    void countsOnlyUnsharedObjects() {
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);
             Fanout fanout = new Fanout(4 + random.nextInt(6), 4 + random.nextInt(6));
             Tree<byte[]> before = randomTree(random, fanout, random.nextInt(400));
             Tree<byte[]> after = random.nextInt(10) == 0
                     ? randomTree(random, fanout, random.nextInt(100))
-                    : changed(random, before, random.nextInt(30));
-            Set<Object> only = reachable(before.root());
-            only.removeAll(reachable(after.root()));
-            long expected = only.stream().mapToLong(HeapBytesTest::bytes).sum();
+                    : applyRandomChanges(random, before, random.nextInt(30));
+            Set<Object> unshared = reachable(before.root());
+            unshared.removeAll(reachable(after.root()));
+            long expected = unshared.stream().mapToLong(HeapBytesTest::bytes).sum();
             assertEquals(expected, before.bytesNotIn(after), "seed " + seed);
         }
     }
 
-    /** An index's leaf of 64 entries of 25 bytes: one array of keys, one of their prefixes, and no values. */
+    /** A bulk-loaded index leaf needs only its packed keys and an 8-byte prefix per key. */
     @Test
-    void aLoadedIndexTakesLittleBesideItsKeys() {
+    void bulkLoadedIndexHasLowOverhead() {
         int count = 100_000;
         TreeBuilder<byte[]> builder = Tree.builder();
         byte[] noValue = {};
@@ -126,35 +125,24 @@ class HeapBytesTest {
         assertTrue(bytes < count * (25 + 8 + 3L), bytes + " bytes");
     }
 
+    /** Almost everything that an update allocates is the copied path, which only the new version references. */
     @Test
-    void agreesWithTheHeap() {
-        List<Tree<byte[]>> versions = new ArrayList<>();
+    void estimateMatchesAllocatedBytes() {
+        ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
         Random random = new Random(1);
         Tree<byte[]> tree = randomTree(random, Fanout.DEFAULT, 50_000);
         long estimated = 0;
-        long before = usedBytes();
+        long measured = 0;
         for (int i = 0; i < 10_000; i++) {
-            Tree<byte[]> next = tree.put(key(random.nextInt(200_000)), new byte[100]);
-            estimated += tree.bytesNotIn(next);
-            versions.add(tree);
+            byte[] key = key(random.nextInt(200_000));
+            long before = threads.getCurrentThreadAllocatedBytes();
+            Tree<byte[]> next = tree.put(key, new byte[100]);
+            measured += threads.getCurrentThreadAllocatedBytes() - before;
+            estimated += next.bytesNotIn(tree);
             tree = next;
         }
-        long measured = usedBytes() - before;
-        assertEquals(10_000, versions.size());
-        // 10,000 versions of about 2.5 KB each, beside which the list and other garbage are little.
         assertTrue(
                 estimated > measured * 0.8 && estimated < measured * 1.25,
                 "estimated " + estimated + ", measured " + measured);
-    }
-
-    private static long usedBytes() {
-        long least = Long.MAX_VALUE;
-        for (int i = 0; i < 4; i++) {
-            System.gc();
-            least = Math.min(
-                    least,
-                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
-        }
-        return least;
     }
 }

@@ -16,7 +16,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The same map as a plain {@link TreeMap}, and what must hold between the two. */
+/** Helpers that compare a tree with a {@link TreeMap} reference model. */
 final class Model {
     private Model() {}
 
@@ -43,7 +43,7 @@ final class Model {
         assertFalse(cursor.next());
     }
 
-    /** The part of the map in a range, by the definition of a range. */
+    /** Returns the entries in the range by testing each key against the bounds. */
     static NavigableMap<byte[], Object> part(NavigableMap<byte[], Object> map, KeyRange range) {
         NavigableMap<byte[], Object> part = empty();
         map.forEach((key, value) -> {
@@ -58,7 +58,7 @@ final class Model {
         return part;
     }
 
-    /** Any kind of range, empty and turned round ones too. */
+    /** Returns a random range, which may be unbounded, empty or inverted. */
     static KeyRange randomRange(TestKeys keys, Random random, int range) {
         return new KeyRange(
                 random.nextInt(4) == 0 ? null : keys.key(random, range),
@@ -67,7 +67,7 @@ final class Model {
                 random.nextBoolean());
     }
 
-    /** A difference in words, so that lists of them compare. */
+    /** Formats a difference as a string so that lists of differences can be compared. */
     static String difference(byte[] key, @Nullable Object before, @Nullable Object after) {
         return Arrays.toString(key) + " " + id(before) + " " + id(after);
     }

@@ -5,16 +5,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
-/** Key populations that a tree meets, and those that are hard for its key prefixes. */
+/** Key distributions that cover typical workloads and the edge cases of prefix search. */
 enum TestKeys {
-    /** Ascending numbers, as identity columns give them. */
+    /** Small non-negative integers, like those of an identity column. */
     BIGINT {
         @Override
         byte[] key(Random random, int range) {
             return ByteBuffer.allocate(8).putLong(random.nextInt(range)).array();
         }
     },
-    /** Spread over all 8-byte keys, both signs of the prefix. */
+    /** Keys spread over the entire 8-byte range, which produce positive and negative prefixes. */
     SPREAD {
         @Override
         byte[] key(Random random, int range) {
@@ -23,7 +23,7 @@ enum TestKeys {
                     .array();
         }
     },
-    /** Few distinct bytes and many lengths from 0 on: keys are prefixes of each other and differ in trailing zeros. */
+    /** Short keys over a small alphabet, which are often prefixes of each other or differ in trailing zeros. */
     NESTED {
         @Override
         byte[] key(Random random, int range) {
@@ -35,14 +35,14 @@ enum TestKeys {
             return key;
         }
     },
-    /** Only zeros: keys differ by their length alone. */
+    /** All-zero keys that differ only in length. */
     ZEROS {
         @Override
         byte[] key(Random random, int range) {
             return new byte[random.nextInt(range)];
         }
     },
-    /** An index over few long texts, followed by the primary key. */
+    /** Index entries that consist of one of a few long strings followed by a primary key. */
     COMPOSITE {
         @Override
         byte[] key(Random random, int range) {
@@ -52,7 +52,7 @@ enum TestKeys {
             return key;
         }
     },
-    /** Of many lengths, so long that a wide leaf of them is not packed, or not for long. */
+    /** Variable-length keys that are long enough to exceed the size limits of packed leaves. */
     LONG {
         @Override
         byte[] key(Random random, int range) {
@@ -60,7 +60,7 @@ enum TestKeys {
             return ByteBuffer.allocate(8 + number * 37 % 600).putLong(number).array();
         }
     },
-    /** One of the others each time. */
+    /** A random mix of the other distributions. */
     MIXED {
         @Override
         byte[] key(Random random, int range) {
@@ -70,8 +70,6 @@ enum TestKeys {
         }
     };
 
-    /**
-     * @param range about how many different keys there are
-     */
+    /** Returns a random key from approximately {@code range} distinct keys. */
     abstract byte[] key(Random random, int range);
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random operations on a tree, an editor and a {@link TreeMap} side by side. */
+/** Applies the same random operations to a tree, an editor and a {@link TreeMap} and compares the results. */
 class TreeModelTest {
     private static final int SEEDS = 12 * Integer.getInteger("tarn.test.budget", 1);
     private static final int OPERATIONS = 1_500;
@@ -29,19 +29,19 @@ class TreeModelTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void resultsAreThoseOfAMapWhateverTheFanout(TestKeys keys, long seed) {
+    void matchesTreeMapForEveryFanout(TestKeys keys, long seed) {
         for (Fanout fanout : FANOUTS) {
-            new Run(keys, seed, fanout).run();
+            new Scenario(keys, seed, fanout).run();
         }
     }
 
-    /** One tree's life; earlier versions are kept and looked at again at the end. */
-    private static final class Run {
+    /** One random operation sequence. Old versions are saved and rechecked at the end to verify immutability. */
+    private static final class Scenario {
         private final TestKeys keys;
         private final Random random;
         private final int range;
-        /** Whether all keys get one value, as in an index. */
-        private final boolean oneValue;
+        /** Whether all keys map to the same value, as in an index. */
+        private final boolean sharedValue;
 
         private final NavigableMap<byte[], Object> model = Model.empty();
         private final List<Tree<Object>> trees = new ArrayList<>();
@@ -49,11 +49,11 @@ class TreeModelTest {
         private Tree<Object> tree;
         private TreeEditor<Object> editor;
 
-        Run(TestKeys keys, long seed, Fanout fanout) {
+        Scenario(TestKeys keys, long seed, Fanout fanout) {
             this.keys = keys;
             random = new Random(seed);
             range = 1 << (1 + random.nextInt(11));
-            oneValue = random.nextInt(3) == 0;
+            sharedValue = random.nextInt(3) == 0;
             tree = Tree.empty(fanout);
             editor = tree.edit();
         }
@@ -66,7 +66,7 @@ class TreeModelTest {
                 }
                 byte[] key = keys.key(random, range);
                 if (random.nextInt(10) < (growing ? 7 : 2)) {
-                    put(key, oneValue ? "value" : i);
+                    put(key, sharedValue ? "value" : i);
                 } else {
                     remove(key);
                 }
@@ -74,10 +74,10 @@ class TreeModelTest {
                 assertSame(model.get(other), tree.get(other));
                 assertSame(model.get(other), editor.get(other));
                 if (random.nextInt(100) == 0) {
-                    publish();
+                    saveVersion();
                 }
             }
-            publish();
+            saveVersion();
             for (int i = 0; i < trees.size(); i++) {
                 Model.assertSameEntries(models.get(i), trees.get(i));
             }
@@ -104,7 +104,7 @@ class TreeModelTest {
             return builder.build();
         }
 
-        private void publish() {
+        private void saveVersion() {
             Tree<Object> built = editor.build();
             assertNull(TreeCheck.firstProblem(tree));
             Model.assertSameEntries(model, built);

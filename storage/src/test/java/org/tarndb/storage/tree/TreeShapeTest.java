@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** How full and how high trees are, and that the verifier sees what is wrong with one. */
+/** Tests fill factor, height, node access patterns and {@link TreeCheck}. */
 class TreeShapeTest {
     private static final int N = 100_000;
 
@@ -30,33 +30,33 @@ class TreeShapeTest {
         return editor.build();
     }
 
-    private static long leaves(Node node) {
+    private static long countLeaves(Node node) {
         if (node instanceof Inner inner) {
             long sum = 0;
             for (int i = 0; i < inner.size(); i++) {
-                sum += leaves(inner.children[i]);
+                sum += countLeaves(inner.children[i]);
             }
             return sum;
         }
         return 1;
     }
 
-    private static double fill(Tree<Object> tree) {
-        return (double) tree.size() / leaves(tree.root()) / Fanout.DEFAULT.leaf();
+    private static double fillFactor(Tree<Object> tree) {
+        return (double) tree.size() / countLeaves(tree.root()) / Fanout.DEFAULT.leaf();
     }
 
     @Test
-    void keysAddedInOrderLeaveFullLeaves() {
-        assertTrue(fill(ascending(0, N)) > 0.99);
+    void sequentialInsertsFillLeaves() {
+        assertTrue(fillFactor(ascending(0, N)) > 0.99);
         TreeEditor<Object> descending = Tree.empty().edit();
         for (int i = N; i > 0; i--) {
             descending.put(id(i), "v");
         }
-        assertTrue(fill(descending.build()) > 0.99);
+        assertTrue(fillFactor(descending.build()) > 0.99);
     }
 
     @Test
-    void aQueueStaysSmallAndFull() {
+    void queueWorkloadKeepsTreeCompact() {
         TreeEditor<Object> editor = Tree.empty().edit();
         int length = 5_000;
         for (int i = 0; i < N; i++) {
@@ -67,12 +67,12 @@ class TreeShapeTest {
         }
         Tree<Object> tree = editor.build();
         assertNull(TreeCheck.firstProblem(tree));
-        assertTrue(fill(tree) > 0.95, "filled to " + fill(tree));
+        assertTrue(fillFactor(tree) > 0.95, "filled to " + fillFactor(tree));
         assertEquals(2, tree.root().level());
     }
 
     @Test
-    void removalsLeaveALowTree() {
+    void removalsReduceHeight() {
         Random random = new Random(7);
         TreeEditor<Object> editor = ascending(0, N).edit();
         for (int i = 0; i < N; i++) {
@@ -82,12 +82,12 @@ class TreeShapeTest {
         }
         Tree<Object> tree = editor.build();
         assertNull(TreeCheck.firstProblem(tree));
-        assertTrue(fill(tree) > 1.0 / 3, "filled to " + fill(tree));
+        assertTrue(fillFactor(tree) > 1.0 / 3, "filled to " + fillFactor(tree));
         assertEquals(2, tree.root().level() + 1);
     }
 
     @Test
-    void countAndRankLookAtTheTwoPathsOnly() {
+    void countAndRankVisitOnlyBoundaryPaths() {
         Random random = new Random(3);
         for (int i = 0; i < 50; i++) {
             int low = random.nextInt(N);
@@ -103,7 +103,7 @@ class TreeShapeTest {
     }
 
     @Test
-    void aCursorLooksAtItsRangeAndOneNeighbourOnly() {
+    void cursorVisitsOnlyRangeAndAdjacentLeaves() {
         Random random = new Random(5);
         for (int i = 0; i < 50; i++) {
             int low = 1 + random.nextInt(N - 100);
@@ -119,16 +119,16 @@ class TreeShapeTest {
                 cursor.seek(id(low + length / 2));
                 assertTrue(cursor.next());
                 assertEquals(low + length / 2, ByteBuffer.wrap(cursor.key()).getLong());
-                Cursor<Object> fromAfar = tree.cursor(range, descending);
-                fromAfar.seek(id(descending ? N : 0));
-                assertTrue(fromAfar.next());
+                Cursor<Object> seekFromOutside = tree.cursor(range, descending);
+                seekFromOutside.seek(id(descending ? N : 0));
+                assertTrue(seekFromOutside.next());
                 int first = descending ? low + length - 1 : low;
-                assertEquals(first, ByteBuffer.wrap(fromAfar.key()).getLong());
+                assertEquals(first, ByteBuffer.wrap(seekFromOutside.key()).getLong());
             }
         }
     }
 
-    /** Who looks into a node that is not on the way to one of the keys fails. */
+    /** Replaces every node that is not on the path to one of the keys with a leaf that throws when searched. */
     private static void poisonAllBut(Node node, byte[]... keys) {
         if (node instanceof Inner inner) {
             for (int i = 0; i < inner.size(); i++) {
@@ -145,7 +145,7 @@ class TreeShapeTest {
     }
 
     @Test
-    void aSortedLoadRefusesDisorder() {
+    void bulkLoadRejectsKeysOutOfOrder() {
         TreeBuilder<Object> builder = Tree.builder();
         builder.add(id(5), "v");
         for (long key : new long[] {5, 4}) {
@@ -155,7 +155,7 @@ class TreeShapeTest {
     }
 
     @Test
-    void sortedLoadsOfEverySizeAreSound() {
+    void bulkLoadBuildsValidTreesOfEverySize() {
         for (Fanout fanout : new Fanout[] {new Fanout(4, 4), new Fanout(5, 6)}) {
             for (int size = 0; size < 400; size++) {
                 TreeBuilder<Object> builder = Tree.builder(fanout);
@@ -170,22 +170,22 @@ class TreeShapeTest {
     }
 
     @Test
-    void theVerifierSeesEachKindOfDamage() {
-        assertDamageSeen(
+    void treeCheckDetectsEachKindOfCorruption() {
+        assertDetects(
                 "order", tree -> someLeaf(tree).replaceKey(3, someLeaf(tree).key(5)));
-        assertDamageSeen("below its range", tree -> someLeaf(tree).replaceKey(0, id(0)));
-        assertDamageSeen(
+        assertDetects("below its range", tree -> someLeaf(tree).replaceKey(0, id(0)));
+        assertDetects(
                 "above its range",
                 tree -> someLeaf(tree).replaceKey(someLeaf(tree).size() - 1, id(N)));
-        assertDamageSeen("prefix", tree -> someLeaf(tree).prefixes[4]++);
-        assertDamageSeen("its parent says", tree -> someInner(tree).counts[1]++);
-        assertDamageSeen("fewer than", tree -> {
+        assertDetects("prefix", tree -> someLeaf(tree).prefixes[4]++);
+        assertDetects("count in its parent", tree -> someInner(tree).counts[1]++);
+        assertDetects("fewer than", tree -> {
             Leaf leaf = someLeaf(tree);
             someInner(tree).counts[1] -= leaf.size() - 3;
             leaf.keyCount = 3;
         });
-        assertDamageSeen("value", tree -> SortedKeys.clear(someLeaf(tree).values(), 2, 3));
-        assertDamageSeen("below level", tree -> ((Inner) tree.root()).children[1] = someLeaf(tree));
+        assertDetects("value", tree -> SortedKeys.clear(someLeaf(tree).values(), 2, 3));
+        assertDetects("parent at level", tree -> ((Inner) tree.root()).children[1] = someLeaf(tree));
     }
 
     private static Inner someInner(Tree<Object> tree) {
@@ -196,12 +196,12 @@ class TreeShapeTest {
         return (Leaf) someInner(tree).children[1];
     }
 
-    private static void assertDamageSeen(String words, Consumer<Tree<Object>> damage) {
+    private static void assertDetects(String expectedMessage, Consumer<Tree<Object>> corruption) {
         Tree<Object> tree = ascending(0, N);
         assertNull(TreeCheck.firstProblem(tree));
-        damage.accept(tree);
+        corruption.accept(tree);
         String problem = TreeCheck.firstProblem(tree);
         assertNotNull(problem);
-        assertTrue(problem.contains(words), problem);
+        assertTrue(problem.contains(expectedMessage), problem);
     }
 }

@@ -34,7 +34,7 @@ class CastsTest {
     }
 
     @Test
-    void nullIsNullInEveryType() {
+    void nullCastsToNull() {
         for (TypeKind kind : TypeKind.values()) {
             SqlType type = kind == TypeKind.DECIMAL ? SqlType.decimal(5, 2) : new SqlType(kind, -1, 0);
             assertNull(Casts.cast(null, SqlType.VARCHAR, type));
@@ -49,29 +49,29 @@ class CastsTest {
         "INTEGER, 2147483647, 2147483648", "INTEGER, -2147483648, -2147483649",
         "BIGINT, 9223372036854775807, 9223372036854775808", "BIGINT, -9223372036854775808, -9223372036854775809",
     })
-    void integersHaveTheirRange(TypeKind kind, String fits, String tooFar) {
+    void enforcesIntegerRanges(TypeKind kind, String inRange, String outOfRange) {
         SqlType type = new SqlType(kind, SqlType.UNSPECIFIED, 0);
-        assertEquals(Long.parseLong(fits), fromText(fits, type));
-        assertFails("22003", tooFar, SqlType.VARCHAR, type);
-        assertFails("22003", new BigDecimal(tooFar), SqlType.decimal(38, 0), type);
+        assertEquals(Long.parseLong(inRange), fromText(inRange, type));
+        assertFails("22003", outOfRange, SqlType.VARCHAR, type);
+        assertFails("22003", new BigDecimal(outOfRange), SqlType.decimal(38, 0), type);
     }
 
     @ParameterizedTest
     @CsvSource({"2.5, 3", "-2.5, -3", "2.4999, 2", "-0.5, -1", "0.49, 0", "1e3, 1000", "'  7 ', 7", "1e-400, 0"})
-    void numbersAreRoundedHalfAwayFromZero(String text, long expected) {
+    void roundsHalfAwayFromZero(String text, long expected) {
         assertEquals(expected, fromText(text, SqlType.INTEGER));
         assertEquals(expected, Casts.cast(new BigDecimal(text.strip()), SqlType.decimal(38, 10), SqlType.BIGINT));
     }
 
     @ParameterizedTest
     @CsvSource({"'', 22018", "1x, 22018", "0x10, 22018", "1e, 22018", "--1, 22018", "1d, 22018", "NaN, 22018"})
-    void textThatIsNoNumberIsRefused(String text, String sqlState) {
+    void rejectsMalformedNumbers(String text, String sqlState) {
         assertFails(sqlState, text, SqlType.VARCHAR, SqlType.INTEGER);
         assertFails(sqlState, text, SqlType.VARCHAR, SqlType.decimal(5, 2));
     }
 
     @Test
-    void decimalsAreRoundedToScaleAndCheckedForPrecision() {
+    void roundsDecimalsAndChecksPrecision() {
         SqlType type = SqlType.decimal(5, 2);
         assertEquals(new BigDecimal("1.01"), fromText("1.005", type));
         assertEquals(new BigDecimal("-1.01"), fromText("-1.005", type));
@@ -84,7 +84,7 @@ class CastsTest {
     }
 
     @Test
-    void hugeExponentsAreDecidedWithoutWritingTheirDigitsOut() {
+    void handlesHugeExponentsWithoutExpandingThem() {
         assertFails("22003", "1e999999999", SqlType.VARCHAR, SqlType.BIGINT);
         assertFails("22003", "1e999999999", SqlType.VARCHAR, SqlType.decimal(100, 0));
         assertEquals(0L, fromText("1e-999999999", SqlType.BIGINT));
@@ -92,7 +92,7 @@ class CastsTest {
     }
 
     @Test
-    void approximateNumbers() {
+    void convertsFloatingPointNumbers() {
         assertEquals(Double.NaN, fromText("nan", SqlType.DOUBLE));
         assertEquals(Double.NEGATIVE_INFINITY, fromText("-Infinity", SqlType.DOUBLE));
         assertEquals((double) 0.1f, fromText("0.1", SqlType.REAL));
@@ -103,15 +103,15 @@ class CastsTest {
     }
 
     @Test
-    void explicitCastCutsTextAndAssignmentRefusesIt() {
-        SqlType three = SqlType.varchar(3);
-        assertEquals("abc", fromText("abcdef", three));
-        assertEquals("abc", Casts.assign("abc  ", SqlType.VARCHAR, three, "C"));
+    void castTruncatesTextButAssignmentFails() {
+        SqlType varchar3 = SqlType.varchar(3);
+        assertEquals("abc", fromText("abcdef", varchar3));
+        assertEquals("abc", Casts.assign("abc  ", SqlType.VARCHAR, varchar3, "C"));
         TarnException e =
-                assertThrows(TarnException.class, () -> Casts.assign("abcd", SqlType.VARCHAR, three, "T.NAME"));
+                assertThrows(TarnException.class, () -> Casts.assign("abcd", SqlType.VARCHAR, varchar3, "T.NAME"));
         assertEquals("22001", e.code().sqlState());
         assertTrue(String.valueOf(e.getMessage()).contains("T.NAME"), e.getMessage());
-        assertFails("22001", 12345L, SqlType.INTEGER, three);
+        assertFails("22001", 12345L, SqlType.INTEGER, varchar3);
     }
 
     @Test
@@ -123,7 +123,7 @@ class CastsTest {
     }
 
     @Test
-    void fixedLengthTextIsPaddedWhereverItComesFrom() {
+    void padsFixedLengthText() {
         assertEquals("ab   ", fromText("ab", CHAR5));
         assertEquals("ab   ", Casts.assign("ab", CHAR5, CHAR5, "C"));
         assertEquals("ab   ", Casts.cast("ab   ", CHAR5, SqlType.VARCHAR));
@@ -131,7 +131,7 @@ class CastsTest {
     }
 
     @Test
-    void binaryValues() {
+    void convertsBinaryStrings() {
         assertArrayEquals(new byte[] {10, -1}, (byte[]) fromText("0aFF", SqlType.VARBINARY));
         assertFails("22018", "0g", SqlType.VARCHAR, SqlType.VARBINARY);
         byte[] zeros = {1, 0, 0};
@@ -151,7 +151,7 @@ class CastsTest {
         "2024-2-3, 2024-02-03",
         "2024-02-29 12:00, 2024-02-29",
     })
-    void datesAreRead(String text, LocalDate expected) {
+    void parsesDates(String text, LocalDate expected) {
         assertEquals(expected.toEpochDay(), fromText(text, SqlType.DATE));
     }
 
@@ -167,13 +167,13 @@ class CastsTest {
         "'', 22007",
         "12:00:00, 22007",
     })
-    void badDatesAreRefused(String text, String sqlState) {
+    void rejectsInvalidDates(String text, String sqlState) {
         assertFails(sqlState, text, SqlType.VARCHAR, SqlType.DATE);
         assertFails(sqlState, text, SqlType.VARCHAR, SqlType.TIMESTAMP);
     }
 
     @Test
-    void timesKeepTheDigitsOfTheirType() {
+    void truncatesFractionalSecondsToPrecision() {
         assertEquals(
                 LocalTime.of(23, 59, 59, 999_999_999).toNanoOfDay(),
                 fromText("23:59:59.999999999", new SqlType(TypeKind.TIME, 9, 0)));
@@ -190,7 +190,7 @@ class CastsTest {
     }
 
     @Test
-    void betweenDatesTimesAndTimestamps() {
+    void convertsBetweenDateTimeTypes() {
         long before1970 = Values.toMicros(LocalDateTime.of(1969, 12, 31, 12, 30));
         assertEquals(-1L, Casts.cast(before1970, SqlType.TIMESTAMP, SqlType.DATE));
         assertEquals(LocalTime.of(12, 30).toNanoOfDay(), Casts.cast(before1970, SqlType.TIMESTAMP, SqlType.TIME));
@@ -199,7 +199,7 @@ class CastsTest {
     }
 
     @Test
-    void theSessionsZoneGivesAndTakesZones() {
+    void appliesSessionTimeZone() {
         ZoneId berlin = ZoneId.of("Europe/Berlin");
         long noon = Values.toMicros(LocalDateTime.of(2024, 7, 1, 12, 0));
         OffsetDateTime expected = OffsetDateTime.parse("2024-07-01T12:00+02:00");
@@ -215,7 +215,7 @@ class CastsTest {
 
     @ParameterizedTest
     @CsvSource({"1-6, 18", "-1-06, -18", "2 years 3 months, 27", "-1 month, -1"})
-    void yearMonthIntervals(String text, long months) {
+    void parsesYearMonthIntervals(String text, long months) {
         assertEquals(months, fromText(text, SqlType.INTERVAL_YEAR_MONTH));
     }
 
@@ -224,24 +224,24 @@ class CastsTest {
         "3 04:05:06.789, 273906789000", "-3 04:05:06.789, -273906789000", "04:05, 14700000000",
         "1 day 2 hours, 93600000000", "1.5 seconds, 1500000", "100:00:00, 360000000000",
     })
-    void dayTimeIntervals(String text, long micros) {
+    void parsesDayTimeIntervals(String text, long micros) {
         assertEquals(micros, fromText(text, SqlType.INTERVAL_DAY_TIME));
     }
 
     @ParameterizedTest
     @CsvSource({"1-12, 22008", "soon, 22007", "1 day, 22007", "'', 22007"})
-    void badYearMonthIntervals(String text, String sqlState) {
+    void rejectsInvalidYearMonthIntervals(String text, String sqlState) {
         assertFails(sqlState, text, SqlType.VARCHAR, SqlType.INTERVAL_YEAR_MONTH);
     }
 
     @ParameterizedTest
     @CsvSource({"999999999 00:00:00, 22008", "1 25:00:00, 22008", "1 year, 22007", "999999999999 days, 22008"})
-    void badDayTimeIntervals(String text, String sqlState) {
+    void rejectsInvalidDayTimeIntervals(String text, String sqlState) {
         assertFails(sqlState, text, SqlType.VARCHAR, SqlType.INTERVAL_DAY_TIME);
     }
 
     @Test
-    void uuidsAndBooleans() {
+    void convertsUuidsAndBooleans() {
         UUID uuid = UUID.fromString("01234567-89ab-cdef-0123-456789abcdef");
         assertEquals(uuid, fromText(" 01234567-89AB-cdef-0123-456789abcdef ", SqlType.UUID));
         assertEquals(
@@ -253,11 +253,12 @@ class CastsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(TypeKind.class)
-    void printedValuesReadBackAsThemselves(TypeKind kind) {
-        if (kind == TypeKind.NULL || kind == TypeKind.CHAR || kind == TypeKind.BINARY) {
-            return;
-        }
+    @EnumSource(
+            value = TypeKind.class,
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"NULL", "CHAR", "BINARY"})
+    void roundTripsThroughText(TypeKind kind) {
+
         SqlType type = kind == TypeKind.DECIMAL ? SqlType.decimal(10, 3) : new SqlType(kind, SqlType.UNSPECIFIED, 0);
         Object value = switch (kind) {
             case BOOLEAN -> true;
@@ -273,16 +274,16 @@ class CastsTest {
             default -> "text";
         };
         Object text = Casts.cast(value, type, SqlType.VARCHAR);
-        Object back = Casts.cast(text, SqlType.VARCHAR, type);
+        Object parsed = Casts.cast(text, SqlType.VARCHAR, type);
         if (value instanceof byte[] bytes) {
-            assertArrayEquals(bytes, (byte[]) back);
+            assertArrayEquals(bytes, (byte[]) parsed);
         } else {
-            assertEquals(value, back);
+            assertEquals(value, parsed);
         }
     }
 
     @Test
-    void aValueOfTheTypeIsPassedThrough() {
+    void returnsSameInstanceWhenNoConversionIsNeeded() {
         BigDecimal value = new BigDecimal("1.50");
         assertSame(value, Casts.assign(value, SqlType.decimal(5, 2), SqlType.decimal(5, 2), "C"));
         String text = "abc";
