@@ -17,7 +17,6 @@ import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.TableOption;
-import org.tarndb.storage.catalog.WrittenKeys;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -310,12 +309,12 @@ final class StatementRun implements StatementScope {
             if (!index.index().unique()) {
                 index.compile();
                 if (newRow != null && index.isComputed()) {
-                    WrittenKeys.of(index, rowKey, newRow);
+                    index.keyForWrite(rowKey, newRow);
                 }
                 continue;
             }
             byte[] oldKey = oldRow == null ? null : keyIfConstrained(index, index.keyIfComputable(oldRow));
-            byte[] newKey = newRow == null ? null : keyIfConstrained(index, WrittenKeys.of(index, rowKey, newRow));
+            byte[] newKey = newRow == null ? null : keyIfConstrained(index, index.keyForWrite(rowKey, newRow));
             if (Arrays.equals(oldKey, newKey)) {
                 continue;
             }

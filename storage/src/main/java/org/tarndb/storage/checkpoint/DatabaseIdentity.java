@@ -14,7 +14,9 @@ import org.tarndb.storage.format.Sealed;
  * ID. Its format version is the version of the database as a whole.
  */
 final class DatabaseIdentity {
+    /** Version 1 folded unquoted identifiers to upper case, so its names and stored SQL would no longer resolve. */
     static final FileKind KIND = new FileKind("TARN-DB\n", 2, "database identity");
+
     static final String FILE_NAME = "tarn.identity";
     static final String TEMPORARY_NAME = FILE_NAME + ".tmp";
 

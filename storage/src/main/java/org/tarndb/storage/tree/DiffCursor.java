@@ -156,7 +156,7 @@ public final class DiffCursor<V> {
             index = leaf.firstDifference(other.leaf, index, limit);
             other.index = index;
             advanceIfLeafExhausted();
-            other.leaveLeafAtItsEnd();
+            other.advanceIfLeafExhausted();
             return level != ENTRY;
         }
 

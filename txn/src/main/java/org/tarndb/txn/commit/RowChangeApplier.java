@@ -5,7 +5,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.WrittenKeys;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
@@ -115,7 +114,7 @@ final class RowChangeApplier {
             byte[] newRow = newRows[i];
             byte[] oldKey =
                     oldRow == null ? null : covered && !newlyBuilt ? index.key(oldRow) : index.keyIfComputable(oldRow);
-            byte[] newKey = newRow == null ? null : WrittenKeys.of(index, keys[i], newRow);
+            byte[] newKey = newRow == null ? null : index.keyForWrite(keys[i], newRow);
             boolean sameKey = Arrays.equals(oldKey, newKey);
             if (sameKey && (oldRow == null || newRow == null || index.haveSameValue(oldRow, newRow))) {
                 continue;

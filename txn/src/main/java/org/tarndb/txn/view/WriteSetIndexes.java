@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
 import org.tarndb.storage.catalog.IndexEntries;
-import org.tarndb.storage.catalog.WrittenKeys;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.Cursor;
@@ -38,7 +37,7 @@ public final class WriteSetIndexes {
         Cached current = cached(index, changes);
         Cursor<byte[]> uncomputable = current.uncomputable.cursor(KeyRange.all());
         if (uncomputable.next()) {
-            WrittenKeys.of(index, uncomputable.key(), uncomputable.value());
+            index.keyForWrite(uncomputable.key(), uncomputable.value());
         }
         return current.entries;
     }
