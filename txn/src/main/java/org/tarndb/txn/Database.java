@@ -49,6 +49,8 @@ import org.tarndb.txn.snapshot.SnapshotCall;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.Snapshots;
 import org.tarndb.txn.statement.RowEvaluator;
+import org.tarndb.txn.statement.TransactionContext;
+import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionStatus;
 import org.tarndb.txn.view.ReadView;
@@ -244,10 +246,10 @@ public final class Database implements AutoCloseable {
     /**
      * Begins a transaction. It holds no resources until it writes or is registered.
      *
-     * @param rules evaluates CHECK constraints and column defaults
+     * @param evaluator evaluates CHECK constraints and column defaults
      */
-    public Transaction begin(IsolationLevel isolation, boolean readOnly, RowEvaluator rules) {
-        return new Transaction(context, isolation, readOnly, rules);
+    public Transaction begin(IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
+        return new Transaction(context, isolation, readOnly, evaluator);
     }
 
     /**
@@ -263,8 +265,8 @@ public final class Database implements AutoCloseable {
         long now = env.clock().nanoTime();
         List<TransactionInfo> infos = new ArrayList<>();
         for (ActiveTransaction each : pipeline.activeTransactions()) {
-            if (each instanceof Transaction.Live live) {
-                infos.add(live.transaction().info(now));
+            if (each instanceof TransactionState state) {
+                infos.add(TransactionInfo.of(state, now));
             }
         }
         return infos;

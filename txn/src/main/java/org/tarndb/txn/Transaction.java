@@ -1,32 +1,26 @@
 package org.tarndb.txn;
 
-import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.IndexDef;
-import org.tarndb.storage.catalog.IndexState;
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitMode;
 import org.tarndb.txn.commit.LateForeignKeys;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
-import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.isolation.IsolationLevel;
-import org.tarndb.txn.isolation.ReadSet;
-import org.tarndb.txn.memory.TransactionMemory;
 import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.RowEvaluator;
+import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.StatementRestart;
+import org.tarndb.txn.statement.TransactionContext;
+import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.ReadView;
-import org.tarndb.txn.view.VersionReadView;
-import org.tarndb.txn.view.WriteSetIndexes;
 
 /**
  * A transaction. An error of SQLSTATE class 40 rolls back the whole transaction; any other statement error undoes only
@@ -36,58 +30,22 @@ public final class Transaction {
     /** The number of times a READ COMMITTED statement restarts on concurrent changes before it fails. */
     private static final int MAX_RESTARTS = 100;
 
-    /** The estimated heap size of a lock, including its key and its pending constraint check. */
-    private static final long LOCK_BYTES = 256;
-
     private final TransactionContext context;
-    private final TransactionOwner owner;
-    private final IsolationLevel isolation;
-    private final boolean readOnly;
-    private final Live dependent;
-    private final long startNanos;
-    private final WriteSetIndexes deltaIndexes = new WriteSetIndexes();
-    private final TransactionMemory memory;
-    private Changes changes = Changes.NONE;
-    /** The changes at the start of the running statement, which stay on the heap until it ends. */
-    private Changes changesBefore = Changes.NONE;
-
-    private @Nullable DatabaseVersion snapshot;
-    /** Null unless the transaction is serializable and may write. */
-    private @Nullable ReadSet reads;
-
-    /**
-     * At READ COMMITTED, the prepared version that this transaction's changes are based on. Statements read it until it
-     * is confirmed, because the write set over an older version would expose part of another transaction.
-     */
-    private @Nullable DatabaseVersion minimumVersion;
-
+    private final TransactionState state;
     private CommitMode commitMode = CommitMode.DEFAULT;
-    /** The tip's catalog at the first row change. Every statement has enforced the foreign keys in it. */
-    private @Nullable Catalog firstCatalog;
 
     private boolean registered;
-    private ConstraintModes constraintModes = ConstraintModes.INITIAL;
-    private final RowEvaluator rules;
     private boolean writing;
     private boolean active = true;
-    private @Nullable Catalog viewBase;
-    private List<CatalogChange> viewChanges = List.of();
-    private @Nullable Catalog viewCatalog;
 
-    Transaction(TransactionContext context, IsolationLevel isolation, boolean readOnly, RowEvaluator rules) {
-        this.rules = rules;
+    Transaction(TransactionContext context, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
         this.context = context;
-        this.owner = new TransactionOwner(context.nextTransactionId());
-        this.dependent = new Live(this);
-        this.startNanos = context.env.clock().nanoTime();
-        this.isolation = isolation;
-        this.readOnly = readOnly;
-        this.memory = new TransactionMemory(context.memory);
+        this.state = new TransactionState(context, isolation, readOnly, evaluator);
     }
 
     /** Returns the ID, which is unique within the database across restarts. */
     public TransactionId id() {
-        return owner.transactionId();
+        return state.id();
     }
 
     /**
@@ -100,21 +58,21 @@ public final class Transaction {
             return;
         }
         try {
-            context.pipeline.register(dependent);
+            context.pipeline.register(state);
             registered = true;
         } finally {
             if (!registered) {
-                context.pipeline.unregister(dependent);
+                context.pipeline.unregister(state);
             }
         }
     }
 
     public IsolationLevel isolation() {
-        return isolation;
+        return state.isolation();
     }
 
     public boolean isReadOnly() {
-        return readOnly;
+        return state.isReadOnly();
     }
 
     /** Sets the guarantees that {@link #commit} waits for. */
@@ -132,7 +90,7 @@ public final class Transaction {
     }
 
     public boolean hasChanges() {
-        return !changes.isEmpty();
+        return !state.changes().isEmpty();
     }
 
     /**
@@ -141,7 +99,7 @@ public final class Transaction {
      */
     public ReadView view() {
         requireActive();
-        return view(versionToRead());
+        return state.viewOf(state.versionToRead());
     }
 
     /**
@@ -152,92 +110,16 @@ public final class Transaction {
      */
     public ReadView queryView(Cancellation cancellation) {
         requireActive();
-        DatabaseVersion awaited = minimumVersion;
+        DatabaseVersion awaited = state.minimumVersion();
         try {
             if (awaited != null) {
-                new StatementWaits(this, cancellation).awaitDecided(awaited);
+                new RunningStatement(state, awaited, cancellation).awaitDecided(awaited);
             }
-            dependent.abortSignal().throwIfCancelled();
+            state.abortSignal().throwIfCancelled();
         } catch (TarnException e) {
             throw rollBackIfFatal(e);
         }
-        return view(versionToRead());
-    }
-
-    VersionReadView view(DatabaseVersion version) {
-        return new VersionReadView(version, viewCatalog(version.catalog()), changes.writeSet(), deltaIndexes, reads);
-    }
-
-    private DatabaseVersion versionToRead() {
-        if (isolation == IsolationLevel.READ_COMMITTED) {
-            return newestToRead();
-        }
-        DatabaseVersion version = snapshot;
-        if (version == null) {
-            version = context.pipeline.confirmed();
-            snapshot = version;
-            reads = isolation == IsolationLevel.SERIALIZABLE && !readOnly ? new ReadSet(version) : null;
-        }
-        return version;
-    }
-
-    private DatabaseVersion newestToRead() {
-        DatabaseVersion confirmed = context.pipeline.confirmed();
-        DatabaseVersion prepared = minimumVersion;
-        if (prepared != null && prepared.csn() > confirmed.csn()) {
-            return prepared;
-        }
-        minimumVersion = null;
-        return confirmed;
-    }
-
-    /** Ensures that later READ COMMITTED statements read this version or a newer one, because changes depend on it. */
-    void buildOn(DatabaseVersion version) {
-        if (isolation == IsolationLevel.READ_COMMITTED
-                && version.csn() > newestToRead().csn()) {
-            minimumVersion = version;
-        }
-    }
-
-    /**
-     * Returns the catalog with this transaction's changes. Indexes that the transaction creates or rebuilds are marked
-     * as building, because the versions that it reads lack their entries.
-     */
-    private Catalog viewCatalog(Catalog base) {
-        List<CatalogChange> own = changes.catalogChanges();
-        if (own.isEmpty()) {
-            return base;
-        }
-        Catalog cached = viewCatalog;
-        if (cached != null && viewBase == base && viewChanges == own) {
-            return cached;
-        }
-        Catalog catalog = changes.applyTo(base);
-        for (CatalogChange change : own) {
-            catalog = withoutUnreadableIndexes(catalog, change);
-        }
-        viewBase = base;
-        viewChanges = own;
-        viewCatalog = catalog;
-        return catalog;
-    }
-
-    private static Catalog withoutUnreadableIndexes(Catalog catalog, CatalogChange change) {
-        TableDef table =
-                change.tableId().isPresent() ? catalog.table(change.tableId().getAsLong()) : null;
-        if (table == null) {
-            return catalog;
-        }
-        Catalog changed = catalog;
-        for (IndexDef index : table.indexes()) {
-            if ((change instanceof CatalogChange.AlterTable alter && alter.isRewrite())
-                    || (change instanceof CatalogChange.CreateIndex create
-                            && create.index().id() == index.id())
-                    || (change instanceof CatalogChange.Reindex reindex && reindex.indexId() == index.id())) {
-                changed = changed.withIndex(index.withState(IndexState.BUILDING));
-            }
-        }
-        return changed;
+        return state.viewOf(state.versionToRead());
     }
 
     /**
@@ -250,10 +132,10 @@ public final class Transaction {
      */
     public <R> R execute(String description, Cancellation cancellation, StatementBody<R> body) {
         requireWritable();
-        owner.setStatement(description);
-        Changes before = changes;
-        ConstraintModes modesBefore = constraintModes;
-        changesBefore = before;
+        state.beginStatement(description);
+        Changes before = state.changes();
+        ConstraintModes modesBefore = state.constraintModes();
+
         boolean done = false;
         try {
             R result = runWithRestarts(cancellation, body, before);
@@ -263,11 +145,10 @@ public final class Transaction {
             throw rollBackIfFatal(e);
         } finally {
             if (!done && active) {
-                changes = before;
-                constraintModes = modesBefore;
+                state.restoreChanges(before);
+                state.setConstraintModes(modesBefore);
             }
-            changesBefore = Changes.NONE;
-            memory.shrinkTo(active ? changes.bytes() + lockBytes() : 0);
+            state.endStatement();
         }
     }
 
@@ -280,19 +161,19 @@ public final class Transaction {
     }
 
     private <R> R runWithRestarts(Cancellation cancellation, StatementBody<R> body, Changes before) {
-        DatabaseVersion version = versionToRead();
+        DatabaseVersion version = state.versionToRead();
         for (int restarts = 0; restarts <= MAX_RESTARTS; restarts++) {
-            dependent.abortSignal().throwIfCancelled();
+            state.abortSignal().throwIfCancelled();
             cancellation.throwIfCancelled();
-            StatementRun run = new StatementRun(this, version, cancellation);
+            StatementScope scope = new StatementScope(state, version, cancellation);
             try {
-                R result = body.run(run);
-                run.finish();
-                buildOn(version);
+                R result = body.run(scope);
+                scope.rows().finish();
+                state.advanceReadVersion(version);
                 return result;
             } catch (StatementRestart e) {
-                changes = before;
-                version = context.pipeline.tipFor(dependent);
+                state.restoreChanges(before);
+                version = context.pipeline.tipFor(state);
             }
         }
         throw new TarnException(ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
@@ -303,7 +184,7 @@ public final class Transaction {
 
     public Savepoint savepoint() {
         requireActive();
-        return new Savepoint(this, changes, constraintModes);
+        return new Savepoint(this, state.changes(), state.constraintModes());
     }
 
     /** Undoes the changes since the savepoint but keeps all locks. Later savepoints must not be used again. */
@@ -312,9 +193,9 @@ public final class Transaction {
         if (savepoint.transaction() != this) {
             throw new TarnException(ErrorCode.INVALID_SAVEPOINT, "savepoint belongs to another transaction");
         }
-        changes = savepoint.changes();
-        constraintModes = savepoint.constraintModes();
-        memory.shrinkTo(changes.bytes() + lockBytes());
+        state.restoreChanges(savepoint.changes());
+        state.setConstraintModes(savepoint.constraintModes());
+        state.trimMemory();
     }
 
     /**
@@ -329,15 +210,15 @@ public final class Transaction {
             PendingCommit commit = prepare();
             boolean own = false;
             if (commit != null) {
-                own = commit.transactionId() == dependent.id();
+                own = commit.transactionId() == state.id();
                 awaitConfirmed(commit, own);
                 context.afterCommit();
             }
             if (registered && !own) {
-                context.pipeline.recordEmptyCommit(dependent.id());
+                context.pipeline.recordEmptyCommit(state.id());
             }
         } finally {
-            memory.release();
+            state.releaseMemory();
         }
     }
 
@@ -352,7 +233,7 @@ public final class Transaction {
     private @Nullable PendingCommit prepare() {
         try {
             checkDeferredConstraints();
-            return changes.isEmpty() ? lastPendingRead() : prepareChanges();
+            return state.changes().isEmpty() ? lastPendingRead() : prepareChanges();
         } finally {
             end();
         }
@@ -360,32 +241,29 @@ public final class Transaction {
 
     /** Prepares the changes, first checking any foreign keys that were added since the rows were written. */
     private PendingCommit prepareChanges() {
-        Catalog known = firstCatalog;
+        Catalog known = state.firstCatalog();
         while (true) {
-            Catalog checked = context.pipeline.tipFor(dependent).catalog();
-            Set<Long> late = known == null ? Set.of() : LateForeignKeys.between(known, checked, changes.writeSet());
+            Catalog checked = context.pipeline.tipFor(state).catalog();
+            Set<Long> late = known == null
+                    ? Set.of()
+                    : LateForeignKeys.between(known, checked, state.changes().writeSet());
             if (!late.isEmpty()) {
-                new StatementRun(this, versionToRead(), Cancellation.never()).checkLateConstraints(late);
+                commitTimeWriter().checkLateConstraints(late);
             }
             try {
-                return context.pipeline.prepare(changes, commitMode, dependent, reads, checked);
+                return context.pipeline.prepare(state.changes(), commitMode, state, state.reads(), checked);
             } catch (LateForeignKeys.AddedException e) {
                 known = checked;
             }
         }
     }
 
-    /** Remembers the catalog at the first row change; see {@link #firstCatalog}. */
-    void noteCatalog(StatementWaits waits) {
-        if (firstCatalog == null) {
-            firstCatalog = waits.tip().catalog();
-        }
-    }
-
     private void checkDeferredConstraints() {
         if (ForeignKeyEnforcer.hasDeferredChecks(
-                viewCatalog(context.pipeline.tip().catalog()), changes.writeSet(), constraintModes)) {
-            new StatementRun(this, versionToRead(), Cancellation.never()).checkConstraints(constraintModes::isDeferred);
+                state.viewCatalog(context.pipeline.tip().catalog()),
+                state.changes().writeSet(),
+                state.constraintModes())) {
+            commitTimeWriter().checkConstraints(state.constraintModes()::isDeferred);
         }
     }
 
@@ -397,8 +275,8 @@ public final class Transaction {
         if (!writing) {
             return null;
         }
-        PendingCommit last = context.pipeline.lastPendingUpTo(dependent.newestCsn());
-        dependent.abortSignal().throwIfCancelled();
+        PendingCommit last = context.pipeline.lastPendingUpTo(state.newestCsn());
+        state.abortSignal().throwIfCancelled();
         return last;
     }
 
@@ -406,23 +284,18 @@ public final class Transaction {
     public void rollback() {
         if (active) {
             end();
-            memory.release();
+            state.releaseMemory();
         }
     }
 
     private void end() {
         active = false;
-        changes = Changes.NONE;
-        snapshot = null;
-        minimumVersion = null;
-        if (reads != null) {
-            reads.close();
-        }
+        state.clear();
         if (registered) {
-            context.pipeline.unregister(dependent);
+            context.pipeline.unregister(state);
         }
         if (writing) {
-            context.locks.releaseAll(owner);
+            context.locks.releaseAll(state.owner());
         }
     }
 
@@ -434,7 +307,7 @@ public final class Transaction {
 
     private void requireWritable() {
         requireActive();
-        if (readOnly) {
+        if (state.isReadOnly()) {
             throw new TarnException(ErrorCode.READ_ONLY_TRANSACTION, "cannot write in a read-only transaction");
         }
         if (!writing) {
@@ -444,93 +317,12 @@ public final class Transaction {
         }
     }
 
-    /** Returns a monitoring snapshot. Callable from any thread; the values may be stale. */
-    TransactionInfo info(long nowNanos) {
-        DatabaseVersion read = snapshot;
-        long awaitedCsn = owner.awaitedCsn();
-        return new TransactionInfo(
-                id(),
-                dependent.abortSignal().isCancelled()
-                        ? TransactionInfo.State.ABORTED
-                        : TransactionInfo.State.IN_PROGRESS,
-                isolation,
-                readOnly,
-                nowNanos - startNanos,
-                owner.statement(),
-                changes.writeSet().size(),
-                read == null ? null : read.csn(),
-                awaitedCsn < 0 ? null : awaitedCsn,
-                owner);
+    /** Returns a row writer for the foreign key checks at commit. */
+    private RowWriter commitTimeWriter() {
+        return new StatementScope(state, state.versionToRead(), Cancellation.never()).rows();
     }
 
-    /** The transaction as the pipeline has it among those in progress. */
-    static final class Live extends ActiveTransaction {
-        private final Transaction transaction;
-
-        Live(Transaction transaction) {
-            super(transaction.id());
-            this.transaction = transaction;
-        }
-
-        Transaction transaction() {
-            return transaction;
-        }
-    }
-
-    TransactionContext context() {
-        return context;
-    }
-
-    TransactionOwner owner() {
-        return owner;
-    }
-
-    ActiveTransaction dependent() {
-        return dependent;
-    }
-
-    WriteSetIndexes deltaIndexes() {
-        return deltaIndexes;
-    }
-
-    Changes changes() {
-        return changes;
-    }
-
-    RowEvaluator rules() {
-        return rules;
-    }
-
-    ConstraintModes constraintModes() {
-        return constraintModes;
-    }
-
-    void setConstraintModes(ConstraintModes modes) {
-        constraintModes = modes;
-    }
-
-    /** Replaces the changes. Throws OUT_OF_MEMORY, without any effect, if they exceed the memory limit. */
-    void setChanges(Changes changed) {
-        memory.ensureReserved(bytesInStatement(changed));
-        changes = changed;
-    }
-
-    /** Returns the memory in use, including overwritten rows, which are retained until the statement ends. */
-    private long bytesInStatement(Changes changed) {
-        Changes before = changesBefore;
-        long replaced = before.writeSet().bytes()
-                - before.writeSet().writtenBytes()
-                + changed.writeSet().writtenBytes()
-                - changed.writeSet().bytes();
-        return changed.bytes() + replaced + lockBytes();
-    }
-
-    private long lockBytes() {
-        return owner.heldCount() * LOCK_BYTES;
-    }
-
-    /** Reserves memory for the current changes and locks plus {@code extraBytes}. Throws OUT_OF_MEMORY. */
-    void holdMemory(long extraBytes) {
-        memory.ensureReserved(bytesInStatement(changes) + extraBytes);
+    TransactionState state() {
+        return state;
     }
 }

@@ -1,8 +1,11 @@
 package org.tarndb.txn;
 
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockOwner;
+import org.tarndb.txn.statement.TransactionOwner;
+import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.status.TransactionId;
 
 /**
@@ -30,5 +33,22 @@ public record TransactionInfo(
         IN_PROGRESS,
         /** The transaction can only roll back, because it read a rolled-back commit or the database is closing. */
         ABORTED
+    }
+
+    static TransactionInfo of(TransactionState transaction, long nowNanos) {
+        DatabaseVersion snapshot = transaction.snapshot();
+        TransactionOwner owner = transaction.owner();
+        long awaitedCsn = owner.awaitedCsn();
+        return new TransactionInfo(
+                transaction.id(),
+                transaction.abortSignal().isCancelled() ? State.ABORTED : State.IN_PROGRESS,
+                transaction.isolation(),
+                transaction.isReadOnly(),
+                nowNanos - transaction.startNanos(),
+                owner.statement(),
+                transaction.changes().writeSet().size(),
+                snapshot == null ? null : snapshot.csn(),
+                awaitedCsn < 0 ? null : awaitedCsn,
+                owner);
     }
 }

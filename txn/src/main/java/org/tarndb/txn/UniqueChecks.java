@@ -13,6 +13,8 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.index.DuplicateKeys;
+import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.WriteSet;
 
@@ -24,15 +26,15 @@ import org.tarndb.txn.view.WriteSet;
 final class UniqueChecks {
     private record AddedKey(TableDef table, IndexEntries index, byte[] key, byte[] rowKey) {}
 
-    private final Transaction transaction;
+    private final TransactionState transaction;
     private final ReadView view;
-    private final StatementWaits waits;
+    private final RunningStatement statement;
     private final List<AddedKey> addedKeys = new ArrayList<>(0);
 
-    UniqueChecks(Transaction transaction, ReadView view, StatementWaits waits) {
-        this.transaction = transaction;
+    UniqueChecks(ReadView view, RunningStatement statement) {
+        this.transaction = statement.transaction();
         this.view = view;
-        this.waits = waits;
+        this.statement = statement;
     }
 
     void add(TableDef table, IndexEntries index, byte[] key, byte[] rowKey) {
@@ -54,7 +56,7 @@ final class UniqueChecks {
 
     private void checkOwn(AddedKey added, Tree<byte[]> own) {
         if (own.size() > 1) {
-            Tree<byte[]> entries = transaction.deltaIndexes().computableEntries(added.index, own);
+            Tree<byte[]> entries = transaction.writeSetIndexes().computableEntries(added.index, own);
             byte[] holder = DuplicateKeys.findDuplicate(entries, added.index, added.key, added.rowKey);
             if (holder != null) {
                 throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key, holder);
@@ -64,22 +66,22 @@ final class UniqueChecks {
 
     private void checkOthers(AddedKey added, Tree<byte[]> own) {
         while (true) {
-            DatabaseVersion tip = waits.tip();
+            DatabaseVersion tip = statement.tip();
             byte[] holder = findConflict(tip, added, own);
             if (holder == null) {
                 advanceIfFreed(tip, added, own);
                 return;
             }
-            byte[] row = StatementRun.rowIn(tip, added.table, holder);
+            byte[] row = RowWriter.rowIn(tip, added.table, holder);
             if (row != null && isConfirmed(added, holder, row)) {
-                StatementRun.requireSeen(transaction, view, added.table, holder, row);
+                RowWriter.requireVisible(transaction, view, added.table, holder, row);
                 throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key, holder);
             }
-            waits.awaitDecided(tip);
+            statement.awaitDecided(tip);
             // Check the row directly: beyond a build cursor it has no index entry, and it has now left the limbo.
-            byte[] now = StatementRun.rowIn(waits.tip(), added.table, holder);
+            byte[] now = RowWriter.rowIn(statement.tip(), added.table, holder);
             if (now != null && now == row && isConfirmed(added, holder, now)) {
-                StatementRun.requireSeen(transaction, view, added.table, holder, now);
+                RowWriter.requireVisible(transaction, view, added.table, holder, now);
                 throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key, holder);
             }
         }
@@ -87,14 +89,14 @@ final class UniqueChecks {
 
     /** If an unconfirmed commit freed the key, makes later statements read that commit too. */
     private void advanceIfFreed(DatabaseVersion tip, AddedKey added, Tree<byte[]> own) {
-        DatabaseVersion confirmed = transaction.context().pipeline.confirmed();
+        DatabaseVersion confirmed = statement.confirmed();
         if (confirmed.csn() < tip.csn() && findInIndex(confirmed, added, own) != null) {
-            transaction.buildOn(tip);
+            transaction.advanceReadVersion(tip);
         }
     }
 
     private boolean isConfirmed(AddedKey added, byte[] holder, byte[] row) {
-        return StatementRun.rowIn(transaction.context().pipeline.confirmed(), added.table, holder) == row;
+        return RowWriter.rowIn(statement.confirmed(), added.table, holder) == row;
     }
 
     /** Returns the row key of another row with the unique key, ignoring rows in the write set, or null. */

@@ -78,7 +78,8 @@ class AlterTableModelTest {
                 transaction.execute(
                         "CREATE INDEX",
                         Cancellation.never(),
-                        statement -> statement.createIndex(table(transaction), TestDatabase.indexOnB("I", false)));
+                        statement ->
+                                statement.schema().createIndex(table(transaction), TestDatabase.indexOnB("I", false)));
                 transaction.commit();
             });
             for (int i = 0; i < 25; i++) {
@@ -142,7 +143,7 @@ class AlterTableModelTest {
             transaction.execute("ALTER TABLE", Cancellation.never(), statement -> {
                 TableDef table = statement.view().catalog().table(TestDatabase.T);
                 assertNotNull(table);
-                return statement.alterTable(table, alteration);
+                return statement.schema().alterTable(table, alteration);
             });
         }
 
@@ -191,9 +192,9 @@ class AlterTableModelTest {
                 byte[] key = table.keyCodec().encode(a);
                 byte[] old = statement.view().table(table).get(key);
                 if (old == null) {
-                    statement.insert(table, bytes);
+                    statement.rows().insert(table, bytes);
                 } else {
-                    statement.update(table, key, old, bytes);
+                    statement.rows().update(table, key, old, bytes);
                 }
                 return 0;
             });
@@ -206,7 +207,7 @@ class AlterTableModelTest {
             transaction.execute("DELETE", Cancellation.never(), statement -> {
                 byte[] key = table.keyCodec().encode(a);
                 byte[] old = statement.view().table(table).get(key);
-                return old != null && statement.delete(table, key, old);
+                return old != null && statement.rows().delete(table, key, old);
             });
             expected.rows.remove(a);
         }

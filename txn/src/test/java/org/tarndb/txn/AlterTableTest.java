@@ -55,7 +55,7 @@ class AlterTableTest {
         return transaction.execute("ALTER TABLE", Cancellation.never(), statement -> {
             TableDef table = statement.view().catalog().table(TestDatabase.T);
             assertNotNull(table);
-            return statement.alterTable(table, alteration);
+            return statement.schema().alterTable(table, alteration);
         });
     }
 
@@ -88,7 +88,7 @@ class AlterTableTest {
     /** Inserts a row using {@code planned}, which may be an outdated table definition. */
     private static void insert(Transaction transaction, TableDef planned, @Nullable Object... values) {
         transaction.execute("INSERT", Cancellation.never(), statement -> {
-            statement.insert(planned, planned.layout().encode(values));
+            statement.rows().insert(planned, planned.layout().encode(values));
             return 0;
         });
     }
@@ -188,7 +188,7 @@ class AlterTableTest {
                         seen = before;
                     }
                     boolean mayBeNull = seen.columns().get(1).nullable();
-                    s.insert(seen, seen.layout().encode(new Object[] {3L, mayBeNull ? null : 30L}));
+                    s.rows().insert(seen, seen.layout().encode(new Object[] {3L, mayBeNull ? null : 30L}));
                     return 0;
                 }));
         if (readCommitted) {
@@ -316,8 +316,9 @@ class AlterTableTest {
         transaction.execute("UPDATE", Cancellation.never(), statement -> {
             byte[] old = statement.view().table(db.table()).get(db.key(1));
             assertNotNull(old);
-            return statement.update(
-                    db.table(), db.key(1), old, db.table().layout().encode(new Object[] {1L, 11L, 1L}));
+            return statement
+                    .rows()
+                    .update(db.table(), db.key(1), old, db.table().layout().encode(new Object[] {1L, 11L, 1L}));
         });
         commit(transaction);
     }
@@ -417,7 +418,7 @@ class AlterTableTest {
             transaction.execute(
                     "CREATE INDEX",
                     Cancellation.never(),
-                    statement -> statement.createIndex(db.table(), TestDatabase.indexOnB("I", true)));
+                    statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
             transaction.commit();
         });
         db.load(1, 0);

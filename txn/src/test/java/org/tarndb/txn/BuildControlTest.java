@@ -313,7 +313,7 @@ class BuildControlTest {
             s.db.journal.reject(s.db.journal.pendingCsns().get(0));
             s.db.run("DROP TABLE", () -> {
                 ddl.execute("DROP TABLE", Cancellation.never(), statement -> {
-                    statement.dropTable(s.db.table());
+                    statement.schema().dropTable(s.db.table());
                     return 0;
                 });
                 ddl.commit();
@@ -409,7 +409,7 @@ class BuildControlTest {
             assertTrue(build.isEnded());
             Transaction t = db.begin();
             t.execute("DROP INDEX", Cancellation.never(), statement -> {
-                statement.dropIndex(BuildFixture.INDEX);
+                statement.schema().dropIndex(BuildFixture.INDEX);
                 return 0;
             });
             db.run("commit", t::commit);

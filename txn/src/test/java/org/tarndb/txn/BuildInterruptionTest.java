@@ -301,9 +301,9 @@ class BuildInterruptionTest {
             drop = db.scheduler.actor("drop").call(() -> {
                 ddl.execute(event.name(), Cancellation.never(), statement -> {
                     if (event == Event.DROP_INDEX) {
-                        statement.dropIndex(BuildFixture.INDEX);
+                        statement.schema().dropIndex(BuildFixture.INDEX);
                     } else {
-                        statement.dropTable(db.table());
+                        statement.schema().dropTable(db.table());
                     }
                     return 0;
                 });

@@ -132,8 +132,13 @@ class BuildKeysTest {
         TableDef table = ddl.execute(
                 "CREATE TABLE",
                 Cancellation.never(),
-                s -> s.createTable(new TableSpec(
-                        name, List.of(new ColumnDef("X", SqlType.INTEGER, true, null)), List.of(), "", List.of())));
+                s -> s.schema()
+                        .createTable(new TableSpec(
+                                name,
+                                List.of(new ColumnDef("X", SqlType.INTEGER, true, null)),
+                                List.of(),
+                                "",
+                                List.of())));
         db.run("commit", ddl::commit);
         insert(table, 1L, 2L, 3L, null, null);
         db.scheduler.holdStarted(thread -> thread.startsWith("tarn-build"));
@@ -156,7 +161,7 @@ class BuildKeysTest {
         Transaction t = db.begin();
         t.execute("INSERT", Cancellation.never(), statement -> {
             for (@Nullable Long value : values) {
-                statement.insert(table, table.layout().encode(new Object[] {value}));
+                statement.rows().insert(table, table.layout().encode(new Object[] {value}));
             }
             return 0;
         });

@@ -117,7 +117,7 @@ class BuildLifecycleTest {
     private static void dropTable(BuildFixture s, Writer ddl) {
         TableDef table = s.db.table();
         ddl.transaction.execute("DROP TABLE T", Cancellation.never(), statement -> {
-            statement.dropTable(table);
+            statement.schema().dropTable(table);
             return 0;
         });
     }
@@ -130,7 +130,7 @@ class BuildLifecycleTest {
             Writer t = s.writer().insert(3, 3L);
             Writer ddl = s.writer();
             ddl.submit(() -> ddl.transaction.execute("DROP INDEX I", Cancellation.never(), statement -> {
-                        statement.dropIndex(BuildFixture.INDEX);
+                        statement.schema().dropIndex(BuildFixture.INDEX);
                         return 0;
                     }))
                     .result();
@@ -149,7 +149,7 @@ class BuildLifecycleTest {
             s.runSteps(1);
             Writer ddl = s.writer();
             ddl.submit(() -> ddl.transaction.execute("DROP INDEX I", Cancellation.never(), statement -> {
-                        statement.dropIndex(BuildFixture.INDEX);
+                        statement.schema().dropIndex(BuildFixture.INDEX);
                         return 0;
                     }))
                     .result();

@@ -163,8 +163,8 @@ class BuildMixedWorkloadTest {
             }
             db.run("create", () -> {
                 Transaction transaction = db.begin();
-                execute(transaction, statement -> statement.createTable(parent()));
-                execute(transaction, statement -> statement.createTable(child()));
+                execute(transaction, statement -> statement.schema().createTable(parent()));
+                execute(transaction, statement -> statement.schema().createTable(child()));
                 for (long id = 0; id < IDS; id++) {
                     long key = id;
                     execute(transaction, statement -> insert(statement, PARENT, key, 10 * key));
@@ -328,7 +328,7 @@ class BuildMixedWorkloadTest {
             TableDef table = statement.view().catalog().table(name);
             if (table != null) {
                 @Nullable Object[] row = Arrays.copyOf(values, table.columns().size());
-                statement.insert(table, table.layout().encode(row));
+                statement.rows().insert(table, table.layout().encode(row));
             }
         }
 
@@ -340,7 +340,7 @@ class BuildMixedWorkloadTest {
             if (table != null && old != null) {
                 @Nullable Object[] row = table.layout().decode(old);
                 row[column < row.length ? column : 0] = value;
-                statement.update(table, key, old, table.layout().encode(row));
+                statement.rows().update(table, key, old, table.layout().encode(row));
             }
         }
 
@@ -349,7 +349,7 @@ class BuildMixedWorkloadTest {
             byte[] key = table == null ? new byte[0] : table.keyCodec().encode(id);
             byte[] old = table == null ? null : statement.view().table(table).get(key);
             if (table != null && old != null) {
-                statement.delete(table, key, old);
+                statement.rows().delete(table, key, old);
             }
         }
 
@@ -357,7 +357,7 @@ class BuildMixedWorkloadTest {
                 StatementScope statement, TableName name, String column, @Nullable Long fillValue) {
             TableDef table = statement.view().catalog().table(name);
             if (table != null && table.columns().size() < 6) {
-                statement.alterTable(table, new TableAlteration.AddColumn(column(column, true), fillValue));
+                statement.schema().alterTable(table, new TableAlteration.AddColumn(column(column, true), fillValue));
             }
         }
 
@@ -366,17 +366,17 @@ class BuildMixedWorkloadTest {
             TableDef table = statement.view().catalog().table(name);
             int first = name.equals(CHILD) ? 3 : 2;
             if (table != null && table.columns().size() > first) {
-                statement.alterTable(table, new TableAlteration.DropColumn(first, List.of(), false));
+                statement.schema().alterTable(table, new TableAlteration.DropColumn(first, List.of(), false));
             }
         }
 
         private void dropOrCreateChild(StatementScope statement) {
             TableDef table = statement.view().catalog().table(CHILD);
             if (table == null) {
-                statement.createTable(child());
+                statement.schema().createTable(child());
             } else {
                 childMayBeDropped = true;
-                statement.dropTable(table);
+                statement.schema().dropTable(table);
             }
         }
 
@@ -555,7 +555,7 @@ class BuildMixedWorkloadTest {
             private void dropIndex(StatementScope statement, @Nullable Build build) {
                 if (build != null && statement.view().catalog().index(build.name) != null) {
                     build.mayBeCanceled = true;
-                    statement.dropIndex(build.name);
+                    statement.schema().dropIndex(build.name);
                 }
             }
 

@@ -61,7 +61,9 @@ class ComputedIndexAlterationsTest {
         db.run("create", () -> {
             Transaction transaction = db.begin();
             transaction.execute(
-                    "CREATE INDEX", Cancellation.never(), statement -> statement.createIndex(db.table(), spec("B")));
+                    "CREATE INDEX",
+                    Cancellation.never(),
+                    statement -> statement.schema().createIndex(db.table(), spec("B")));
             transaction.commit();
         });
     }
@@ -82,7 +84,7 @@ class ComputedIndexAlterationsTest {
                 shapes.put(index.id(), index.shape().withExpressions(sql -> sql.replace(from, to)));
             }
             ColumnDef column = new ColumnDef(to, SqlType.INTEGER, true, null);
-            return statement.alterTable(table, new TableAlteration.ChangeColumn(1, column, List.of(), shapes));
+            return statement.schema().alterTable(table, new TableAlteration.ChangeColumn(1, column, List.of(), shapes));
         });
     }
 
@@ -153,7 +155,9 @@ class ComputedIndexAlterationsTest {
         transaction.execute("ALTER TABLE", Cancellation.never(), statement -> {
             TableDef table = statement.view().catalog().table(TestDatabase.T);
             assertNotNull(table);
-            return statement.alterTable(table, new TableAlteration.ChangeType(1, SqlType.BIGINT, ZoneOffset.UTC));
+            return statement
+                    .schema()
+                    .alterTable(table, new TableAlteration.ChangeType(1, SqlType.BIGINT, ZoneOffset.UTC));
         });
         IndexSpec spec =
                 included ? new IndexSpec(INDEX.name(), covering, false, Collections.emptySortedMap()) : spec("B");

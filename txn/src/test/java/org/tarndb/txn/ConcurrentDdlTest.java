@@ -58,13 +58,13 @@ class ConcurrentDdlTest {
     }
 
     private static Ddl createTable(String schema, String name) {
-        return (db, scope) -> scope.createTable(table(schema, name));
+        return (db, scope) -> scope.schema().createTable(table(schema, name));
     }
 
     private static Ddl createKeyedTable(String name, String keyName) {
         return (db, scope) -> {
             TableSpec spec = table("PUBLIC", name);
-            scope.createTable(new TableSpec(spec.name(), spec.columns(), List.of(0), keyName, List.of()));
+            scope.schema().createTable(new TableSpec(spec.name(), spec.columns(), List.of(0), keyName, List.of()));
         };
     }
 
@@ -75,27 +75,28 @@ class ConcurrentDdlTest {
     }
 
     private static Ddl dropTable(String name) {
-        return (db, scope) -> scope.dropTable(find(scope, name));
+        return (db, scope) -> scope.schema().dropTable(find(scope, name));
     }
 
     private static Ddl renameTable(String name, String newName) {
-        return (db, scope) -> scope.alterTable(find(scope, name), new TableAlteration.Rename(name(newName), List.of()));
+        return (db, scope) ->
+                scope.schema().alterTable(find(scope, name), new TableAlteration.Rename(name(newName), List.of()));
     }
 
     private static Ddl createIndex(String name) {
-        return (db, scope) -> scope.createIndex(db.table(), TestDatabase.indexOnB(name, false));
+        return (db, scope) -> scope.schema().createIndex(db.table(), TestDatabase.indexOnB(name, false));
     }
 
     private static Ddl dropIndex(String name) {
-        return (db, scope) -> scope.dropIndex(name(name));
+        return (db, scope) -> scope.schema().dropIndex(name(name));
     }
 
     private static Ddl createSchema(String name) {
-        return (db, scope) -> scope.createSchema(name);
+        return (db, scope) -> scope.schema().createSchema(name);
     }
 
     private static Ddl dropSchema(String name) {
-        return (db, scope) -> scope.dropSchema(name);
+        return (db, scope) -> scope.schema().dropSchema(name);
     }
 
     private void commit(Ddl... changes) {
@@ -225,12 +226,12 @@ class ConcurrentDdlTest {
                 dropSchema("OLD"),
                 dropTable("A"),
                 dropIndex("I"),
-                (any, scope) -> scope.insert(db.table(), db.row(1, 1L)),
-                (any, scope) -> scope.setProperty(DatabaseProperty.RETENTION, "1 day"),
+                (any, scope) -> scope.rows().insert(db.table(), db.row(1, 1L)),
+                (any, scope) -> scope.schema().setProperty(DatabaseProperty.RETENTION, "1 day"),
                 (any, scope) -> {
                     TableDef b = scope.view().catalog().table(name("B"));
                     assertNotNull(b);
-                    scope.insert(b, b.layout().encode(new Object[] {1L}));
+                    scope.rows().insert(b, b.layout().encode(new Object[] {1L}));
                 });
         List<Transaction> open = changes.stream()
                 .map(change -> {

@@ -61,7 +61,7 @@ class CrashTest {
                 t.execute(
                         "CREATE INDEX",
                         Cancellation.never(),
-                        s -> s.createIndex(db.table(), TestDatabase.indexOnB("K", true)));
+                        s -> s.schema().createIndex(db.table(), TestDatabase.indexOnB("K", true)));
                 db.insert(t, 5, 50L);
             }),
             db -> write(
@@ -69,7 +69,7 @@ class CrashTest {
                     t -> t.execute("DROP", Cancellation.never(), s -> {
                         TableDef table = db.database.confirmed().catalog().table(new TableName("PUBLIC", "U"));
                         if (table != null) {
-                            s.dropTable(table);
+                            s.schema().dropTable(table);
                         }
                         return 0;
                     })),
@@ -78,10 +78,10 @@ class CrashTest {
                 db.insert(t, 7, 70L);
                 createTable(t, "V");
                 t.execute("DDL", Cancellation.never(), s -> {
-                    s.createSchema("S");
-                    s.setProperty(DatabaseProperty.RETENTION, "1 hour");
+                    s.schema().createSchema("S");
+                    s.schema().setProperty(DatabaseProperty.RETENTION, "1 hour");
                     if (s.view().catalog().index(new TableName("PUBLIC", "K")) != null) {
-                        s.dropIndex(new TableName("PUBLIC", "K"));
+                        s.schema().dropIndex(new TableName("PUBLIC", "K"));
                     }
                     return 0;
                 });
@@ -103,12 +103,13 @@ class CrashTest {
         t.execute(
                 "CREATE TABLE",
                 Cancellation.never(),
-                s -> s.createTable(new TableSpec(
-                        new TableName("PUBLIC", name),
-                        List.of(new ColumnDef("X", SqlType.INTEGER, false, null)),
-                        List.of(),
-                        name + "_PKEY",
-                        List.of())));
+                s -> s.schema()
+                        .createTable(new TableSpec(
+                                new TableName("PUBLIC", name),
+                                List.of(new ColumnDef("X", SqlType.INTEGER, false, null)),
+                                List.of(),
+                                name + "_PKEY",
+                                List.of())));
     }
 
     /** The rows of table T, the database properties, and the names of all schemas, tables and indexes. */

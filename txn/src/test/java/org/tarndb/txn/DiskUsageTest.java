@@ -39,14 +39,16 @@ class DiskUsageTest {
         TableDef table = transaction.execute(
                 "CREATE TABLE",
                 Cancellation.never(),
-                statement -> statement.createTable(new TableSpec(
-                        new TableName("PUBLIC", "T"),
-                        List.of(
-                                new ColumnDef("A", SqlType.INTEGER, false, null),
-                                new ColumnDef("B", SqlType.varbinary(ROW_BYTES), true, null)),
-                        List.of(0),
-                        "T_PKEY",
-                        List.of())));
+                statement -> statement
+                        .schema()
+                        .createTable(new TableSpec(
+                                new TableName("PUBLIC", "T"),
+                                List.of(
+                                        new ColumnDef("A", SqlType.INTEGER, false, null),
+                                        new ColumnDef("B", SqlType.varbinary(ROW_BYTES), true, null)),
+                                List.of(0),
+                                "T_PKEY",
+                                List.of())));
         transaction.commit();
         return table;
     }
@@ -61,9 +63,9 @@ class DiskUsageTest {
                     byte[] key = table.keyCodec().encode(a);
                     byte[] old = statement.view().table(table).get(key);
                     if (old == null) {
-                        statement.insert(table, row(table, a));
+                        statement.rows().insert(table, row(table, a));
                     } else {
-                        statement.update(table, key, old, row(table, a));
+                        statement.rows().update(table, key, old, row(table, a));
                     }
                 }
                 return 0;

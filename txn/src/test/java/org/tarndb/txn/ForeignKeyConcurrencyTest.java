@@ -306,7 +306,7 @@ class ForeignKeyConcurrencyTest {
             family.load(new long[] {1}, new long[][] {{10, 1}});
             ForeignKeyFixture.Writer dropping = family.writer(IsolationLevel.READ_COMMITTED);
             dropping.execute(() -> dropping.transaction.execute("DROP", Cancellation.never(), s -> {
-                s.dropConstraint(family.table(ForeignKeyFixture.CHILD), "FK", false);
+                s.schema().dropConstraint(family.table(ForeignKeyFixture.CHILD), "FK", false);
                 return 0;
             }));
             dropping.commitAndConfirm();
@@ -314,17 +314,18 @@ class ForeignKeyConcurrencyTest {
             ForeignKeyFixture.Writer adding = family.writer(IsolationLevel.READ_COMMITTED);
             removal.execute(() -> family.deleteParent(removal.transaction, 1));
             Call<?> add = adding.submit(() -> adding.transaction.execute("ADD", Cancellation.never(), s -> {
-                s.addForeignKey(
-                        family.table(ForeignKeyFixture.CHILD),
-                        new ForeignKeySpec(
-                                "FK",
-                                List.of(1),
-                                ForeignKeyFixture.PARENT,
-                                List.of(),
-                                ReferentialAction.NO_ACTION,
-                                ReferentialAction.NO_ACTION,
-                                false,
-                                false));
+                s.schema()
+                        .addForeignKey(
+                                family.table(ForeignKeyFixture.CHILD),
+                                new ForeignKeySpec(
+                                        "FK",
+                                        List.of(1),
+                                        ForeignKeyFixture.PARENT,
+                                        List.of(),
+                                        ReferentialAction.NO_ACTION,
+                                        ReferentialAction.NO_ACTION,
+                                        false,
+                                        false));
                 return 0;
             }));
             assertTrue(add.isBlocked());
@@ -350,9 +351,11 @@ class ForeignKeyConcurrencyTest {
             writer.execute(() -> writer.transaction.execute(
                     "ALTER TABLE",
                     Cancellation.never(),
-                    statement -> statement.alterTable(
-                            family.table(ForeignKeyFixture.PARENT),
-                            new TableAlteration.ChangeType(2, SqlType.SMALLINT, ZoneOffset.UTC))));
+                    statement -> statement
+                            .schema()
+                            .alterTable(
+                                    family.table(ForeignKeyFixture.PARENT),
+                                    new TableAlteration.ChangeType(2, SqlType.SMALLINT, ZoneOffset.UTC))));
             if (deleted) {
                 assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, writer.submit(writer.transaction::commit));
             } else {

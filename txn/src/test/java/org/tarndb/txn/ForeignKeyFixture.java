@@ -75,9 +75,13 @@ final class ForeignKeyFixture implements AutoCloseable {
         db.run("create", () -> {
             Transaction transaction = db.begin();
             transaction.execute(
-                    "CREATE TABLE PARENT", Cancellation.never(), statement -> statement.createTable(parent()));
+                    "CREATE TABLE PARENT",
+                    Cancellation.never(),
+                    statement -> statement.schema().createTable(parent()));
             transaction.execute(
-                    "CREATE TABLE CHILD", Cancellation.never(), statement -> statement.createTable(child(withKey)));
+                    "CREATE TABLE CHILD",
+                    Cancellation.never(),
+                    statement -> statement.schema().createTable(child(withKey)));
             transaction.commit();
         });
     }
@@ -153,7 +157,7 @@ final class ForeignKeyFixture implements AutoCloseable {
         run(
                 transaction,
                 "INSERT PARENT " + id,
-                s -> s.insert(table, table.layout().encode(parentRow(id, 0))));
+                s -> s.rows().insert(table, table.layout().encode(parentRow(id, 0))));
     }
 
     void deleteParent(Transaction transaction, long id) {
@@ -162,7 +166,7 @@ final class ForeignKeyFixture implements AutoCloseable {
         run(transaction, "DELETE PARENT " + id, s -> {
             byte[] row = s.view().table(table).get(rowKey);
             if (row != null) {
-                s.delete(table, rowKey, row);
+                s.rows().delete(table, rowKey, row);
             }
         });
     }
@@ -183,7 +187,7 @@ final class ForeignKeyFixture implements AutoCloseable {
         run(transaction, "UPDATE PARENT " + from, s -> {
             byte[] row = s.view().table(table).get(rowKey);
             if (row != null) {
-                s.update(table, rowKey, row, table.layout().encode(parentRow(to, x)));
+                s.rows().update(table, rowKey, row, table.layout().encode(parentRow(to, x)));
             }
         });
     }
@@ -193,7 +197,7 @@ final class ForeignKeyFixture implements AutoCloseable {
         run(
                 transaction,
                 "INSERT CHILD " + id,
-                s -> s.insert(table, table.layout().encode(new Object[] {id, reference(parent)})));
+                s -> s.rows().insert(table, table.layout().encode(new Object[] {id, reference(parent)})));
     }
 
     void reparentChild(Transaction transaction, long id, @Nullable Long parent) {
@@ -202,7 +206,7 @@ final class ForeignKeyFixture implements AutoCloseable {
         run(transaction, "UPDATE CHILD " + id, s -> {
             byte[] row = s.view().table(table).get(rowKey);
             if (row != null) {
-                s.update(table, rowKey, row, table.layout().encode(new Object[] {id, reference(parent)}));
+                s.rows().update(table, rowKey, row, table.layout().encode(new Object[] {id, reference(parent)}));
             }
         });
     }
@@ -215,7 +219,7 @@ final class ForeignKeyFixture implements AutoCloseable {
             byte[] row = s.view().table(table).get(rowKey);
             if (row != null) {
                 Object[] values = table.layout().decode(row);
-                s.update(table, rowKey, row, table.layout().encode(new Object[] {to, values[1]}));
+                s.rows().update(table, rowKey, row, table.layout().encode(new Object[] {to, values[1]}));
             }
         });
     }
@@ -226,7 +230,7 @@ final class ForeignKeyFixture implements AutoCloseable {
         run(transaction, "DELETE CHILD " + id, s -> {
             byte[] row = s.view().table(table).get(rowKey);
             if (row != null) {
-                s.delete(table, rowKey, row);
+                s.rows().delete(table, rowKey, row);
             }
         });
     }

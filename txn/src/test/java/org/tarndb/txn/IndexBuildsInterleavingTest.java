@@ -43,14 +43,16 @@ class IndexBuildsInterleavingTest {
             transaction.execute(
                     "CREATE TABLE",
                     Cancellation.never(),
-                    statement -> statement.createTable(new TableSpec(
-                            T,
-                            List.of(
-                                    new ColumnDef("A", SqlType.INTEGER, false, null),
-                                    new ColumnDef("B", SqlType.INTEGER, true, null)),
-                            List.of(0),
-                            "T_PKEY",
-                            List.of())));
+                    statement -> statement
+                            .schema()
+                            .createTable(new TableSpec(
+                                    T,
+                                    List.of(
+                                            new ColumnDef("A", SqlType.INTEGER, false, null),
+                                            new ColumnDef("B", SqlType.INTEGER, true, null)),
+                                    List.of(0),
+                                    "T_PKEY",
+                                    List.of())));
             transaction.commit();
             write(1, 3);
         }
@@ -64,7 +66,7 @@ class IndexBuildsInterleavingTest {
                 byte[] row = table().layout().encode(new Object[] {a, 10 * a});
                 Transaction transaction = database.begin(IsolationLevel.READ_COMMITTED, false);
                 transaction.execute("INSERT", Cancellation.never(), statement -> {
-                    statement.insert(table(), row);
+                    statement.rows().insert(table(), row);
                     return 0;
                 });
                 transaction.commit();

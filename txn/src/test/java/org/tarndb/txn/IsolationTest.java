@@ -146,7 +146,7 @@ class IsolationTest {
                         assertNotNull(old);
                         long b = hot.table().layout().getLong(old, 1);
                         hot.scheduler.yieldTurn();
-                        return statement.update(hot.table(), hot.key(1), old, hot.row(1, b + 1));
+                        return statement.rows().update(hot.table(), hot.key(1), old, hot.row(1, b + 1));
                     });
                     hot.scheduler.yieldTurn();
                     t.commit();
@@ -235,7 +235,7 @@ class IsolationTest {
                         byte[] old = statement.view().table(db.table()).get(db.key(a));
                         assertNotNull(old);
                         long b = (Long) db.table().layout().decode(old)[1];
-                        assertTrue(statement.update(db.table(), db.key(a), old, db.row(a, b + 1)));
+                        assertTrue(statement.rows().update(db.table(), db.key(a), old, db.row(a, b + 1)));
                     }
                     return 0;
                 }));
@@ -483,7 +483,7 @@ class IsolationTest {
         Call<Integer> call = db.scheduler
                 .actor("waiter")
                 .call(() -> waiter.execute("INSERT", cancellation, statement -> {
-                    statement.insert(db.table(), db.row(1, 11L));
+                    statement.rows().insert(db.table(), db.row(1, 11L));
                     return 0;
                 }));
         assertTrue(call.isBlocked());

@@ -53,17 +53,19 @@ class LargeTransactionsTest {
         TableDef created = t.execute(
                 "CREATE TABLE",
                 Cancellation.never(),
-                statement -> statement.createTable(new TableSpec(
-                        TestDatabase.T,
-                        List.of(
-                                new ColumnDef("A", SqlType.INTEGER, false, null),
-                                new ColumnDef("B", SqlType.BIGINT, false, null)),
-                        List.of(0),
-                        "T_PKEY",
-                        List.of())));
+                statement -> statement
+                        .schema()
+                        .createTable(new TableSpec(
+                                TestDatabase.T,
+                                List.of(
+                                        new ColumnDef("A", SqlType.INTEGER, false, null),
+                                        new ColumnDef("B", SqlType.BIGINT, false, null)),
+                                List.of(0),
+                                "T_PKEY",
+                                List.of())));
         t.execute("INSERT", Cancellation.never(), statement -> {
             for (long a = 0; a < ROWS; a++) {
-                statement.insert(created, row(created, a, 0));
+                statement.rows().insert(created, row(created, a, 0));
             }
             return 0;
         });
@@ -83,7 +85,9 @@ class LargeTransactionsTest {
                 byte[] key = table.keyCodec().encode(a);
                 byte[] old = statement.view().table(table).get(key);
                 assertNotNull(old);
-                statement.update(table, key, old, row(table, a, table.layout().getLong(old, 1) / ROWS + 1));
+                statement
+                        .rows()
+                        .update(table, key, old, row(table, a, table.layout().getLong(old, 1) / ROWS + 1));
             }
             return 0;
         });

@@ -295,9 +295,9 @@ class LimboTest {
         Boolean[] choices = {null, false, true};
         long key = 0;
         for (Boolean byDatabase : choices) {
-            set(scope -> scope.setProperty(DatabaseProperty.SYNCHRONOUS, text(byDatabase)));
+            set(scope -> scope.schema().setProperty(DatabaseProperty.SYNCHRONOUS, text(byDatabase)));
             for (Boolean byTable : choices) {
-                set(scope -> scope.setTableOptions(db.table(), singleton(byTable)));
+                set(scope -> scope.schema().setTableOptions(db.table(), singleton(byTable)));
                 for (Boolean byTransaction : choices) {
                     boolean expected = byTransaction != null
                             ? byTransaction

@@ -38,14 +38,16 @@ class MemoryLimitTest {
         table = transaction.execute(
                 "CREATE",
                 Cancellation.never(),
-                statement -> statement.createTable(new TableSpec(
-                        T,
-                        List.of(
-                                new ColumnDef("ID", SqlType.BIGINT, false, null),
-                                new ColumnDef("V", SqlType.VARCHAR, true, null)),
-                        List.of(0),
-                        "T_PKEY",
-                        List.of())));
+                statement -> statement
+                        .schema()
+                        .createTable(new TableSpec(
+                                T,
+                                List.of(
+                                        new ColumnDef("ID", SqlType.BIGINT, false, null),
+                                        new ColumnDef("V", SqlType.VARCHAR, true, null)),
+                                List.of(0),
+                                "T_PKEY",
+                                List.of())));
         transaction.commit();
     }
 
@@ -63,7 +65,7 @@ class MemoryLimitTest {
     private void insert(Transaction transaction, long from, long count) {
         transaction.execute("INSERT", Cancellation.never(), statement -> {
             for (long id = from; id < from + count; id++) {
-                statement.insert(table, table.layout().encode(new Object[] {id, KILOBYTE}));
+                statement.rows().insert(table, table.layout().encode(new Object[] {id, KILOBYTE}));
             }
             return 0;
         });
@@ -73,7 +75,7 @@ class MemoryLimitTest {
         transaction.execute("DELETE", Cancellation.never(), statement -> {
             var rows = statement.view().table(table).scan(KeyRange.all(), false);
             while (rows.next()) {
-                statement.delete(table, rows.key(), rows.row());
+                statement.rows().delete(table, rows.key(), rows.row());
             }
             return 0;
         });
@@ -154,7 +156,7 @@ class MemoryLimitTest {
                 byte[] key = table.keyCodec().encode(id);
                 byte[] old =
                         Objects.requireNonNull(statement.view().table(table).get(key));
-                statement.update(table, key, old, table.layout().encode(new Object[] {id, "y" + KILOBYTE}));
+                statement.rows().update(table, key, old, table.layout().encode(new Object[] {id, "y" + KILOBYTE}));
             }
             return 0;
         }));
@@ -172,7 +174,7 @@ class MemoryLimitTest {
             long start = from;
             more.execute("INSERT", Cancellation.never(), statement -> {
                 for (long id = start; id < start + 1_000; id++) {
-                    statement.insert(table, table.layout().encode(new Object[] {id, null}));
+                    statement.rows().insert(table, table.layout().encode(new Object[] {id, null}));
                 }
                 return 0;
             });
@@ -182,7 +184,7 @@ class MemoryLimitTest {
         assertOutOfMemory(() -> index.execute(
                 "CREATE INDEX",
                 Cancellation.never(),
-                statement -> statement.createIndex(table, TestDatabase.indexOnB("I", false))));
+                statement -> statement.schema().createIndex(table, TestDatabase.indexOnB("I", false))));
         assertEquals(null, index.view().catalog().index(new TableName("PUBLIC", "I")));
         index.rollback();
     }
@@ -191,7 +193,7 @@ class MemoryLimitTest {
     void evictsHistoryBeforeFailingTransaction() {
         Transaction set = begin();
         set.execute("SET", Cancellation.never(), statement -> {
-            statement.setProperty(DatabaseProperty.RETENTION, "1 day");
+            statement.schema().setProperty(DatabaseProperty.RETENTION, "1 day");
             return 0;
         });
         set.commit();
@@ -249,7 +251,7 @@ class MemoryLimitTest {
         assertThrows(
                 OutOfMemoryError.class,
                 () -> transaction.execute("INSERT", Cancellation.never(), statement -> {
-                    statement.insert(table, table.layout().encode(new Object[] {7L, "lost"}));
+                    statement.rows().insert(table, table.layout().encode(new Object[] {7L, "lost"}));
                     throw new OutOfMemoryError("injected by test");
                 }));
         assertEquals(2, rows(transaction));

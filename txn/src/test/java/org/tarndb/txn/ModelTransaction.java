@@ -146,7 +146,7 @@ final class ModelTransaction {
         if (!isIdle()
                 || transaction.isolation() == IsolationLevel.SERIALIZABLE // A scan would extend its read set.
                 || !transaction.isActive()
-                || transaction.dependent().abortSignal().isCancelled()) {
+                || transaction.state().abortSignal().isCancelled()) {
             return;
         }
         ReadView view = transaction.view();
@@ -225,7 +225,7 @@ final class ModelTransaction {
 
         void insert(long a, Object b) {
             list.add(new Write(a, b, ABSENT));
-            scope.insert(table, db.row(a, b instanceof Long number ? number : null));
+            scope.rows().insert(table, db.row(a, b instanceof Long number ? number : null));
         }
 
         @Nullable
@@ -243,7 +243,7 @@ final class ModelTransaction {
             byte[] row = get(a);
             if (row != null) {
                 list.add(new Write(a, value(row), value(row), true));
-                scope.lockRow(table, db.key(a), row, mode, LockWait.DEFAULT);
+                scope.rows().lockRow(table, db.key(a), row, mode, LockWait.DEFAULT);
             }
         }
 
@@ -256,7 +256,7 @@ final class ModelTransaction {
             byte[] old = get(a);
             if (old != null) {
                 list.add(new Write(a, b, value(old)));
-                scope.update(table, db.key(a), old, db.row(a, b instanceof Long number ? number : null));
+                scope.rows().update(table, db.key(a), old, db.row(a, b instanceof Long number ? number : null));
             }
         }
 
@@ -266,7 +266,7 @@ final class ModelTransaction {
                 Object b = value(old);
                 list.add(new Write(a, ABSENT, b));
                 list.add(new Write(to, b, ABSENT));
-                scope.update(table, db.key(a), old, db.row(to, b instanceof Long number ? number : null));
+                scope.rows().update(table, db.key(a), old, db.row(to, b instanceof Long number ? number : null));
             }
         }
 
@@ -274,12 +274,12 @@ final class ModelTransaction {
             byte[] old = get(a);
             if (old != null) {
                 list.add(new Write(a, ABSENT, value(old)));
-                scope.delete(table, db.key(a), old);
+                scope.rows().delete(table, db.key(a), old);
             }
         }
 
         void dropIndex() {
-            scope.dropIndex(BuildFixture.INDEX);
+            scope.schema().dropIndex(BuildFixture.INDEX);
             hasDdl = true;
         }
 

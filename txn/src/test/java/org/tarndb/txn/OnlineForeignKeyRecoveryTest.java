@@ -51,7 +51,7 @@ class OnlineForeignKeyRecoveryTest {
             Transaction transaction = db.begin();
             transaction.execute("CREATE INDEX", Cancellation.never(), s -> {
                 IndexSpec spec = new IndexSpec("I", List.of(new IndexColumn(1, false, false)), false, false);
-                return s.createIndex(family.table(ForeignKeyFixture.CHILD), spec);
+                return s.schema().createIndex(family.table(ForeignKeyFixture.CHILD), spec);
             });
             transaction.commit();
         });

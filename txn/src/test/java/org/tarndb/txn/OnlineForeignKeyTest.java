@@ -82,7 +82,7 @@ class OnlineForeignKeyTest {
             f.family.load(new long[] {1}, new long[][] {{10, 1}});
             f.commit(t -> t.execute("CREATE INDEX", Cancellation.never(), s -> {
                 IndexSpec spec = new IndexSpec("I", List.of(new IndexColumn(1, true, false)), false, false);
-                return s.createIndex(f.family.table(ForeignKeyFixture.CHILD), spec);
+                return s.schema().createIndex(f.family.table(ForeignKeyFixture.CHILD), spec);
             }));
             f.register();
             assertEquals(ForeignKeyState.VALIDATING, f.state(f.db.database.confirmedVersion()));
@@ -91,7 +91,7 @@ class OnlineForeignKeyTest {
             f.assertFails(
                     ErrorCode.OBJECT_NOT_IN_STATE,
                     t -> t.execute("DROP INDEX I", Cancellation.never(), s -> {
-                        s.dropIndex(new TableName("PUBLIC", "I"));
+                        s.schema().dropIndex(new TableName("PUBLIC", "I"));
                         return 0;
                     }));
         }
@@ -339,7 +339,7 @@ class OnlineForeignKeyTest {
             var before = f.db.database.pipeline().tip().catalog();
             ForeignKeyFixture.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
             t.execute(() -> f.family.insertChild(t.transaction, 11, 7L));
-            Changes changes = t.transaction.changes();
+            Changes changes = t.transaction.state().changes();
             f.enforce();
             assertThrows(
                     LateForeignKeys.AddedException.class,
@@ -405,7 +405,7 @@ class OnlineForeignKeyTest {
 
     private static Call<?> dropKey(OnlineForeignKeyFixture f, ForeignKeyFixture.Writer ddl) {
         return ddl.submit(() -> ddl.transaction.execute("DROP CONSTRAINT", Cancellation.never(), s -> {
-            s.dropConstraint(f.family.table(ForeignKeyFixture.CHILD), "FK", false);
+            s.schema().dropConstraint(f.family.table(ForeignKeyFixture.CHILD), "FK", false);
             return 0;
         }));
     }
@@ -472,7 +472,7 @@ class OnlineForeignKeyTest {
 
     private static void drop(Transaction transaction, TableDef table, boolean cascade) {
         transaction.execute("DROP TABLE", Cancellation.never(), s -> {
-            s.dropTables(List.of(table), cascade);
+            s.schema().dropTables(List.of(table), cascade);
             return 0;
         });
     }
@@ -491,7 +491,7 @@ class OnlineForeignKeyTest {
             f.family.load(new long[] {1}, new long[][] {{10, 1}});
             ForeignKeyFixture.Writer unique = f.family.writer(IsolationLevel.READ_COMMITTED);
             unique.execute(() -> unique.transaction.execute("DROP CONSTRAINT", Cancellation.never(), s -> {
-                s.dropConstraint(f.family.table(ForeignKeyFixture.PARENT), "U_KEY", false);
+                s.schema().dropConstraint(f.family.table(ForeignKeyFixture.PARENT), "U_KEY", false);
                 return 0;
             }));
             f.register();
@@ -502,8 +502,10 @@ class OnlineForeignKeyTest {
             f.family.load(new long[] {1}, new long[][] {{10, 1}});
             ForeignKeyFixture.Writer column = f.family.writer(IsolationLevel.READ_COMMITTED);
             column.execute(() -> column.transaction.execute("DROP COLUMN", Cancellation.never(), s -> {
-                return s.alterTable(
-                        f.family.table(ForeignKeyFixture.CHILD), new TableAlteration.DropColumn(1, List.of(), false));
+                return s.schema()
+                        .alterTable(
+                                f.family.table(ForeignKeyFixture.CHILD),
+                                new TableAlteration.DropColumn(1, List.of(), false));
             }));
             f.register();
             assertFailed(ErrorCode.SCHEMA_CHANGED, column.submit(column.transaction::commit));
@@ -513,9 +515,10 @@ class OnlineForeignKeyTest {
             f.family.load(new long[] {1}, new long[][] {{10, 1}});
             ForeignKeyFixture.Writer key = f.family.writer(IsolationLevel.READ_COMMITTED);
             key.execute(() -> key.transaction.execute("DROP PRIMARY KEY", Cancellation.never(), s -> {
-                return s.alterTable(
-                        f.family.table(ForeignKeyFixture.PARENT),
-                        new TableAlteration.ChangePrimaryKey(List.of(), "PARENT_PKEY"));
+                return s.schema()
+                        .alterTable(
+                                f.family.table(ForeignKeyFixture.PARENT),
+                                new TableAlteration.ChangePrimaryKey(List.of(), "PARENT_PKEY"));
             }));
             f.register();
             assertFailed(ErrorCode.SCHEMA_CHANGED, key.submit(key.transaction::commit));
@@ -544,7 +547,7 @@ class OnlineForeignKeyTest {
                     f.family.table(ForeignKeyFixture.PARENT),
                     new TableAlteration.ChangeColumn(0, new ColumnDef("NUMBER", SqlType.INTEGER, false, null))));
             f.commit(t -> t.execute("RENAME", Cancellation.never(), s -> {
-                s.renameConstraint(f.family.table(ForeignKeyFixture.CHILD), "FK", "GK");
+                s.schema().renameConstraint(f.family.table(ForeignKeyFixture.CHILD), "FK", "GK");
                 return 0;
             }));
             f.commit(t -> alter(t, f.family.table(ForeignKeyFixture.CHILD), new TableAlteration.AddColumn(added, 5L)));
@@ -556,7 +559,7 @@ class OnlineForeignKeyTest {
     }
 
     private static void alter(Transaction transaction, TableDef table, TableAlteration alteration) {
-        transaction.execute("ALTER TABLE", Cancellation.never(), s -> s.alterTable(table, alteration));
+        transaction.execute("ALTER TABLE", Cancellation.never(), s -> s.schema().alterTable(table, alteration));
     }
 
     @Test
@@ -565,7 +568,7 @@ class OnlineForeignKeyTest {
             f.family.load(new long[] {1}, new long[][] {{10, 1}});
             ForeignKeyFixture.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
             t.execute(() -> t.transaction.execute("ADD FOREIGN KEY", Cancellation.never(), s -> {
-                s.addForeignKey(f.family.table(ForeignKeyFixture.CHILD), f.family.foreignKey());
+                s.schema().addForeignKey(f.family.table(ForeignKeyFixture.CHILD), f.family.foreignKey());
                 return 0;
             }));
             TarnException inUse = assertThrows(TarnException.class, () -> start(f));

@@ -33,8 +33,13 @@ class PublicationsTest {
 
     @BeforeEach
     void createTable() {
-        commit(scope -> scope.createTable(new TableSpec(
-                name("U"), List.of(new ColumnDef("X", SqlType.INTEGER, false, null)), List.of(), "U_PKEY", List.of())));
+        commit(scope -> scope.schema()
+                .createTable(new TableSpec(
+                        name("U"),
+                        List.of(new ColumnDef("X", SqlType.INTEGER, false, null)),
+                        List.of(),
+                        "U_PKEY",
+                        List.of())));
     }
 
     @AfterEach
@@ -57,18 +62,19 @@ class PublicationsTest {
     }
 
     private static Consumer<StatementScope> create(String publication, String... tables) {
-        return scope -> scope.createPublication(new PublicationSpec(
-                publication,
-                Stream.of(tables).map(name -> table(scope, name)).toList(),
-                "file:///t",
-                new TreeMap<>(Map.of("option", "1")),
-                60_000,
-                3,
-                0));
+        return scope -> scope.schema()
+                .createPublication(new PublicationSpec(
+                        publication,
+                        Stream.of(tables).map(name -> table(scope, name)).toList(),
+                        "file:///t",
+                        new TreeMap<>(Map.of("option", "1")),
+                        60_000,
+                        3,
+                        0));
     }
 
     private static Consumer<StatementScope> dropTable(String name, boolean cascade) {
-        return scope -> scope.dropTables(List.of(table(scope, name)), cascade);
+        return scope -> scope.schema().dropTables(List.of(table(scope, name)), cascade);
     }
 
     private static int execute(Transaction transaction, Consumer<StatementScope> body) {
@@ -133,16 +139,17 @@ class PublicationsTest {
     @Test
     void altersAndDropsPublication() {
         commit(create("P", "T"));
-        commit(scope ->
-                scope.alterPublication("P", current -> current.withPaused(true).withSchedule(5, 1, 2)));
+        commit(scope -> scope.schema()
+                .alterPublication("P", current -> current.withPaused(true).withSchedule(5, 1, 2)));
         PublicationDef publication = publication("P");
         assertNotNull(publication);
         assertTrue(publication.paused());
         assertEquals(5, publication.everyMillis());
-        commit(scope -> scope.dropPublication("P"));
+        commit(scope -> scope.schema().dropPublication("P"));
         assertNull(publication("P"));
-        assertEquals(ErrorCode.UNDEFINED_OBJECT, errorOf(scope -> scope.dropPublication("P")));
-        assertEquals(ErrorCode.UNDEFINED_OBJECT, errorOf(scope -> scope.alterPublication("P", current -> current)));
+        assertEquals(ErrorCode.UNDEFINED_OBJECT, errorOf(scope -> scope.schema().dropPublication("P")));
+        assertEquals(
+                ErrorCode.UNDEFINED_OBJECT, errorOf(scope -> scope.schema().alterPublication("P", current -> current)));
     }
 
     @Test

@@ -51,7 +51,7 @@ class ReindexTest {
         commit(t -> t.execute(
                 "CREATE INDEX",
                 Cancellation.never(),
-                s -> s.createIndex(db.table(), TestDatabase.indexOnB("I", unique))));
+                s -> s.schema().createIndex(db.table(), TestDatabase.indexOnB("I", unique))));
     }
 
     private void commit(java.util.function.Consumer<Transaction> body) {
@@ -240,7 +240,7 @@ class ReindexTest {
         Transaction ddl = db.begin();
         Call<?> drop = db.scheduler.actor("DDL").call(() -> {
             ddl.execute("DROP INDEX", Cancellation.never(), s -> {
-                s.dropIndex(INDEX);
+                s.schema().dropIndex(INDEX);
                 return 0;
             });
             ddl.commit();
@@ -270,7 +270,7 @@ class ReindexTest {
         IndexBuild build = start();
         assertEquals(build, db.database.builds().find(INDEX));
         commit(t -> t.execute("RENAME", Cancellation.never(), s -> {
-            s.renameIndex(INDEX, "J");
+            s.schema().renameIndex(INDEX, "J");
             return 0;
         }));
         assertNull(db.database.builds().find(INDEX));
@@ -330,7 +330,7 @@ class ReindexTest {
         Call<?> commit = db.scheduler.actor("REINDEX").call(() -> {
             db.insert(transaction, 3, 30L);
             transaction.execute("REINDEX", Cancellation.never(), s -> {
-                s.reindex(db.table(), "I");
+                s.schema().reindex(db.table(), "I");
                 return 0;
             });
             db.update(transaction, 1, 11L);

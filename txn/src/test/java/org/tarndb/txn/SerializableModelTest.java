@@ -162,23 +162,24 @@ class SerializableModelTest {
     private void createTable() {
         Transaction transaction = database.begin(IsolationLevel.READ_COMMITTED, false);
         transaction.execute("create", Cancellation.never(), scope -> {
-            TableDef created = scope.createTable(new TableSpec(
-                    TestDatabase.T,
-                    List.of(
-                            new ColumnDef("A", SqlType.INTEGER, false, null),
-                            new ColumnDef("B", SqlType.INTEGER, false, null)),
-                    List.of(0),
-                    "T_PKEY",
-                    List.of()));
-            return scope.createIndex(
-                    created, new IndexSpec("I", List.of(new IndexColumn(1, false, false)), false, false));
+            TableDef created = scope.schema()
+                    .createTable(new TableSpec(
+                            TestDatabase.T,
+                            List.of(
+                                    new ColumnDef("A", SqlType.INTEGER, false, null),
+                                    new ColumnDef("B", SqlType.INTEGER, false, null)),
+                            List.of(0),
+                            "T_PKEY",
+                            List.of()));
+            return scope.schema()
+                    .createIndex(created, new IndexSpec("I", List.of(new IndexColumn(1, false, false)), false, false));
         });
         transaction.commit();
         transaction = database.begin(IsolationLevel.READ_COMMITTED, false);
         for (long a = 0; a < KEYS; a += 2) {
             Row row = new Row(a, a % VALUES);
             transaction.execute("load", Cancellation.never(), scope -> {
-                scope.insert(table(), encode(row));
+                scope.rows().insert(table(), encode(row));
                 return 0;
             });
             committed.put(a, row);
@@ -314,13 +315,13 @@ class SerializableModelTest {
         Row row = old != null && random.nextInt(3) == 0 ? null : new Row(a, random.nextInt(VALUES));
         Runnable statement = () -> t.transaction.execute("write " + a, Cancellation.never(), scope -> {
             if (old == null) {
-                scope.insert(table(), encode(Objects.requireNonNull(row)));
+                scope.rows().insert(table(), encode(Objects.requireNonNull(row)));
                 return true;
             }
             byte[] oldRow = Objects.requireNonNull(scope.view().table(table()).get(key(a)));
             return row == null
-                    ? scope.delete(table(), key(a), oldRow)
-                    : scope.update(table(), key(a), oldRow, encode(row));
+                    ? scope.rows().delete(table(), key(a), oldRow)
+                    : scope.rows().update(table(), key(a), oldRow, encode(row));
         });
         if (changedSince && (old != null || committed.containsKey(a))) {
             assertFails(statement);

@@ -48,7 +48,7 @@ class SerializableTest {
 
     /** Creates an index on B and inserts the rows (0, 0), (10, 1), ..., (90, 9). */
     private void load(boolean unique) {
-        execute(scope -> scope.createIndex(db.table(), TestDatabase.indexOnB(INDEX.name(), unique)));
+        execute(scope -> scope.schema().createIndex(db.table(), TestDatabase.indexOnB(INDEX.name(), unique)));
         for (long i = 0; i < 10; i++) {
             db.load(10 * i, i);
         }
@@ -113,13 +113,13 @@ class SerializableTest {
         execute(scope -> {
             byte[] old = scope.view().table(db.table()).get(db.key(a));
             assertNotNull(old);
-            return scope.update(db.table(), db.key(a), old, db.row(a, b));
+            return scope.rows().update(db.table(), db.key(a), old, db.row(a, b));
         });
     }
 
     private void insert(long a, long b) {
         execute(scope -> {
-            scope.insert(db.table(), db.row(a, b));
+            scope.rows().insert(db.table(), db.row(a, b));
             return 0;
         });
     }
@@ -278,7 +278,7 @@ class SerializableTest {
     private void changeMany(long from) {
         execute(scope -> {
             for (long i = 0; i < MANY; i++) {
-                scope.insert(db.table(), db.row(from + i, 100 + i));
+                scope.rows().insert(db.table(), db.row(from + i, 100 + i));
             }
             return 0;
         });
@@ -327,7 +327,7 @@ class SerializableTest {
         count(view(t).scan(keys(0, 50), false));
         t.execute("many", Cancellation.never(), scope -> {
             for (long i = 0; i < MANY; i++) {
-                scope.insert(db.table(), db.row(5000 + i, i));
+                scope.rows().insert(db.table(), db.row(5000 + i, i));
             }
             return 0;
         });
@@ -363,7 +363,7 @@ class SerializableTest {
         Transaction t = serializable();
         count(view(t).scan(index(), entries(3, 3), false));
         execute(scope -> {
-            scope.dropIndex(INDEX);
+            scope.schema().dropIndex(INDEX);
             return 0;
         });
         db.insert(t, 11, 50L);
@@ -378,7 +378,8 @@ class SerializableTest {
     /** Creates table U with the same columns as T. */
     private TableDef createOther() {
         TableName name = new TableName("PUBLIC", "U");
-        execute(scope -> scope.createTable(new TableSpec(name, db.table().columns(), List.of(0), "U_PKEY", List.of())));
+        execute(scope ->
+                scope.schema().createTable(new TableSpec(name, db.table().columns(), List.of(0), "U_PKEY", List.of())));
         TableDef other = db.database.confirmed().catalog().table(name);
         assertNotNull(other);
         return other;
@@ -389,13 +390,14 @@ class SerializableTest {
     void readConflictsWithKeyTypeChange() {
         TableDef other = createOther();
         execute(scope -> {
-            scope.insert(other, db.row(-1, 1L)); // The old encoding of -1 sorts before the new one.
+            scope.rows().insert(other, db.row(-1, 1L)); // The old encoding of -1 sorts before the new one.
             return 0;
         });
         Transaction t = serializable();
         t.view().table(other).get(db.key(-1));
         db.insert(t, 11, 50L);
-        execute(scope -> scope.alterTable(other, new TableAlteration.ChangeType(0, SqlType.BIGINT, ZoneOffset.UTC)));
+        execute(scope ->
+                scope.schema().alterTable(other, new TableAlteration.ChangeType(0, SqlType.BIGINT, ZoneOffset.UTC)));
         assertTrue(assertFails(t).contains("table U"));
     }
 
@@ -407,7 +409,7 @@ class SerializableTest {
         t.view().table(other).get(db.key(1));
         db.insert(t, 11, 50L);
         execute(scope -> {
-            scope.dropTable(other);
+            scope.schema().dropTable(other);
             return 0;
         });
         assertTrue(assertFails(t).contains("table U"));

@@ -135,7 +135,9 @@ class SpillingBuildTest {
             Transaction transaction = db.begin();
             try {
                 transaction.execute(
-                        "CREATE INDEX", Cancellation.never(), statement -> statement.createIndex(db.table(), spec));
+                        "CREATE INDEX",
+                        Cancellation.never(),
+                        statement -> statement.schema().createIndex(db.table(), spec));
                 transaction.commit();
             } catch (TarnException e) {
                 failure[0] = e;

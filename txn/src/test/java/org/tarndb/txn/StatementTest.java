@@ -77,7 +77,7 @@ class StatementTest {
                 long a = db.table().layout().getLong(rows.row(), 0);
                 long b = db.table().layout().getLong(rows.row(), 1);
                 byte[] row = db.row(newA.applyAsLong(a), newB.applyAsLong(b));
-                count += statement.update(db.table(), rows.key(), rows.row(), row) ? 1 : 0;
+                count += statement.rows().update(db.table(), rows.key(), rows.row(), row) ? 1 : 0;
             }
             return count;
         });
@@ -94,7 +94,7 @@ class StatementTest {
                 ErrorCode.UNIQUE_VIOLATION,
                 () -> run(t, statement -> {
                     for (long a = 2; a <= 5; a++) {
-                        statement.insert(db.table(), db.row(a, a));
+                        statement.rows().insert(db.table(), db.row(a, a));
                     }
                     return 0;
                 }));
@@ -108,8 +108,8 @@ class StatementTest {
         assertFails(
                 ErrorCode.UNIQUE_VIOLATION,
                 () -> run(t, statement -> {
-                    statement.insert(db.table(), db.row(1, 1L));
-                    statement.insert(db.table(), db.row(1, 2L));
+                    statement.rows().insert(db.table(), db.row(1, 1L));
+                    statement.rows().insert(db.table(), db.row(1, 2L));
                     return 0;
                 }));
         assertFalse(t.hasChanges());
@@ -162,9 +162,9 @@ class StatementTest {
         run(t, statement -> {
             byte[] old = statement.view().table(db.table()).get(db.key(1));
             assertNotNull(old);
-            assertTrue(statement.update(db.table(), db.key(1), old, db.row(1, 11L)));
-            assertFalse(statement.update(db.table(), db.key(1), old, db.row(1, 12L)));
-            assertFalse(statement.delete(db.table(), db.key(1), old));
+            assertTrue(statement.rows().update(db.table(), db.key(1), old, db.row(1, 11L)));
+            assertFalse(statement.rows().update(db.table(), db.key(1), old, db.row(1, 12L)));
+            assertFalse(statement.rows().delete(db.table(), db.key(1), old));
             return 0;
         });
         commit(t);
@@ -227,12 +227,14 @@ class StatementTest {
     private static TableDef createTable(Transaction t, TableName name, List<Integer> primaryKey) {
         return run(
                 t,
-                statement -> statement.createTable(new TableSpec(
-                        name,
-                        List.of(new ColumnDef("X", SqlType.INTEGER, false, null)),
-                        primaryKey,
-                        name.name() + "_PKEY",
-                        List.of())));
+                statement -> statement
+                        .schema()
+                        .createTable(new TableSpec(
+                                name,
+                                List.of(new ColumnDef("X", SqlType.INTEGER, false, null)),
+                                primaryKey,
+                                name.name() + "_PKEY",
+                                List.of())));
     }
 
     @Test
@@ -241,20 +243,20 @@ class StatementTest {
         TableDef table = createTable(t, U, List.of());
         byte[] row = table.layout().encode(new Object[] {7L});
         run(t, statement -> {
-            statement.insert(table, row);
-            statement.insert(table, row);
+            statement.rows().insert(table, row);
+            statement.rows().insert(table, row);
             return 0;
         });
         Savepoint savepoint = t.savepoint();
         run(t, statement -> {
-            statement.insert(table, row);
+            statement.rows().insert(table, row);
             return 0;
         });
         t.rollbackTo(savepoint);
         commit(t);
         Transaction second = db.begin();
         run(second, statement -> {
-            statement.insert(table, row);
+            statement.rows().insert(table, row);
             return 0;
         });
         commit(second);
@@ -265,9 +267,9 @@ class StatementTest {
     void schemaChangesAreUndoneByRollback() {
         Transaction t = db.begin();
         createTable(t, U, List.of(0));
-        run(t, statement -> statement.createIndex(db.table(), TestDatabase.indexOnB("I", true)));
+        run(t, statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
         run(t, statement -> {
-            statement.createSchema("S");
+            statement.schema().createSchema("S");
             return 0;
         });
         assertNotNull(t.view().catalog().table(U));
@@ -312,7 +314,7 @@ class StatementTest {
         Call<?> drop = db.scheduler
                 .actor("DDL")
                 .call(() -> run(ddl, statement -> {
-                    statement.dropTable(table);
+                    statement.schema().dropTable(table);
                     return 0;
                 }));
         assertTrue(drop.isBlocked());
@@ -323,7 +325,7 @@ class StatementTest {
         Call<?> insert = db.scheduler
                 .actor("late")
                 .call(() -> run(late, statement -> {
-                    statement.insert(table, table.layout().encode(new Object[] {3L, 30L}));
+                    statement.rows().insert(table, table.layout().encode(new Object[] {3L, 30L}));
                     return 0;
                 }));
         assertTrue(insert.isBlocked());
@@ -340,7 +342,7 @@ class StatementTest {
         Transaction t = db.begin();
         db.update(t, 1, 10L);
         db.insert(t, 3, 3L);
-        run(t, statement -> statement.createIndex(db.table(), TestDatabase.indexOnB("I", true)));
+        run(t, statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
         db.delete(t, 2);
         db.insert(t, 4, 2L);
         assertFails(ErrorCode.UNIQUE_VIOLATION, () -> db.insert(t, 5, 10L));
@@ -355,9 +357,10 @@ class StatementTest {
         db.insert(t, 3, 1L);
         assertFails(
                 ErrorCode.UNIQUE_VIOLATION,
-                () -> run(t, statement -> statement.createIndex(db.table(), TestDatabase.indexOnB("I", true))));
+                () -> run(
+                        t, statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true))));
         db.update(t, 1, 9L);
-        run(t, statement -> statement.createIndex(db.table(), TestDatabase.indexOnB("I", true)));
+        run(t, statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
         commit(t);
         assertEquals(Set.of("(9, 1)", "(2, 2)", "(1, 3)"), db.entries("I"));
     }
@@ -367,7 +370,7 @@ class StatementTest {
         db.load(1, 7, 2, 7);
         Transaction t = db.begin();
         db.delete(t, 2);
-        run(t, statement -> statement.createIndex(db.table(), TestDatabase.indexOnB("I", true)));
+        run(t, statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
         commit(t);
         assertEquals(Set.of("(7, 1)"), db.entries("I"));
     }
@@ -380,7 +383,9 @@ class StatementTest {
         Transaction ddl = db.begin();
         Call<?> create = db.scheduler
                 .actor("DDL")
-                .call(() -> run(ddl, statement -> statement.createIndex(db.table(), TestDatabase.indexOnB("I", true))));
+                .call(() -> run(
+                        ddl,
+                        statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true))));
         assertTrue(create.isBlocked());
         Call<?> commit = db.scheduler.actor("writer").call(writer::commit);
         db.scheduler.runUntilIdle();

@@ -109,7 +109,7 @@ class TarantoolScenariosTest {
             Writer t = s.writer().insert(0, 4L).prepare();
             Writer ddl = s.writer();
             ddl.submit(() -> ddl.transaction.execute("CREATE SCHEMA X", Cancellation.never(), statement -> {
-                        statement.createSchema("X");
+                        statement.schema().createSchema("X");
                         return 0;
                     }))
                     .result();

@@ -178,7 +178,10 @@ public final class TestDatabase implements AutoCloseable {
     private void createTable(TableSpec table) {
         run("create table", () -> {
             Transaction transaction = begin();
-            transaction.execute("CREATE TABLE", Cancellation.never(), statement -> statement.createTable(table));
+            transaction.execute(
+                    "CREATE TABLE",
+                    Cancellation.never(),
+                    statement -> statement.schema().createTable(table));
             transaction.commit();
         });
     }
@@ -224,7 +227,7 @@ public final class TestDatabase implements AutoCloseable {
 
     public void insert(Transaction transaction, long a, @Nullable Long b) {
         transaction.execute("INSERT {" + a + ", " + b + "}", Cancellation.never(), statement -> {
-            statement.insert(table(), row(a, b));
+            statement.rows().insert(table(), row(a, b));
             return 0;
         });
     }
@@ -233,14 +236,14 @@ public final class TestDatabase implements AutoCloseable {
     public int update(Transaction transaction, long a, @Nullable Long b) {
         return transaction.execute("UPDATE {" + a + ", " + b + "}", Cancellation.never(), statement -> {
             byte[] old = statement.view().table(table()).get(key(a));
-            return old != null && statement.update(table(), key(a), old, row(a, b)) ? 1 : 0;
+            return old != null && statement.rows().update(table(), key(a), old, row(a, b)) ? 1 : 0;
         });
     }
 
     public int delete(Transaction transaction, long a) {
         return transaction.execute("DELETE {" + a + "}", Cancellation.never(), statement -> {
             byte[] old = statement.view().table(table()).get(key(a));
-            return old != null && statement.delete(table(), key(a), old) ? 1 : 0;
+            return old != null && statement.rows().delete(table(), key(a), old) ? 1 : 0;
         });
     }
 
@@ -249,7 +252,8 @@ public final class TestDatabase implements AutoCloseable {
         run("load", () -> {
             Transaction transaction = begin();
             transaction.execute("INSERT", Cancellation.never(), statement -> {
-                rows.forEach(row -> statement.insert(table(), table().layout().encode(row)));
+                rows.forEach(
+                        row -> statement.rows().insert(table(), table().layout().encode(row)));
                 return 0;
             });
             transaction.commit();

@@ -227,7 +227,7 @@ class UncomputableKeysTest {
             Call<?> call = w.submit(() -> w.transaction.execute(
                     "CREATE INDEX",
                     Cancellation.never(),
-                    statement -> statement.createIndex(s.db.table(), kind.spec())));
+                    statement -> statement.schema().createIndex(s.db.table(), kind.spec())));
             TarnException failure = call.failure(TarnException.class);
             assertEquals(ErrorCode.DIVISION_BY_ZERO, failure.code());
             assertTrue(String.valueOf(failure.getMessage()).contains("(A) = (2)"), failure::getMessage);

@@ -205,8 +205,9 @@ public final class CommandPlanner {
     private static CommandPlan setConstraints(SetConstraints node, String schema) {
         return Command.transactional(
                 "SET CONSTRAINTS",
-                scope -> scope.setConstraints(
-                        resolveConstraints(node, schema, scope.view().catalog()), node.deferred()));
+                scope -> scope.rows()
+                        .setConstraints(
+                                resolveConstraints(node, schema, scope.view().catalog()), node.deferred()));
     }
 
     private static @Nullable List<ForeignKeyDef> resolveConstraints(

@@ -41,12 +41,12 @@ public final class ChangeApplier {
             version = apply(version, change, changes, sorts);
         }
         requireUnreferenced(version.catalog(), changes);
-        WriteSet delta = changes.writeSet();
+        WriteSet writeSet = changes.writeSet();
         Set<Long> builtIndexIds = changes.builtIndexIds();
-        for (int i = 0; i < delta.tableCount(); i++) {
-            Tree<byte[]> rows = delta.changes(i);
-            TableDef table = version.catalog().table(delta.tableId(i));
-            if (rows.isEmpty() || (table == null && isDropped(changes, delta.tableId(i)))) {
+        for (int i = 0; i < writeSet.tableCount(); i++) {
+            Tree<byte[]> rows = writeSet.changes(i);
+            TableDef table = version.catalog().table(writeSet.tableId(i));
+            if (rows.isEmpty() || (table == null && isDropped(changes, writeSet.tableId(i)))) {
                 continue;
             }
             if (table == null) {

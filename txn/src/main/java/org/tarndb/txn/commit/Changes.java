@@ -34,8 +34,8 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
         return new Changes(List.of(change), WriteSet.EMPTY, Map.of());
     }
 
-    public static Changes ofRows(WriteSet delta) {
-        return new Changes(List.of(), delta, Map.of());
+    public static Changes ofRows(WriteSet writeSet) {
+        return new Changes(List.of(), writeSet, Map.of());
     }
 
     /** Returns the IDs of the tables whose definition or rows change. */

@@ -111,14 +111,14 @@ final class ChangesPreparation implements Preparation {
     private WriteSetIndexes computeEntries(DatabaseVersion tip) {
         WriteSetIndexes computed = entries == null ? new WriteSetIndexes() : entries;
         entries = computed;
-        WriteSet delta = changes.writeSet();
+        WriteSet writeSet = changes.writeSet();
         Catalog catalog = changes.applyTo(tip.catalog());
-        for (int i = 0; i < delta.tableCount(); i++) {
-            TableDef table = catalog.table(delta.tableId(i));
+        for (int i = 0; i < writeSet.tableCount(); i++) {
+            TableDef table = catalog.table(writeSet.tableId(i));
             if (table != null) {
                 for (IndexEntries index : table.entries()) {
                     if (index.index().unique() && !index.index().isPublic()) {
-                        computed.computableEntries(index, delta.changes(i));
+                        computed.computableEntries(index, writeSet.changes(i));
                     }
                 }
             }

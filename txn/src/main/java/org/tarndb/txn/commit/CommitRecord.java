@@ -91,11 +91,12 @@ public final class CommitRecord {
         for (CatalogChange change : changes.catalogChanges()) {
             write(writer, change);
         }
-        WriteSet delta = changes.writeSet();
-        writer.putUnsigned(delta.tableCount());
-        for (int i = 0; i < delta.tableCount(); i++) {
-            writer.putUnsigned(delta.tableId(i)).putUnsigned(delta.changes(i).size());
-            Cursor<byte[]> rows = delta.changes(i).cursor(KeyRange.all());
+        WriteSet writeSet = changes.writeSet();
+        writer.putUnsigned(writeSet.tableCount());
+        for (int i = 0; i < writeSet.tableCount(); i++) {
+            writer.putUnsigned(writeSet.tableId(i))
+                    .putUnsigned(writeSet.changes(i).size());
+            Cursor<byte[]> rows = writeSet.changes(i).cursor(KeyRange.all());
             while (rows.next()) {
                 boolean deleted = rows.value() == WriteSet.DELETED;
                 writer.putBytes(rows.key()).putBoolean(deleted);
@@ -149,12 +150,12 @@ public final class CommitRecord {
         for (int i = reader.getCount(); i > 0; i--) {
             catalogChanges.add(readChange(reader));
         }
-        WriteSet delta = WriteSet.EMPTY;
+        WriteSet writeSet = WriteSet.EMPTY;
         for (int i = reader.getCount(); i > 0; i--) {
             long tableId = reader.getUnsigned();
-            delta = delta.with(tableId, readRows(reader));
+            writeSet = writeSet.with(tableId, readRows(reader));
         }
-        return new Changes(catalogChanges, delta, Map.of());
+        return new Changes(catalogChanges, writeSet, Map.of());
     }
 
     private static Tree<byte[]> readRows(ByteReader reader) {

@@ -13,13 +13,13 @@ public final class LateForeignKeys {
     private LateForeignKeys() {}
 
     /** Returns the IDs of the foreign keys from or to the written tables that only {@code now} enforces. */
-    public static Set<Long> between(Catalog before, Catalog now, WriteSet delta) {
+    public static Set<Long> between(Catalog before, Catalog now, WriteSet writeSet) {
         Set<Long> late = new HashSet<>();
         if (before == now) {
             return late;
         }
-        for (int i = 0; i < delta.tableCount(); i++) {
-            TableDef table = now.table(delta.tableId(i));
+        for (int i = 0; i < writeSet.tableCount(); i++) {
+            TableDef table = now.table(writeSet.tableId(i));
             if (table == null) {
                 continue;
             }

@@ -24,6 +24,7 @@ import org.tarndb.txn.constraint.ReferentialActions.KeyRemoval;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.ConstraintModes;
+import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.view.WriteSet;
 
 /**
@@ -31,22 +32,36 @@ import org.tarndb.txn.view.WriteSet;
  * statement it runs the referential actions and then the immediate checks. Not thread-safe.
  */
 public final class ForeignKeyEnforcer {
+    /** The row operations that referential actions use. Rows must be locked with {@link #lockLatest} first. */
+    public interface ActionTarget {
+        /**
+         * Locks a row and returns its newest value, or null if it has been deleted.
+         *
+         * @throws TarnException SERIALIZATION_FAILURE if the row differs from the transaction's read snapshot
+         */
+        byte @Nullable [] lockLatest(TableDef table, byte[] key);
+
+        void delete(TableDef table, byte[] key, byte[] row);
+
+        void update(TableDef table, byte[] key, byte[] row, byte[] newRow);
+    }
+
     /** A referenced key value to check, once per foreign key regardless of the number of rows. */
     private record Key(long foreignKeyId, LockKey lock) {}
 
-    private final StatementAccess access;
+    private final RunningStatement statement;
     private final ReferenceChecks checks;
-    private final OriginalRows origins;
+    private final OriginalRows originalRows;
     private final ReferentialActions actions;
     private final Map<Long, ForeignKeyMapping> mappings = new HashMap<>(4);
     private final Map<Key, ForeignKeyMapping> addedReferences = new LinkedHashMap<>(4);
     private final Map<Key, ForeignKeyMapping> removedKeys = new LinkedHashMap<>(4);
 
-    public ForeignKeyEnforcer(StatementAccess access) {
-        this.access = access;
-        this.checks = new ReferenceChecks(access);
-        this.origins = new OriginalRows(access);
-        this.actions = new ReferentialActions(access, origins);
+    public ForeignKeyEnforcer(RunningStatement statement, ActionTarget target) {
+        this.statement = statement;
+        this.checks = new ReferenceChecks(statement);
+        this.originalRows = new OriginalRows(statement);
+        this.actions = new ReferentialActions(statement, target, originalRows);
     }
 
     /** Returns whether the table has a foreign key or is referenced by one. */
@@ -56,9 +71,9 @@ public final class ForeignKeyEnforcer {
     }
 
     /** Returns whether any written table is involved in a deferred foreign key. */
-    public static boolean hasDeferredChecks(Catalog catalog, WriteSet delta, ConstraintModes modes) {
-        for (int i = 0; i < delta.tableCount(); i++) {
-            TableDef table = catalog.table(delta.tableId(i));
+    public static boolean hasDeferredChecks(Catalog catalog, WriteSet writeSet, ConstraintModes modes) {
+        for (int i = 0; i < writeSet.tableCount(); i++) {
+            TableDef table = catalog.table(writeSet.tableId(i));
             if (table != null
                     && (table.foreignKeys().stream().anyMatch(modes::isDeferred)
                             || catalog.referencesTo(table.id()).stream()
@@ -90,12 +105,12 @@ public final class ForeignKeyEnforcer {
 
     /** Returns the key that a row had when the statement began. Call before changing its primary key. */
     public byte[] originalKey(TableDef table, byte[] key) {
-        return origins.originalKey(table, key);
+        return originalRows.originalKey(table, key);
     }
 
     /** Records that a row has been reinserted under a new primary key. */
     public void recordMove(TableDef table, byte[] key, byte[] originalKey) {
-        origins.recordMove(table, key, originalKey);
+        originalRows.recordMove(table, key, originalKey);
     }
 
     private void trackReferences(TableDef table, byte @Nullable [] oldRow, byte[] newRow) {
@@ -113,7 +128,7 @@ public final class ForeignKeyEnforcer {
 
     private void trackKeyRemoval(
             TableDef table, byte[] rowKey, byte[] oldRow, byte @Nullable [] newRow, boolean withActions) {
-        for (Reference reference : access.catalog().referencesTo(table.id())) {
+        for (Reference reference : statement.catalog().referencesTo(table.id())) {
             if (!reference.key().isEnforced()) {
                 continue;
             }
@@ -123,10 +138,10 @@ public final class ForeignKeyEnforcer {
                 continue;
             }
             LockKey lock = mapping.lockKey(key);
-            access.lock(lock, LockMode.EXCLUSIVE);
+            statement.lock(lock, LockMode.EXCLUSIVE);
             removedKeys.put(new Key(reference.key().id(), lock), mapping);
             if (withActions) {
-                byte[] before = origins.atStart(table, rowKey, oldRow);
+                byte[] before = originalRows.atStart(table, rowKey, oldRow);
                 byte[] originalKey = before == null ? null : mapping.keyOf(before);
                 applyRule(new KeyRemoval(mapping, key, originalKey, newRow), rowKey);
             }
@@ -142,7 +157,8 @@ public final class ForeignKeyEnforcer {
     }
 
     private ForeignKeyMapping mapping(Reference reference) {
-        return mappings.computeIfAbsent(reference.key().id(), id -> ForeignKeyMapping.of(access.catalog(), reference));
+        return mappings.computeIfAbsent(
+                reference.key().id(), id -> ForeignKeyMapping.of(statement.catalog(), reference));
     }
 
     /** Runs the pending actions of one foreign key, which may queue more. Returns false if none were pending. */
@@ -186,7 +202,7 @@ public final class ForeignKeyEnforcer {
      */
     public void checkLate(Predicate<ForeignKeyDef> filter) {
         collectAll(filter);
-        removedKeys.keySet().forEach(key -> access.lock(key.lock(), LockMode.EXCLUSIVE));
+        removedKeys.keySet().forEach(key -> statement.lock(key.lock(), LockMode.EXCLUSIVE));
         addedReferences.forEach(
                 (key, mapping) -> checks.requireKeyExists(mapping, key.lock().key()));
         removedKeys.forEach((key, mapping) -> {
@@ -194,7 +210,7 @@ public final class ForeignKeyEnforcer {
                 checks.requireUnreferenced(mapping, key.lock().key());
             } catch (TarnException e) {
                 throw e.code() == ErrorCode.FOREIGN_KEY_VIOLATION && hasAction(mapping.key())
-                        ? Violations.addedMeanwhile(mapping, e)
+                        ? mapping.missedActionError(e)
                         : e;
             }
         });
@@ -209,12 +225,12 @@ public final class ForeignKeyEnforcer {
     }
 
     private void collectAll(Predicate<ForeignKeyDef> filter) {
-        Catalog catalog = access.catalog();
-        WriteSet delta = access.changes().writeSet();
-        for (int i = 0; i < delta.tableCount(); i++) {
-            TableDef table = catalog.table(delta.tableId(i));
+        Catalog catalog = statement.catalog();
+        WriteSet writeSet = statement.changes().writeSet();
+        for (int i = 0; i < writeSet.tableCount(); i++) {
+            TableDef table = catalog.table(writeSet.tableId(i));
             if (table != null) {
-                collect(catalog, table, delta, key -> key.isEnforced() && filter.test(key));
+                collect(catalog, table, writeSet, key -> key.isEnforced() && filter.test(key));
             }
         }
     }
@@ -224,19 +240,19 @@ public final class ForeignKeyEnforcer {
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
-    public void checkTable(Reference reference) {
-        checks.requireAllKeysExist(mapping(reference));
+    public static void checkTable(RunningStatement statement, Reference reference) {
+        new ReferenceChecks(statement).requireAllKeysExist(ForeignKeyMapping.of(statement.catalog(), reference));
     }
 
-    private void collect(Catalog catalog, TableDef table, WriteSet delta, Predicate<ForeignKeyDef> filter) {
+    private void collect(Catalog catalog, TableDef table, WriteSet writeSet, Predicate<ForeignKeyDef> filter) {
         for (ForeignKeyDef foreignKey : table.foreignKeys()) {
             if (filter.test(foreignKey)) {
-                collectAddedReferences(mapping(new Reference(table, foreignKey)), delta);
+                collectAddedReferences(mapping(new Reference(table, foreignKey)), writeSet);
             }
         }
         for (Reference reference : catalog.referencesTo(table.id())) {
             if (filter.test(reference.key())) {
-                collectRemovedKeys(mapping(reference), delta);
+                collectRemovedKeys(mapping(reference), writeSet);
             }
         }
     }
@@ -245,8 +261,8 @@ public final class ForeignKeyEnforcer {
      * Collects the keys that the written rows reference. While a foreign key is still being validated, keys that these
      * rows already referenced are skipped: existing orphans are the online build's concern.
      */
-    private void collectAddedReferences(ForeignKeyMapping mapping, WriteSet delta) {
-        Tree<byte[]> changed = delta.changesOf(mapping.referencing().id());
+    private void collectAddedReferences(ForeignKeyMapping mapping, WriteSet writeSet) {
+        Tree<byte[]> changed = writeSet.changesOf(mapping.referencing().id());
         Set<LockKey> before = mapping.key().isPublic() ? Set.of() : keysBefore(mapping, changed);
         Cursor<byte[]> rows = changed.cursor(KeyRange.all());
         while (rows.next()) {
@@ -261,7 +277,7 @@ public final class ForeignKeyEnforcer {
     /** Returns the keys that the changed rows referenced before this transaction. */
     private Set<LockKey> keysBefore(ForeignKeyMapping mapping, Tree<byte[]> changed) {
         Set<LockKey> keys = new HashSet<>();
-        TableVersion before = access.tip().table(mapping.referencing().id());
+        TableVersion before = statement.tip().table(mapping.referencing().id());
         Cursor<byte[]> rows = changed.cursor(KeyRange.all());
         while (before != null && rows.next()) {
             byte[] oldRow = before.rows().get(rows.key());
@@ -277,9 +293,9 @@ public final class ForeignKeyEnforcer {
      * Collects the referenced keys that the transaction removed. The changed rows are locked, so the tip has their old
      * values. These are decoded with the tip's table definition, because the transaction may have altered the table.
      */
-    private void collectRemovedKeys(ForeignKeyMapping mapping, WriteSet delta) {
+    private void collectRemovedKeys(ForeignKeyMapping mapping, WriteSet writeSet) {
         long tableId = mapping.referenced().id();
-        DatabaseVersion tip = access.tip();
+        DatabaseVersion tip = statement.tip();
         TableVersion before = tip.table(tableId);
         if (before == null) {
             return;
@@ -289,7 +305,7 @@ public final class ForeignKeyEnforcer {
             checks.requireAllKeysExist(mapping); // This transaction added the key and holds both table locks.
             return;
         }
-        Cursor<byte[]> rows = delta.changesOf(tableId).cursor(KeyRange.all());
+        Cursor<byte[]> rows = writeSet.changesOf(tableId).cursor(KeyRange.all());
         while (rows.next()) {
             byte[] oldRow = before.rows().get(rows.key());
             byte[] oldKey = oldRow == null ? null : mappingBefore.keyOf(oldRow);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -11,8 +12,10 @@ import org.tarndb.storage.catalog.Reference;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.constraint.RowLookup.FoundRow;
 import org.tarndb.txn.lock.LockKey;
 
 /**
@@ -145,14 +148,57 @@ final class ForeignKeyMapping {
     }
 
     /** Formats a key with the referenced column names, such as {@code (id) = (7)}. */
-    String describe(byte[] referencedKey) {
+    private String describe(byte[] referencedKey) {
         return referencedIndex == null
                 ? referenced.describeKey(referencedKey)
                 : referencedIndex.describe(referencedKey);
     }
 
     /** Formats a key with the referencing column names, such as {@code (customer_id) = (7)}. */
-    String describeReferencing(byte[] referencedKey) {
+    private String describeReferencing(byte[] referencedKey) {
         return IndexEntries.describe(referencing, referencingCodec, referencedKey);
+    }
+
+    TarnException missingKeyError(byte[] referencedKey, FoundRow row) {
+
+        return new TarnException(
+                        ErrorCode.FOREIGN_KEY_VIOLATION,
+                        "insert or update on table \"" + referencing.name() + "\" violates foreign key constraint \""
+                                + key.name() + "\"")
+                .withDetail("Key " + describeReferencing(referencedKey) + " of row "
+                        + referencing.describeKey(row.key()) + " is not present in table \""
+                        + referenced.name() + "\".");
+    }
+
+    TarnException stillReferencedError(byte[] referencedKey, FoundRow row) {
+
+        return new TarnException(
+                        ErrorCode.FOREIGN_KEY_VIOLATION,
+                        "update or delete on table \"" + referenced.name()
+                                + "\" violates foreign key constraint \""
+                                + key.name() + "\" on table \"" + referencing.name() + "\"")
+                .withDetail("Key " + describe(referencedKey) + " is still referenced from row "
+                        + referencing.describeKey(row.key()) + " of table \"" + referencing.name() + "\".");
+    }
+
+    /** Creates the retryable error for a referential action missed because the foreign key was added concurrently. */
+    TarnException missedActionError(TarnException violation) {
+        return new TarnException(
+                        ErrorCode.SERIALIZATION_FAILURE,
+                        "foreign key \"" + key.name() + "\" was added to table \"" + referencing.name()
+                                + "\" concurrently",
+                        violation)
+                .withDetail("Its referential actions did not run for this transaction's changes.")
+                .withHint("Retry the transaction.");
+    }
+
+    TarnException notNullError(ColumnDef column, byte[] rowKey) {
+
+        return new TarnException(
+                        ErrorCode.NOT_NULL_VIOLATION,
+                        "null value in column \"" + column.name() + "\" of table \"" + referencing.name()
+                                + "\" violates not-null constraint")
+                .withDetail("Foreign key \"" + key.name() + "\" would set the column to NULL in row "
+                        + referencing.describeKey(rowKey) + ".");
     }
 }

@@ -7,16 +7,17 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.view.WriteSet;
 
 /** A lookup of rows as they were at the start of the statement, which follows primary key changes. */
 final class OriginalRows {
-    private final StatementAccess access;
+    private final RunningStatement statement;
     /** Maps a row's table and current key to its key at the start of the statement. */
     private final Map<LockKey, byte[]> keys = new HashMap<>();
 
-    OriginalRows(StatementAccess access) {
-        this.access = access;
+    OriginalRows(RunningStatement statement) {
+        this.statement = statement;
     }
 
     byte[] originalKey(TableDef table, byte[] key) {
@@ -34,15 +35,15 @@ final class OriginalRows {
      */
     byte @Nullable [] atStart(TableDef table, byte[] key, byte[] current) {
         byte[] originalKey = originalKey(table, key);
-        byte[] initial = access.atStart().changesOf(table.id()).get(originalKey);
-        byte[] now = access.changes().writeSet().changesOf(table.id()).get(key);
+        byte[] initial = statement.writeSetAtStart().changesOf(table.id()).get(originalKey);
+        byte[] now = statement.changes().writeSet().changesOf(table.id()).get(key);
         if (now == initial && Arrays.equals(key, originalKey)) {
             return current; // Unchanged by this statement.
         }
         if (initial != null) {
             return initial == WriteSet.DELETED ? null : initial;
         }
-        TableVersion version = access.tip().table(table.id());
+        TableVersion version = statement.tip().table(table.id());
         return version == null ? null : version.rows().get(originalKey);
     }
 }

@@ -6,8 +6,10 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.constraint.RowLookup.FoundRow;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 import org.tarndb.txn.view.VersionReadView;
@@ -19,11 +21,11 @@ import org.tarndb.txn.view.WriteSetIndexes;
  * prepared or in-progress transaction that could still resolve it.
  */
 final class ReferenceChecks {
-    private final StatementAccess access;
+    private final RunningStatement statement;
     private final WriteSetIndexes entriesAtStart = new WriteSetIndexes();
 
-    ReferenceChecks(StatementAccess access) {
-        this.access = access;
+    ReferenceChecks(RunningStatement statement) {
+        this.statement = statement;
     }
 
     /**
@@ -32,16 +34,16 @@ final class ReferenceChecks {
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
     void requireKeyExists(ForeignKeyMapping mapping, byte[] referencedKey) {
-        access.lock(mapping.lockKey(referencedKey), LockMode.SHARED);
+        statement.lock(mapping.lockKey(referencedKey), LockMode.SHARED);
         RowLookup rows = mapping.rowsWith(referencedKey);
         boolean waited = false;
-        while (rows.firstInWriteSet(access) == null) {
-            DatabaseVersion tip = access.tip();
-            DatabaseVersion confirmed = access.confirmed();
-            boolean isConfirmed = rows.firstUnchanged(access, confirmed) != null;
-            if (rows.firstUnchanged(access, tip) != null) {
+        while (rows.firstInWriteSet(statement) == null) {
+            DatabaseVersion tip = statement.tip();
+            DatabaseVersion confirmed = statement.confirmed();
+            boolean isConfirmed = rows.firstUnchanged(statement, confirmed) != null;
+            if (rows.firstUnchanged(statement, tip) != null) {
                 if (!isConfirmed) {
-                    access.buildOn(tip);
+                    statement.transaction().advanceReadVersion(tip);
                 }
                 return;
             }
@@ -50,12 +52,12 @@ final class ReferenceChecks {
                 return; // The statement has since removed the reference.
             }
             if (isConfirmed) {
-                access.awaitDecided(tip);
+                statement.awaitConfirmed(tip);
             } else if (!waited && mapping.key().referencesPrimaryKey()) {
                 waited = true;
-                access.lock(LockKey.row(mapping.referenced().id(), referencedKey), LockMode.SHARED);
+                statement.lock(LockKey.row(mapping.referenced().id(), referencedKey), LockMode.SHARED);
             } else {
-                throw Violations.noSuchKey(mapping, referencedKey, referencingRow);
+                throw mapping.missingKeyError(referencedKey, referencingRow);
             }
         }
     }
@@ -66,23 +68,27 @@ final class ReferenceChecks {
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
     void requireAllKeysExist(ForeignKeyMapping mapping) {
-        DatabaseVersion tip = access.tip();
-        WriteSet delta = access.changes().writeSet();
-        TableView rows =
-                new VersionReadView(tip, access.catalog(), delta, access.ownEntries()).table(mapping.referencing());
+        DatabaseVersion tip = statement.tip();
+        WriteSet writeSet = statement.changes().writeSet();
+        TableView rows = new VersionReadView(
+                        tip,
+                        statement.catalog(),
+                        writeSet,
+                        statement.transaction().writeSetIndexes())
+                .table(mapping.referencing());
         RowCursor cursor = rows.scan(KeyRange.all(), false);
         while (cursor.next()) {
-            access.throwIfCancelled();
+            statement.throwIfCancelled();
             byte[] key = mapping.referencedBy(cursor.row());
             if (key != null && !exists(mapping, key, tip)) {
-                throw Violations.noSuchKey(mapping, key, new FoundRow(cursor.key(), cursor.row()));
+                throw mapping.missingKeyError(key, new FoundRow(cursor.key(), cursor.row()));
             }
         }
     }
 
     private @Nullable FoundRow findOwnReference(ForeignKeyMapping mapping, byte[] referencedKey) {
         RowLookup rows = mapping.rowsReferringTo(referencedKey);
-        return rows == null ? null : rows.firstInWriteSet(access);
+        return rows == null ? null : rows.firstInWriteSet(statement);
     }
 
     /**
@@ -97,13 +103,13 @@ final class ReferenceChecks {
         }
         byte[] waitedFor = null;
         while (true) {
-            DatabaseVersion tip = access.tip();
-            FoundRow own = rows.firstInWriteSet(access);
-            FoundRow other = own == null ? rows.firstUnchanged(access, tip) : null;
+            DatabaseVersion tip = statement.tip();
+            FoundRow own = rows.firstInWriteSet(statement);
+            FoundRow other = own == null ? rows.firstUnchanged(statement, tip) : null;
             if (own == null && other == null) {
-                DatabaseVersion confirmed = access.confirmed();
-                if (!rows.isCompleteIn(confirmed) || rows.firstUnchanged(access, confirmed) != null) {
-                    access.buildOn(tip);
+                DatabaseVersion confirmed = statement.confirmed();
+                if (!rows.isCompleteIn(confirmed) || rows.firstUnchanged(statement, confirmed) != null) {
+                    statement.transaction().advanceReadVersion(tip);
                 }
                 return;
             }
@@ -111,7 +117,7 @@ final class ReferenceChecks {
                 return; // Another row now has the key.
             }
             if (own != null) {
-                throw Violations.stillReferenced(mapping, referencedKey, own);
+                throw mapping.stillReferencedError(referencedKey, own);
             }
             waitedFor = awaitReferencingRow(rows, mapping, referencedKey, other, tip, waitedFor);
         }
@@ -132,23 +138,23 @@ final class ReferenceChecks {
             throw TarnException.internal("expected a referencing row");
         }
         if (!isConfirmed(rows, referencingRow)) {
-            access.awaitDecided(tip);
+            statement.awaitConfirmed(tip);
             return referencingRow.key();
         }
         if (Arrays.equals(waitedFor, referencingRow.key())) {
-            throw Violations.stillReferenced(mapping, referencedKey, referencingRow);
+            throw mapping.stillReferencedError(referencedKey, referencingRow);
         }
-        access.lock(LockKey.row(rows.table().id(), referencingRow.key()), LockMode.SHARED);
+        statement.lock(LockKey.row(rows.table().id(), referencingRow.key()), LockMode.SHARED);
         return referencingRow.key();
     }
 
     private boolean exists(ForeignKeyMapping mapping, byte[] referencedKey, DatabaseVersion tip) {
         RowLookup rows = mapping.rowsWith(referencedKey);
-        return rows.firstInWriteSet(access) != null || rows.firstUnchanged(access, tip) != null;
+        return rows.firstInWriteSet(statement) != null || rows.firstUnchanged(statement, tip) != null;
     }
 
     private boolean isConfirmed(RowLookup rows, FoundRow found) {
-        TableVersion table = access.confirmed().table(rows.table().id());
+        TableVersion table = statement.confirmed().table(rows.table().id());
         return table != null && table.rows().get(found.key()) == found.row();
     }
 
@@ -166,13 +172,13 @@ final class ReferenceChecks {
         boolean isSelf = mapping.referencing().id() == mapping.referenced().id();
         byte[] waitedFor = null;
         while (true) {
-            DatabaseVersion tip = access.tip();
-            FoundRow referencingRow = rows.firstAtStart(access, tip, entriesAtStart, isSelf ? except : null);
+            DatabaseVersion tip = statement.tip();
+            FoundRow referencingRow = rows.firstAtStart(statement, tip, entriesAtStart, isSelf ? except : null);
             if (referencingRow == null) {
                 return;
             }
-            if (access.atStart().changesOf(rows.table().id()).get(referencingRow.key()) != null) {
-                throw Violations.stillReferenced(mapping, referencedKey, referencingRow);
+            if (statement.writeSetAtStart().changesOf(rows.table().id()).get(referencingRow.key()) != null) {
+                throw mapping.stillReferencedError(referencedKey, referencingRow);
             }
             waitedFor = awaitReferencingRow(rows, mapping, referencedKey, referencingRow, tip, waitedFor);
         }

@@ -11,6 +11,7 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.constraint.RowLookup.FoundRow;
 
 /**
  * A lock-free scan of one version for rows whose referenced key is missing. Not thread-safe.
@@ -85,6 +86,6 @@ public final class ReferenceScan {
         if (laterMapping == null || row == null || key == null) {
             throw TarnException.internal("expected a foreign key violation");
         }
-        return Violations.noSuchKey(laterMapping, key, row);
+        return laterMapping.missingKeyError(key, row);
     }
 }

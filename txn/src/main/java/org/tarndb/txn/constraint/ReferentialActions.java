@@ -12,6 +12,8 @@ import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.constraint.RowLookup.FoundRow;
+import org.tarndb.txn.statement.RunningStatement;
 
 /**
  * The CASCADE, SET NULL and SET DEFAULT actions of one statement.
@@ -38,13 +40,15 @@ final class ReferentialActions {
         }
     }
 
-    private final StatementAccess access;
-    private final OriginalRows origins;
+    private final RunningStatement statement;
+    private final ForeignKeyEnforcer.ActionTarget target;
+    private final OriginalRows originalRows;
     private List<KeyRemoval> pending = new ArrayList<>(0);
 
-    ReferentialActions(StatementAccess access, OriginalRows origins) {
-        this.access = access;
-        this.origins = origins;
+    ReferentialActions(RunningStatement statement, ForeignKeyEnforcer.ActionTarget target, OriginalRows originalRows) {
+        this.statement = statement;
+        this.target = target;
+        this.originalRows = originalRows;
     }
 
     void add(KeyRemoval removal) {
@@ -69,20 +73,22 @@ final class ReferentialActions {
 
     private void run(KeyRemoval removal) {
         ForeignKeyDef key = removal.mapping.key();
-        TableDef table = access.lockForWriting(removal.mapping.referencing().id());
+        long tableId = removal.mapping.referencing().id();
+        statement.lockForWriting(tableId);
+        TableDef table = statement.catalog().table(tableId);
         if (table == null || table.foreignKey(key.id()) == null) {
             return; // Dropped concurrently.
         }
         ForeignKeyMapping mapping = table == removal.mapping.referencing()
                 ? removal.mapping
-                : ForeignKeyMapping.of(access.catalog(), new Reference(table, key));
+                : ForeignKeyMapping.of(statement.catalog(), new Reference(table, key));
         RowLookup rows = mapping.rowsReferringTo(removal.key);
         if (rows == null) {
             return;
         }
-        for (FoundRow found : rows.all(access, access.tip())) {
-            access.throwIfCancelled();
-            byte[] current = access.claim(table, found.key());
+        for (FoundRow found : rows.all(statement, statement.tip())) {
+            statement.throwIfCancelled();
+            byte[] current = target.lockLatest(table, found.key());
             if (current != null && isMatching(mapping, removal, found.key(), current)) {
                 applyAction(mapping, removal, found.key(), current);
             }
@@ -93,14 +99,14 @@ final class ReferentialActions {
         if (removal.originalKey == null || !Arrays.equals(mapping.referencedBy(current), removal.key)) {
             return false;
         }
-        byte[] before = origins.atStart(mapping.referencing(), key, current);
+        byte[] before = originalRows.atStart(mapping.referencing(), key, current);
         return before != null && Arrays.equals(mapping.referencedBy(before), removal.originalKey);
     }
 
     private void applyAction(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current) {
         TableDef table = mapping.referencing();
         if (removal.action() == ReferentialAction.CASCADE && removal.newRow == null) {
-            access.delete(table, key, current);
+            target.delete(table, key, current);
             return;
         }
         List<Integer> columns = mapping.key().columns();
@@ -109,17 +115,17 @@ final class ReferentialActions {
         for (int i = 0; i < references.length; i++) {
             ColumnDef column = table.columns().get(columns.get(i));
             if (references[i] == null && !column.nullable()) {
-                throw Violations.setToNull(mapping, column, key);
+                throw mapping.notNullError(column, key);
             }
             values[columns.get(i)] = references[i];
         }
-        access.update(table, key, current, table.layout().encode(values));
+        target.update(table, key, current, table.layout().encode(values));
     }
 
     private @Nullable Object[] newReferences(ForeignKeyMapping mapping, KeyRemoval removal) {
         List<Integer> columns = mapping.key().columns();
         return switch (removal.action()) {
-            case SET_DEFAULT -> access.defaults(mapping.referencing(), columns);
+            case SET_DEFAULT -> statement.transaction().evaluator().defaults(mapping.referencing(), columns);
             case CASCADE -> cascadeValues(mapping, removal.newRow);
             default -> new @Nullable Object[columns.size()];
         };

@@ -14,6 +14,7 @@ import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.view.WriteSet;
 import org.tarndb.txn.view.WriteSetIndexes;
 
@@ -25,17 +26,17 @@ import org.tarndb.txn.view.WriteSetIndexes;
 record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
     /** Returns the first match in the write set, or null. */
     @Nullable
-    FoundRow firstInWriteSet(StatementAccess access) {
+    FoundRow firstInWriteSet(RunningStatement statement) {
         List<FoundRow> found = new ArrayList<>(1);
-        forEachOwn(access, row -> !found.add(row));
+        forEachOwn(statement, row -> !found.add(row));
         return found.isEmpty() ? null : found.get(0);
     }
 
     /** Returns the first match in the version that the transaction has not changed, or null. */
     @Nullable
-    FoundRow firstUnchanged(StatementAccess access, DatabaseVersion version) {
+    FoundRow firstUnchanged(RunningStatement statement, DatabaseVersion version) {
         List<FoundRow> found = new ArrayList<>(1);
-        forEachExcept(access, version, access.changes().writeSet(), row -> !found.add(row));
+        forEachExcept(statement, version, statement.changes().writeSet(), row -> !found.add(row));
         return found.isEmpty() ? null : found.get(0);
     }
 
@@ -67,10 +68,10 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
     }
 
     /** Returns all matches in the version merged with the write set. */
-    List<FoundRow> all(StatementAccess access, DatabaseVersion version) {
+    List<FoundRow> all(RunningStatement statement, DatabaseVersion version) {
         List<FoundRow> found = new ArrayList<>();
-        forEachOwn(access, found::add);
-        forEachExcept(access, version, access.changes().writeSet(), found::add);
+        forEachOwn(statement, found::add);
+        forEachExcept(statement, version, statement.changes().writeSet(), found::add);
         return found;
     }
 
@@ -82,23 +83,23 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
      */
     @Nullable
     FoundRow firstAtStart(
-            StatementAccess access, DatabaseVersion tip, WriteSetIndexes entriesAtStart, byte @Nullable [] except) {
+            RunningStatement statement, DatabaseVersion tip, WriteSetIndexes entriesAtStart, byte @Nullable [] except) {
         List<FoundRow> found = new ArrayList<>(1);
         Predicate<FoundRow> visitor = row -> Arrays.equals(row.key(), except) || !found.add(row);
-        forEachOf(access.atStart(), entriesAtStart, visitor);
+        forEachOf(statement.writeSetAtStart(), entriesAtStart, visitor);
         if (found.isEmpty()) {
-            forEachExcept(access, tip, access.atStart(), visitor);
+            forEachExcept(statement, tip, statement.writeSetAtStart(), visitor);
         }
         return found.isEmpty() ? null : found.get(0);
     }
 
-    private void forEachOwn(StatementAccess access, Predicate<FoundRow> visitor) {
-        forEachOf(access.changes().writeSet(), access.ownEntries(), visitor);
+    private void forEachOwn(RunningStatement statement, Predicate<FoundRow> visitor) {
+        forEachOf(statement.changes().writeSet(), statement.transaction().writeSetIndexes(), visitor);
     }
 
     /** Visits the matches in a write set until the visitor returns false. */
-    private void forEachOf(WriteSet delta, WriteSetIndexes entries, Predicate<FoundRow> visitor) {
-        Tree<byte[]> changed = delta.changesOf(table.id());
+    private void forEachOf(WriteSet writeSet, WriteSetIndexes entries, Predicate<FoundRow> visitor) {
+        Tree<byte[]> changed = writeSet.changesOf(table.id());
         if (changed.isEmpty()) {
             return;
         }
@@ -114,13 +115,13 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
     }
 
     private void forEachExcept(
-            StatementAccess access, DatabaseVersion version, WriteSet except, Predicate<FoundRow> visitor) {
+            RunningStatement statement, DatabaseVersion version, WriteSet except, Predicate<FoundRow> visitor) {
         TableVersion found = version.table(table.id());
-        if (found == null || access.changes().isRewritten(table.id())) {
+        if (found == null || statement.changes().isRewritten(table.id())) {
             return; // All rows are in the write set.
         }
         Tree<byte[]> changed = except.changesOf(table.id());
-        Tree<byte[]> keys = index == null ? found.rows() : entries(access, found, index);
+        Tree<byte[]> keys = index == null ? found.rows() : entries(statement, found, index);
         Cursor<byte[]> cursor = keys.cursor(KeyRange.prefix(prefix));
         while (cursor.next()) {
             byte[] key = index == null ? cursor.key() : index.rowKey(cursor);
@@ -135,8 +136,9 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
     }
 
     /** Returns the index entries, preferring those that this transaction built. */
-    private static Tree<byte[]> entries(StatementAccess access, TableVersion table, IndexEntries index) {
-        Tree<byte[]> built = access.changes().builtIndexes().get(index.index().id());
+    private static Tree<byte[]> entries(RunningStatement statement, TableVersion table, IndexEntries index) {
+        Tree<byte[]> built =
+                statement.changes().builtIndexes().get(index.index().id());
         if (built != null) {
             return built;
         }
@@ -150,4 +152,7 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
         }
         return row;
     }
+
+    /** A row with its row key. */
+    record FoundRow(byte[] key, byte[] row) {}
 }

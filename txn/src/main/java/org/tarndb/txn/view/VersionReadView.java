@@ -16,7 +16,7 @@ public final class VersionReadView implements ReadView {
     private final DatabaseVersion version;
     private final Catalog catalog;
     private final WriteSet writeSet;
-    private final WriteSetIndexes deltaIndexes;
+    private final WriteSetIndexes writeSetIndexes;
     private final @Nullable ReadSet reads;
 
     /**
@@ -29,18 +29,19 @@ public final class VersionReadView implements ReadView {
             DatabaseVersion version,
             Catalog catalog,
             WriteSet writeSet,
-            WriteSetIndexes deltaIndexes,
+            WriteSetIndexes writeSetIndexes,
             @Nullable ReadSet reads) {
         this.version = version;
         this.catalog = catalog;
         this.writeSet = writeSet;
-        this.deltaIndexes = deltaIndexes;
+        this.writeSetIndexes = writeSetIndexes;
         this.reads = reads;
     }
 
     /** Creates a view that does not track reads. */
-    public VersionReadView(DatabaseVersion version, Catalog catalog, WriteSet writeSet, WriteSetIndexes deltaIndexes) {
-        this(version, catalog, writeSet, deltaIndexes, null);
+    public VersionReadView(
+            DatabaseVersion version, Catalog catalog, WriteSet writeSet, WriteSetIndexes writeSetIndexes) {
+        this(version, catalog, writeSet, writeSetIndexes, null);
     }
 
     /** Returns a view of the version with an empty write set. */
@@ -75,7 +76,7 @@ public final class VersionReadView implements ReadView {
     public TableView table(TableDef table) {
         TableVersion found = version.table(table.id());
         VersionTableView view = new VersionTableView(
-                table, found == null ? TableVersion.empty() : found, writeSet.changesOf(table.id()), deltaIndexes);
+                table, found == null ? TableVersion.empty() : found, writeSet.changesOf(table.id()), writeSetIndexes);
         TableReads tableReads = reads == null ? null : reads.table(table.id());
         return tableReads == null ? view : new ReadTrackingTableView(view, tableReads);
     }

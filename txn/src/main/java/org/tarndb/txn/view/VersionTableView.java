@@ -16,13 +16,13 @@ final class VersionTableView implements TableView {
     private final TableDef table;
     private final TableVersion version;
     private final Tree<byte[]> changes;
-    private final WriteSetIndexes deltaIndexes;
+    private final WriteSetIndexes writeSetIndexes;
 
-    VersionTableView(TableDef table, TableVersion version, Tree<byte[]> changes, WriteSetIndexes deltaIndexes) {
+    VersionTableView(TableDef table, TableVersion version, Tree<byte[]> changes, WriteSetIndexes writeSetIndexes) {
         this.table = table;
         this.version = version;
         this.changes = changes;
-        this.deltaIndexes = deltaIndexes;
+        this.writeSetIndexes = writeSetIndexes;
     }
 
     @Override
@@ -57,7 +57,7 @@ final class VersionTableView implements TableView {
     @Override
     public IndexRowCursor scan(IndexDef index, KeyRange range, boolean descending) {
         IndexEntries entries = table.entries(index);
-        Tree<byte[]> own = changes.isEmpty() ? Tree.empty() : deltaIndexes.entries(entries, changes);
+        Tree<byte[]> own = changes.isEmpty() ? Tree.empty() : writeSetIndexes.entries(entries, changes);
         return new IndexRowCursor(
                 entries,
                 version.rows(),
@@ -78,7 +78,7 @@ final class VersionTableView implements TableView {
                 entries,
                 changes,
                 versionEntries,
-                deltaIndexes.entries(entries, changes).cursor(range, descending),
+                writeSetIndexes.entries(entries, changes).cursor(range, descending),
                 descending);
     }
 

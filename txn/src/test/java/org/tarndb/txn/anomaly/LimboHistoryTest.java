@@ -154,7 +154,7 @@ class LimboHistoryTest {
             Transaction transaction = db.begin();
             try {
                 transaction.execute("DROP INDEX", Cancellation.never(), statement -> {
-                    statement.dropIndex(new TableName("public", "i"));
+                    statement.schema().dropIndex(new TableName("public", "i"));
                     return 0;
                 });
                 transaction.commit();

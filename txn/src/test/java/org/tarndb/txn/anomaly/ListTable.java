@@ -33,7 +33,10 @@ final class ListTable {
         this.db = db;
         db.run("create lists", () -> {
             Transaction transaction = db.begin();
-            transaction.execute("CREATE TABLE", Cancellation.never(), statement -> statement.createTable(spec()));
+            transaction.execute(
+                    "CREATE TABLE",
+                    Cancellation.never(),
+                    statement -> statement.schema().createTable(spec()));
             transaction.commit();
         });
         db.run("insert lists", () -> {
@@ -41,7 +44,7 @@ final class ListTable {
             for (long key = 0; key < lists; key++) {
                 byte[] row = row(key, key + ":");
                 transaction.execute("INSERT", Cancellation.never(), statement -> {
-                    statement.insert(table(), row);
+                    statement.rows().insert(table(), row);
                     return 0;
                 });
             }
@@ -84,7 +87,7 @@ final class ListTable {
                 throw new AssertionError("the list " + key + " is missing");
             }
             String text = table().layout().decode(old)[1] + "," + value;
-            if (!statement.update(table(), rowKey, old, row(key, text))) {
+            if (!statement.rows().update(table(), rowKey, old, row(key, text))) {
                 throw new AssertionError("the list " + key + " was changed by this statement before");
             }
             return 0;

@@ -46,15 +46,15 @@ class CommitRecordTest {
         for (int i = random.nextInt(4); i > 0; i--) {
             catalog.add(randomCatalogChange(random, i));
         }
-        WriteSet delta = WriteSet.EMPTY;
+        WriteSet writeSet = WriteSet.EMPTY;
         for (int i = random.nextInt(30); i > 0; i--) {
             byte[] key = new byte[random.nextInt(9)];
             random.nextBytes(key);
             byte[] row = new byte[random.nextInt(300)];
             random.nextBytes(row);
-            delta = delta.put(1 + random.nextInt(3), key, random.nextInt(4) == 0 ? WriteSet.DELETED : row);
+            writeSet = writeSet.put(1 + random.nextInt(3), key, random.nextInt(4) == 0 ? WriteSet.DELETED : row);
         }
-        return new Changes(catalog, delta, Map.of());
+        return new Changes(catalog, writeSet, Map.of());
     }
 
     private static CatalogChange randomCatalogChange(Random random, long id) {

@@ -54,8 +54,8 @@ class RebaseTest {
         return TABLE.layout().encode(new Object[] {a, b});
     }
 
-    private static WriteSet put(WriteSet delta, long a, @Nullable Long b) {
-        return delta.put(1, TABLE.keyCodec().encode(a), row(a, b));
+    private static WriteSet put(WriteSet writeSet, long a, @Nullable Long b) {
+        return writeSet.put(1, TABLE.keyCodec().encode(a), row(a, b));
     }
 
     private static DatabaseVersion empty() {
@@ -63,20 +63,20 @@ class RebaseTest {
                 DatabaseVersion.empty(), Changes.ofCatalog(new CatalogChange.CreateTable(TABLE)), KeyGuard.NONE);
     }
 
-    private static DatabaseVersion apply(DatabaseVersion version, WriteSet delta) {
-        return ChangeApplier.apply(version, Changes.ofRows(delta), KeyGuard.NONE);
+    private static DatabaseVersion apply(DatabaseVersion version, WriteSet writeSet) {
+        return ChangeApplier.apply(version, Changes.ofRows(writeSet), KeyGuard.NONE);
     }
 
     /** Returns random changes to even or odd keys. Write sets of different parity share no row or unique key. */
     private static WriteSet randomWriteSet(Random random, int parity, int changes) {
-        WriteSet delta = WriteSet.EMPTY;
+        WriteSet writeSet = WriteSet.EMPTY;
         for (int i = 0; i < changes; i++) {
             long a = 2L * random.nextInt(KEYS) + parity;
-            delta = random.nextInt(4) == 0
-                    ? delta.put(1, TABLE.keyCodec().encode(a), WriteSet.DELETED)
-                    : put(delta, a, random.nextInt(5) == 0 ? null : a + 2L * KEYS * random.nextInt(3));
+            writeSet = random.nextInt(4) == 0
+                    ? writeSet.put(1, TABLE.keyCodec().encode(a), WriteSet.DELETED)
+                    : put(writeSet, a, random.nextInt(5) == 0 ? null : a + 2L * KEYS * random.nextInt(3));
         }
-        return delta;
+        return writeSet;
     }
 
     @Test

@@ -40,8 +40,13 @@ class ReadSetTest {
 
     @BeforeEach
     void create() {
-        run(scope -> scope.createTable(new TableSpec(
-                T, List.of(new ColumnDef("a", SqlType.INTEGER, false, null)), List.of(0), "t_pkey", List.of())));
+        run(scope -> scope.schema()
+                .createTable(new TableSpec(
+                        T,
+                        List.of(new ColumnDef("a", SqlType.INTEGER, false, null)),
+                        List.of(0),
+                        "t_pkey",
+                        List.of())));
         insert(1, 2);
     }
 
@@ -61,7 +66,7 @@ class ReadSetTest {
         TableDef table = table();
         run(scope -> {
             for (long a = from; a < to; a++) {
-                scope.insert(table, table.layout().encode(new Object[] {a}));
+                scope.rows().insert(table, table.layout().encode(new Object[] {a}));
             }
             return 0;
         });
@@ -122,13 +127,15 @@ class ReadSetTest {
 
     private IndexDef createIndex() {
         TableDef table = table();
-        run(scope -> scope.createIndex(
-                table,
-                new IndexSpec(
-                        "i",
-                        new IndexShape(List.of(new IndexColumn(0, false, false)), false).withIncluded(List.of(0)),
-                        false,
-                        Collections.emptySortedMap())));
+        run(scope -> scope.schema()
+                .createIndex(
+                        table,
+                        new IndexSpec(
+                                "i",
+                                new IndexShape(List.of(new IndexColumn(0, false, false)), false)
+                                        .withIncluded(List.of(0)),
+                                false,
+                                Collections.emptySortedMap())));
         return table().indexes().get(0);
     }
 
@@ -153,7 +160,7 @@ class ReadSetTest {
         ReadSet reads = rangeReadOf(index, 10, 20);
         ReadSet others = rangeReadOf(index, 1500, 1600);
         run(scope -> {
-            scope.reindex(table(), "i");
+            scope.schema().reindex(table(), "i");
             return 0;
         });
         DatabaseVersion tip = insert(1000, 2000);
@@ -171,7 +178,7 @@ class ReadSetTest {
         run(scope -> {
             byte[] row = scope.view().table(table).get(key(12));
             assertNotNull(row);
-            scope.update(table, key(12), row, row.clone());
+            scope.rows().update(table, key(12), row, row.clone());
             return 0;
         });
         assertFails(() -> reads.validate(database.confirmedVersion()));

@@ -34,7 +34,7 @@ final class DropDriver {
 
     void dropTable() {
         if (canDrop()) {
-            begin(statement -> statement.dropTable(db.table()), order::dropTable);
+            begin(statement -> statement.schema().dropTable(db.table()), order::dropTable);
             proceedInModel();
         }
     }
@@ -43,7 +43,7 @@ final class DropDriver {
     void dropIndex() {
         if (canDrop() && order.limbo().isEmpty() && order.tip().index == IndexState.PUBLIC) {
             begin(
-                    statement -> statement.dropIndex(Simulation.INDEX),
+                    statement -> statement.schema().dropIndex(Simulation.INDEX),
                     () -> order.addIndex(Kind.DROPPED_INDEX, IndexState.ABSENT, Cursor.NOTHING));
             prepareInModel();
         }

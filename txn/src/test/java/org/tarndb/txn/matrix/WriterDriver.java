@@ -68,7 +68,7 @@ final class WriterDriver {
     static void run(TestDatabase db, StatementScope scope, Op op) {
         TableDef table = db.table();
         if (op instanceof Op.Insert insert) {
-            scope.insert(table, encode(table, new Row(insert.a(), insert.b(), 0)));
+            scope.rows().insert(table, encode(table, new Row(insert.a(), insert.b(), 0)));
         } else if (op instanceof Op.Update update) {
             change(db, scope, table, update.a(), old -> new Row(old.a, update.b(), old.c));
         } else if (op instanceof Op.Touch touch) {
@@ -78,7 +78,7 @@ final class WriterDriver {
         } else if (op instanceof Op.Delete delete) {
             byte[] old = scope.view().table(table).get(db.key(delete.a()));
             if (old != null) {
-                scope.delete(table, db.key(delete.a()), old);
+                scope.rows().delete(table, db.key(delete.a()), old);
             }
         }
     }
@@ -91,7 +91,7 @@ final class WriterDriver {
             java.util.function.UnaryOperator<Row> change) {
         byte[] old = scope.view().table(table).get(db.key(a));
         if (old != null) {
-            scope.update(table, db.key(a), old, encode(table, change.apply(decode(table, old))));
+            scope.rows().update(table, db.key(a), old, encode(table, change.apply(decode(table, old))));
         }
     }
 

@@ -64,10 +64,10 @@ class PublishingWhileWritingTest {
                 List.of(0),
                 "ACCOUNTS_PKEY",
                 List.of());
-        commit(statement -> statement.createTable(spec));
+        commit(statement -> statement.schema().createTable(spec));
         commit(statement -> {
             for (long id = 0; id < ROWS; id++) {
-                statement.insert(table(), table().layout().encode(new Object[] {id, BALANCE}));
+                statement.rows().insert(table(), table().layout().encode(new Object[] {id, BALANCE}));
             }
         });
     }
@@ -95,7 +95,7 @@ class PublishingWhileWritingTest {
                 byte[] row =
                         Objects.requireNonNull(statement.view().table(table()).get(key));
                 long balance = table().layout().getLong(row, 1) + (id == from ? -1 : 1);
-                statement.update(table(), key, row, table().layout().encode(new Object[] {id, balance}));
+                statement.rows().update(table(), key, row, table().layout().encode(new Object[] {id, balance}));
             }
         });
     }

@@ -57,8 +57,13 @@ public record LockRowsPlan(
                 .map(table -> table.waitPolicy().resolve(context.parameters()))
                 .toArray(LockWait[]::new);
         return rows.run(
-                (table, key, row) -> scope.lockRow(
-                        tables.get(table).table(), key, row, tables.get(table).mode(), waits[table]),
+                (table, key, row) -> scope.rows()
+                        .lockRow(
+                                tables.get(table).table(),
+                                key,
+                                row,
+                                tables.get(table).mode(),
+                                waits[table]),
                 columns,
                 context.execution(scope.view()));
     }

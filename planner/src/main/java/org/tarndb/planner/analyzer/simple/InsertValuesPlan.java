@@ -55,7 +55,7 @@ final class InsertValuesPlan implements DmlPlan {
             if (i % CANCELLATION_CHECK_INTERVAL == CANCELLATION_CHECK_INTERVAL - 1) {
                 context.cancellation().throwIfCancelled();
             }
-            scope.insert(assembler.table(), assembler.encode(values(rows.get(i), context)));
+            scope.rows().insert(assembler.table(), assembler.encode(values(rows.get(i), context)));
         }
         return rows.size();
     }

@@ -52,12 +52,14 @@ final class AlterTableExecutor {
         } else if (action instanceof AlterTableAction.RenameColumn rename) {
             renameColumn(rename);
         } else if (action instanceof AlterTableAction.RenameConstraint rename) {
-            scope.renameConstraint(
-                    table, rename.constraint().text(), rename.newName().text());
+            scope.schema()
+                    .renameConstraint(
+                            table, rename.constraint().text(), rename.newName().text());
         } else if (action instanceof AlterTableAction.RenameTable rename) {
             TableName name =
                     new TableName(table.name().schema(), rename.newName().text());
-            scope.alterTable(table, new TableAlteration.Rename(name, StoredExpressions.unqualifyChecks(table)));
+            scope.schema()
+                    .alterTable(table, new TableAlteration.Rename(name, StoredExpressions.unqualifyChecks(table)));
         } else if (action instanceof AlterTableAction.SetDataType setType) {
             changeType(setType);
         } else {
@@ -79,7 +81,8 @@ final class AlterTableExecutor {
         }
         boolean isKey = node.constraints().stream().anyMatch(TableConstraint.PrimaryKey.class::isInstance);
         ColumnDef column = TableSpecBuilder.column(table.name(), node, isKey);
-        TableDef altered = scope.alterTable(table, new TableAlteration.AddColumn(column, defaultValue(column)));
+        TableDef altered =
+                scope.schema().alterTable(table, new TableAlteration.AddColumn(column, defaultValue(column)));
         addConstraints(altered, node.constraints());
     }
 
@@ -112,7 +115,7 @@ final class AlterTableExecutor {
             throw StoredExpressions.dependentChecksError(
                     table, ordinal, checks, "Drop the constraints first, or use DROP COLUMN ... CASCADE.");
         }
-        scope.alterTable(table, new TableAlteration.DropColumn(ordinal, checks, cascade));
+        scope.schema().alterTable(table, new TableAlteration.DropColumn(ordinal, checks, cascade));
     }
 
     private void renameColumn(AlterTableAction.RenameColumn rename) {
@@ -121,13 +124,14 @@ final class AlterTableExecutor {
         if (table.ordinalOf(name.text()) >= 0) {
             throw duplicate(name);
         }
-        scope.alterTable(
-                table,
-                new TableAlteration.ChangeColumn(
-                        ordinal,
-                        table.columns().get(ordinal).withName(name.text()),
-                        StoredExpressions.renameInChecks(table, ordinal, name),
-                        StoredExpressions.renameInIndexes(table, ordinal, name)));
+        scope.schema()
+                .alterTable(
+                        table,
+                        new TableAlteration.ChangeColumn(
+                                ordinal,
+                                table.columns().get(ordinal).withName(name.text()),
+                                StoredExpressions.renameInChecks(table, ordinal, name),
+                                StoredExpressions.renameInIndexes(table, ordinal, name)));
     }
 
     private void changeType(AlterTableAction.SetDataType setType) {
@@ -154,16 +158,18 @@ final class AlterTableExecutor {
         if (defaultSql != null) {
             TableSpecBuilder.validateDefault(new SqlParser().parseExpression(defaultSql), type, qualify(column.name()));
         }
-        scope.alterTable(
-                table,
-                new TableAlteration.ChangeType(ordinal, type, context.session().zone()));
+        scope.schema()
+                .alterTable(
+                        table,
+                        new TableAlteration.ChangeType(
+                                ordinal, type, context.session().zone()));
     }
 
     private void changeColumn(AlterTableAction action) {
         Identifier name = columnOf(action);
         int ordinal = ObjectNames.requireColumn(table, name);
         ColumnDef column = applyAction(action, table.columns().get(ordinal));
-        scope.alterTable(table, new TableAlteration.ChangeColumn(ordinal, column));
+        scope.schema().alterTable(table, new TableAlteration.ChangeColumn(ordinal, column));
     }
 
     private static Identifier columnOf(AlterTableAction action) {
@@ -203,16 +209,16 @@ final class AlterTableExecutor {
             if (constraint instanceof TableConstraint.PrimaryKey key) {
                 List<Integer> ordinals = specs.ordinals(key.columns(), "primary key");
                 String name = names.primaryKey(key.name());
-                current = scope.alterTable(current, new TableAlteration.ChangePrimaryKey(ordinals, name));
+                current = scope.schema().alterTable(current, new TableAlteration.ChangePrimaryKey(ordinals, name));
             }
         }
         for (TableConstraint constraint : constraints) {
             if (constraint instanceof TableConstraint.Check check) {
-                scope.addCheck(current, specs.check(check));
+                scope.schema().addCheck(current, specs.check(check));
             } else if (constraint instanceof TableConstraint.ForeignKey key) {
-                scope.addForeignKey(current, specs.foreignKey(key));
+                scope.schema().addForeignKey(current, specs.foreignKey(key));
             } else if (constraint instanceof TableConstraint.Unique unique) {
-                scope.addUnique(current, specs.unique(unique));
+                scope.schema().addUnique(current, specs.unique(unique));
             }
         }
     }

@@ -111,7 +111,7 @@ final class CreateIndexPlan implements CommandPlan {
                 }
                 throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "index \"" + name + "\" already exists");
             }
-            scope.createIndex(table, spec(table, name));
+            scope.schema().createIndex(table, spec(table, name));
         });
     }
 

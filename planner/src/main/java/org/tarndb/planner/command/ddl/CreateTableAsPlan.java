@@ -75,8 +75,8 @@ public final class CreateTableAsPlan implements CommandPlan {
     private void create(TableName name, StatementScope scope, StatementContext context) {
         QueryPlan query = planner.plan(scope.view(), context);
         String primaryKeyName = new ConstraintNames(name, scope.view().catalog()).primaryKey(null);
-        TableDef table =
-                scope.createTable(new TableSpec(name, columns(query.columns()), List.of(), primaryKeyName, List.of()));
+        TableDef table = scope.schema()
+                .createTable(new TableSpec(name, columns(query.columns()), List.of(), primaryKeyName, List.of()));
         if (node.withData()) {
             try (Rows rows = query.open(scope.view(), context)) {
                 insertRows(table, rows, scope, context);
@@ -127,7 +127,7 @@ public final class CreateTableAsPlan implements CommandPlan {
                         rows.columns().get(i).type(),
                         context.session().zone());
             }
-            scope.insert(table, assembler.encode(values));
+            scope.rows().insert(table, assembler.encode(values));
         }
     }
 }

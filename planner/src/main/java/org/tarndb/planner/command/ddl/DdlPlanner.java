@@ -119,7 +119,8 @@ public final class DdlPlanner {
             session.write(scope -> {
                 if (!TableSpecBuilder.skipIfExists(
                         name, node.ifNotExists(), scope.view().catalog())) {
-                    scope.createTable(new TableSpecBuilder(name, scope.view().catalog(), schema).build(node));
+                    scope.schema()
+                            .createTable(new TableSpecBuilder(name, scope.view().catalog(), schema).build(node));
                 }
             });
         });
@@ -135,7 +136,7 @@ public final class DdlPlanner {
                     tables.add(ObjectNames.require(name, schema, catalog));
                 }
             }
-            scope.dropTables(tables, node.behavior() == DropBehavior.CASCADE);
+            scope.schema().dropTables(tables, node.behavior() == DropBehavior.CASCADE);
         });
     }
 
@@ -182,7 +183,7 @@ public final class DdlPlanner {
     private static void deleteAll(TableDef table, StatementScope scope, Cancellation cancellation) {
         RowCursor rows = scope.view().table(table).scan(KeyRange.all(), false);
         for (int i = 1; rows.next(); i++) {
-            scope.truncate(table, rows.key(), rows.row());
+            scope.rows().truncate(table, rows.key(), rows.row());
             if (i % CANCELLATION_CHECK_INTERVAL == 0) {
                 cancellation.throwIfCancelled();
             }
@@ -199,7 +200,7 @@ public final class DdlPlanner {
                     throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "schema \"" + name + "\" already exists");
                 }
                 if (!exists) {
-                    scope.createSchema(name);
+                    scope.schema().createSchema(name);
                 }
             });
         });
@@ -223,7 +224,7 @@ public final class DdlPlanner {
                 if (node.behavior() == DropBehavior.CASCADE) {
                     dropTables(name, scope);
                 }
-                scope.dropSchema(name);
+                scope.schema().dropSchema(name);
             });
         });
     }
@@ -232,7 +233,7 @@ public final class DdlPlanner {
         List<TableDef> tables = scope.view().catalog().tables().stream()
                 .filter(table -> table.name().schema().equals(schema))
                 .toList();
-        scope.dropTables(tables, true);
+        scope.schema().dropTables(tables, true);
     }
 
     /** Sets a persistent database property as part of the transaction. */
@@ -240,7 +241,7 @@ public final class DdlPlanner {
         return Command.of("SET DATABASE", session -> {
             DatabaseProperty property = DatabaseProperty.named(node.name().text());
             String value = SettingValues.of(node.name().text(), node.value());
-            session.write(scope -> scope.setProperty(property, value));
+            session.write(scope -> scope.schema().setProperty(property, value));
         });
     }
 
@@ -263,7 +264,7 @@ public final class DdlPlanner {
                     }
                     throw ObjectNames.undefinedIndex(node.name(), schema, catalog);
                 }
-                scope.dropIndex(name);
+                scope.schema().dropIndex(name);
             });
         });
     }
@@ -273,7 +274,7 @@ public final class DdlPlanner {
             TableName name = ObjectNames.resolve(node.name(), schema);
             session.write(scope -> {
                 if (scope.view().catalog().index(name) != null) {
-                    scope.renameIndex(name, node.newName().text());
+                    scope.schema().renameIndex(name, node.newName().text());
                 } else if (!node.ifExists()) {
                     throw ObjectNames.undefinedIndex(
                             node.name(), schema, scope.view().catalog());
@@ -325,7 +326,7 @@ public final class DdlPlanner {
             session.write(scope -> {
                 Catalog catalog = scope.view().catalog();
                 if (!node.ifExists() || catalog.table(ObjectNames.resolve(node.table(), schema)) != null) {
-                    scope.setTableOptions(ObjectNames.require(node.table(), schema, catalog), options);
+                    scope.schema().setTableOptions(ObjectNames.require(node.table(), schema, catalog), options);
                 }
             });
         });
@@ -352,7 +353,7 @@ public final class DdlPlanner {
                 if (table.hasPrimaryKey() && table.primaryKeyName().equals(name)) {
                     dropPrimaryKey(scope, table, cascade);
                 } else {
-                    scope.dropConstraint(table, name, cascade);
+                    scope.schema().dropConstraint(table, name, cascade);
                 }
             });
         });
@@ -379,11 +380,12 @@ public final class DdlPlanner {
         if (cascade) {
             for (Reference reference : scope.view().catalog().referencesTo(table.id())) {
                 if (reference.key().referencesPrimaryKey()) {
-                    scope.dropConstraint(reference.table(), reference.key().name(), false);
+                    scope.schema()
+                            .dropConstraint(reference.table(), reference.key().name(), false);
                 }
             }
         }
-        scope.alterTable(table, new TableAlteration.ChangePrimaryKey(List.of(), table.primaryKeyName()));
+        scope.schema().alterTable(table, new TableAlteration.ChangePrimaryKey(List.of(), table.primaryKeyName()));
     }
 
     private static boolean isConstraintOf(TableDef table, String name, Catalog catalog) {

@@ -58,7 +58,7 @@ final class ReindexPlan implements CommandPlan {
         if (online == null) {
             session.write(scope -> {
                 Target target = target(scope.view().catalog());
-                target.indexes.forEach(index -> scope.reindex(target.table, index.name()));
+                target.indexes.forEach(index -> scope.schema().reindex(target.table, index.name()));
             });
             return null;
         }

@@ -99,8 +99,11 @@ record AlterPublicationPlan(
     @Override
     public @Nullable Rows run(SessionControl session) {
         Parameters parameters = session.context().parameters();
-        session.write(scope -> scope.alterPublication(
-                name, publication -> apply(publication, parameters, scope.view().catalog())));
+        session.write(scope -> scope.schema()
+                .alterPublication(
+                        name,
+                        publication ->
+                                apply(publication, parameters, scope.view().catalog())));
         return null;
     }
 

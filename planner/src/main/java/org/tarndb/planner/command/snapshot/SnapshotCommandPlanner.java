@@ -288,14 +288,15 @@ public final class SnapshotCommandPlanner {
                 if (versions != null || age != null) {
                     provider.checkExpirable(location);
                 }
-                scope.createPublication(new PublicationSpec(
-                        name,
-                        published,
-                        location.uri(),
-                        new TreeMap<>(location.options()),
-                        everyMillis,
-                        keepVersions,
-                        retainAge.toMillis()));
+                scope.schema()
+                        .createPublication(new PublicationSpec(
+                                name,
+                                published,
+                                location.uri(),
+                                new TreeMap<>(location.options()),
+                                everyMillis,
+                                keepVersions,
+                                retainAge.toMillis()));
             });
         });
     }
@@ -316,7 +317,7 @@ public final class SnapshotCommandPlanner {
             }
             session.write(scope -> {
                 if (!node.ifExists() || scope.view().catalog().publications().containsKey(name)) {
-                    scope.dropPublication(name);
+                    scope.schema().dropPublication(name);
                 }
             });
         });

@@ -37,8 +37,8 @@ public final class DeletePlan implements DmlPlan {
                 context.cancellation().throwIfCancelled();
                 for (int row = 0; row < batch.size(); row++) {
                     int position = batch.position(row);
-                    boolean newlyDeleted = scope.delete(
-                            table, UpdatePlan.bytes(batch, 0, position), UpdatePlan.bytes(batch, 1, position));
+                    boolean newlyDeleted = scope.rows()
+                            .delete(table, UpdatePlan.bytes(batch, 0, position), UpdatePlan.bytes(batch, 1, position));
                     deleted += newlyDeleted ? 1 : 0;
                 }
             }

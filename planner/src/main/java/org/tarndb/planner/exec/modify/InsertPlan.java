@@ -69,7 +69,7 @@ public final class InsertPlan implements DmlPlan {
                 ColumnVector column = batch.column(i);
                 values[targets[i]] = assembler.assign(targets[i], column.get(position), types.get(i), zone);
             }
-            scope.insert(assembler.table(), assembler.encode(values));
+            scope.rows().insert(assembler.table(), assembler.encode(values));
         }
     }
 

@@ -71,7 +71,7 @@ public final class UpdatePlan implements DmlPlan {
                     source.outputTypes().get(column),
                     zone);
         }
-        return scope.update(table, key, oldRow, assembler.encode(values)) ? 1 : 0;
+        return scope.rows().update(table, key, oldRow, assembler.encode(values)) ? 1 : 0;
     }
 
     static byte[] bytes(Batch batch, int column, int position) {

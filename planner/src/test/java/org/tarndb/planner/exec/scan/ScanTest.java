@@ -75,26 +75,35 @@ class ScanTest {
     private TableDef table(SqlType type, boolean descending, boolean nullsFirst, List<@Nullable Object> values) {
         execute(statement -> {
             if (statement.view().catalog().table(NAME) != null) {
-                statement.dropTable(
-                        Objects.requireNonNull(statement.view().catalog().table(NAME)));
+                statement
+                        .schema()
+                        .dropTable(Objects.requireNonNull(
+                                statement.view().catalog().table(NAME)));
             }
             return true;
         });
         execute(statement -> {
-            TableDef table = statement.createTable(new TableSpec(
-                    NAME,
-                    List.of(new ColumnDef("id", SqlType.INTEGER, false, null), new ColumnDef("v", type, true, null)),
-                    List.of(0),
-                    "t_pk",
-                    List.of()));
-            statement.createIndex(
-                    table, new IndexSpec("t_v", List.of(new IndexColumn(1, descending, nullsFirst)), false, false));
+            TableDef table = statement
+                    .schema()
+                    .createTable(new TableSpec(
+                            NAME,
+                            List.of(
+                                    new ColumnDef("id", SqlType.INTEGER, false, null),
+                                    new ColumnDef("v", type, true, null)),
+                            List.of(0),
+                            "t_pk",
+                            List.of()));
+            statement
+                    .schema()
+                    .createIndex(
+                            table,
+                            new IndexSpec("t_v", List.of(new IndexColumn(1, descending, nullsFirst)), false, false));
             return true;
         });
         execute(statement -> {
             TableDef table = Objects.requireNonNull(statement.view().catalog().table(NAME));
             for (int i = 0; i < values.size(); i++) {
-                statement.insert(table, table.layout().encode(new @Nullable Object[] {
+                statement.rows().insert(table, table.layout().encode(new @Nullable Object[] {
                     (long) i, Casts.assign(values.get(i), type, type, "v")
                 }));
             }

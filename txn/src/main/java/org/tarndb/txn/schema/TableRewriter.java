@@ -1,4 +1,4 @@
-package org.tarndb.txn;
+package org.tarndb.txn.schema;
 
 import java.time.ZoneId;
 import java.util.List;
@@ -21,6 +21,8 @@ import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.TableChange;
 import org.tarndb.txn.index.DuplicateKeys;
+import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.WriteSet;
 
@@ -35,21 +37,21 @@ final class TableRewriter {
         Object[] convert(@Nullable Object[] values, byte[] key);
     }
 
-    private final Transaction transaction;
-    private final StatementWaits waits;
+    private final TransactionState transaction;
+    private final RunningStatement statement;
     private final DatabaseVersion version;
     private final TableDef table;
 
     /** @param version the tip, with no pending commits on the table */
-    TableRewriter(Transaction transaction, StatementWaits waits, DatabaseVersion version, TableDef table) {
-        this.transaction = transaction;
-        this.waits = waits;
+    TableRewriter(RunningStatement statement, DatabaseVersion version, TableDef table) {
+        this.transaction = statement.transaction();
+        this.statement = statement;
         this.version = version;
         this.table = table;
     }
 
     private RowCursor cursor() {
-        return transaction.view(version).table(table).scan(KeyRange.all(), false);
+        return transaction.viewOf(version).table(table).scan(KeyRange.all(), false);
     }
 
     /** Throws NOT_NULL_VIOLATION if the table has rows, which would have no value for the new column. */
@@ -148,9 +150,7 @@ final class TableRewriter {
     private void deleteAll() {
         RowCursor rows = cursor();
         for (int i = 1; rows.next(); i++) {
-            Changes changes = transaction.changes();
-            transaction.setChanges(
-                    changes.withWriteSet(changes.writeSet().put(table.id(), rows.key(), WriteSet.DELETED)));
+            transaction.putRow(table.id(), rows.key(), WriteSet.DELETED);
             pollCancellation(i);
         }
     }
@@ -161,7 +161,7 @@ final class TableRewriter {
         if (other != null && other != WriteSet.DELETED) {
             throw DuplicateKeys.primaryKeyViolation(after, key);
         }
-        transaction.setChanges(changes.withWriteSet(changes.writeSet().put(table.id(), key, row)));
+        transaction.putRow(table.id(), key, row);
     }
 
     /** Applies the changes on a trial basis, because converted values may collide or make an index expression fail. */
@@ -174,7 +174,7 @@ final class TableRewriter {
 
     private void pollCancellation(int rows) {
         if (rows % ROWS_PER_CHECK == 0) {
-            waits.throwIfCancelled();
+            statement.throwIfCancelled();
         }
     }
 

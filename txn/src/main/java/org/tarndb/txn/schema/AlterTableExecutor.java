@@ -1,4 +1,4 @@
-package org.tarndb.txn;
+package org.tarndb.txn.schema;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,6 +23,8 @@ import org.tarndb.txn.ddl.TableChange;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.TransactionState;
 
 /**
  * The implementation of ALTER TABLE.
@@ -32,30 +34,21 @@ import org.tarndb.txn.lock.LockMode;
  * that scan or rewrite rows lock the table exclusively and wait for prepared commits.
  */
 final class AlterTableExecutor {
-    private final Transaction transaction;
-    private final DatabaseVersion viewed;
-    private final StatementWaits waits;
-    private final SchemaWriter schema;
-    private final ConstraintWriter constraints;
+    private final TransactionState transaction;
+    private final RunningStatement statement;
+    private final SchemaEditor schema;
 
-    AlterTableExecutor(
-            Transaction transaction,
-            DatabaseVersion viewed,
-            StatementWaits waits,
-            SchemaWriter schema,
-            ConstraintWriter constraints) {
-        this.constraints = constraints;
-        this.transaction = transaction;
-        this.viewed = viewed;
-        this.waits = waits;
+    AlterTableExecutor(RunningStatement statement, SchemaEditor schema) {
+
+        this.transaction = statement.transaction();
+
+        this.statement = statement;
         this.schema = schema;
     }
 
     TableDef alter(TableDef planned, TableAlteration alteration) {
-        waits.lock(CatalogLocks.ofDefinition(planned.id()), LockMode.EXCLUSIVE);
-        waits.lockForWriting(planned.id());
-        transaction.buildOn(waits.tip());
-        TableDef table = schema.sameTable(planned);
+        schema.lockDefinition(planned.id());
+        TableDef table = statement.requireUnaltered(planned);
         if (alteration instanceof TableAlteration.AddColumn add) {
             addColumn(table, add);
         } else if (alteration instanceof TableAlteration.DropColumn drop) {
@@ -69,11 +62,7 @@ final class AlterTableExecutor {
         } else if (alteration instanceof TableAlteration.ChangePrimaryKey changed) {
             changePrimaryKey(table, changed);
         }
-        return schema.currentTable(planned);
-    }
-
-    private void change(TableDef table, TableChange change) {
-        schema.change(new CatalogChange.AlterTable(table.id(), change));
+        return statement.currentTable(planned);
     }
 
     private void addColumn(TableDef table, TableAlteration.AddColumn add) {
@@ -81,7 +70,8 @@ final class AlterTableExecutor {
         if (!column.nullable() && add.missingValue() == null) {
             lockRows(table).requireEmpty(column);
         }
-        change(table, new TableChange.AddColumn(table.layout().schemaId(), column, add.missingValue()));
+        schema.changeTable(
+                table.id(), new TableChange.AddColumn(table.layout().schemaId(), column, add.missingValue()));
     }
 
     private void dropColumn(TableDef table, TableAlteration.DropColumn drop) {
@@ -93,19 +83,20 @@ final class AlterTableExecutor {
                                     + "\" because it is the only column of table \"" + table.name() + "\"")
                     .withHint("Drop the table instead.");
         }
-        ColumnDependents dependents = new ColumnDependents(waits, schema, constraints, table, ordinal);
+        ColumnDependents dependents = new ColumnDependents(statement, schema, table, ordinal);
         if (drop.cascade()) {
             dependents.drop();
         } else {
             dependents.requireNone("Use DROP ... CASCADE to drop the dependent objects too.");
         }
-        drop.checks().forEach(check -> schema.change(new CatalogChange.DropCheck(table.id(), check)));
+        drop.checks().forEach(check -> statement.changeCatalog(new CatalogChange.DropCheck(table.id(), check)));
         if (table.primaryKey().contains(ordinal)) {
-            TableDef keyed = schema.currentTable(table);
+            TableDef keyed = statement.currentTable(table);
             lockRows(keyed).rewrite(keyed.columns(), List.of(), table.primaryKeyName(), (values, key) -> values);
         }
-        TableDef current = schema.currentTable(table);
-        change(current, new TableChange.DropColumn(current.layout().schemaId(), ordinal));
+        TableDef current = statement.currentTable(table);
+        schema.changeTable(
+                current.id(), new TableChange.DropColumn(current.layout().schemaId(), ordinal));
     }
 
     private void changeColumn(TableDef table, TableAlteration.ChangeColumn changed) {
@@ -126,8 +117,9 @@ final class AlterTableExecutor {
         if (!before.name().equals(column.name())) {
             requireNoNewIndex(table, ordinal, changed.shapes());
         }
-        change(table, new TableChange.ChangeColumn(table.layout().schemaId(), ordinal, column, changed.shapes()));
-        schema.currentTable(table).entries().forEach(IndexEntries::compile);
+        schema.changeTable(
+                table.id(), new TableChange.ChangeColumn(table.layout().schemaId(), ordinal, column, changed.shapes()));
+        statement.currentTable(table).entries().forEach(IndexEntries::compile);
         rewriteChecks(table, changed.checks());
     }
 
@@ -135,7 +127,7 @@ final class AlterTableExecutor {
     private void requireNoNewIndex(TableDef table, int ordinal, Map<Long, IndexShape> shapes) {
         for (IndexEntries index : table.entries()) {
             if (index.computesFrom(ordinal) && !shapes.containsKey(index.index().id())) {
-                throw schema.altered(table);
+                throw statement.concurrentAlteration(table);
             }
         }
     }
@@ -148,13 +140,13 @@ final class AlterTableExecutor {
             return;
         }
         if (TableAlterations.isReadableAs(table, ordinal, column.type())) {
-            change(
-                    table,
+            schema.changeTable(
+                    table.id(),
                     new TableChange.ChangeColumn(
                             table.layout().schemaId(), ordinal, column, Collections.emptySortedMap()));
             return;
         }
-        new ColumnDependents(waits, schema, constraints, table, ordinal).requireNoForeignKey();
+        new ColumnDependents(statement, schema, table, ordinal).requireNoForeignKey();
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         columns.set(ordinal, column);
         TableRewriter rows = lockRows(table);
@@ -167,17 +159,17 @@ final class AlterTableExecutor {
 
     private void rename(TableDef table, TableAlteration.Rename rename) {
         TableName name = rename.name();
-        waits.lock(CatalogLocks.ofTable(table.name()), LockMode.EXCLUSIVE);
+        statement.lock(CatalogLocks.ofTable(table.name()), LockMode.EXCLUSIVE);
         schema.requireFreeTableName(name);
-        change(table, new TableChange.Rename(name));
+        schema.changeTable(table.id(), new TableChange.Rename(name));
         rewriteChecks(table, rename.checks());
     }
 
     /** Replaces the text of CHECK constraints. Their meaning is unchanged, so rows are not validated again. */
     private void rewriteChecks(TableDef table, List<CheckDef> checks) {
         for (CheckDef check : checks) {
-            schema.change(new CatalogChange.DropCheck(table.id(), check.name()));
-            schema.change(new CatalogChange.AddCheck(table.id(), check));
+            statement.changeCatalog(new CatalogChange.DropCheck(table.id(), check.name()));
+            statement.changeCatalog(new CatalogChange.AddCheck(table.id(), check));
         }
     }
 
@@ -189,9 +181,9 @@ final class AlterTableExecutor {
                     .withDetail("The existing primary key is \"" + table.primaryKeyName() + "\".");
         }
         if (changed.columns().isEmpty()) {
-            ColumnDependents.requireUnreferenced(schema.catalog(), table);
+            ColumnDependents.requireUnreferenced(statement.catalog(), table);
         } else {
-            constraints.requireFreeName(table.name().schema(), changed.name());
+            schema.requireFreeConstraintName(table.name().schema(), changed.name());
         }
         TableRewriter rows = lockRows(table);
         List<ColumnDef> columns = new ArrayList<>(table.columns());
@@ -204,17 +196,18 @@ final class AlterTableExecutor {
 
     /** Locks the table exclusively, waits for prepared commits, and returns access to all rows. */
     private TableRewriter lockRows(TableDef table) {
-        waits.lock(LockKey.table(table.id()), LockMode.EXCLUSIVE);
-        waits.awaitDecided(waits.tip());
-        DatabaseVersion tip = waits.tip();
-        if (transaction.isolation() != IsolationLevel.READ_COMMITTED && rowsOf(viewed, table) != rowsOf(tip, table)) {
+        statement.lock(LockKey.table(table.id()), LockMode.EXCLUSIVE);
+        statement.awaitDecided(statement.tip());
+        DatabaseVersion tip = statement.tip();
+        if (transaction.isolation() != IsolationLevel.READ_COMMITTED
+                && rowsOf(statement.readVersion(), table) != rowsOf(tip, table)) {
             throw new TarnException(
                             ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
                     .withDetail("Rows of table \"" + table.name() + "\" were changed by another transaction.")
                     .withHint("Retry the transaction.");
         }
-        transaction.buildOn(tip);
-        return new TableRewriter(transaction, waits, tip, table);
+        transaction.advanceReadVersion(tip);
+        return new TableRewriter(statement, tip, table);
     }
 
     private static Tree<byte[]> rowsOf(DatabaseVersion version, TableDef table) {

@@ -1,9 +1,9 @@
-package org.tarndb.txn;
+package org.tarndb.txn.statement;
 
 /** Signals that a READ COMMITTED statement found a concurrent change and must restart on a newer version. */
-final class StatementRestart extends RuntimeException {
+public final class StatementRestart extends RuntimeException {
     private static final long serialVersionUID = 1L;
-    static final StatementRestart INSTANCE = new StatementRestart();
+    public static final StatementRestart INSTANCE = new StatementRestart();
 
     private StatementRestart() {
         super(null, null, false, false);

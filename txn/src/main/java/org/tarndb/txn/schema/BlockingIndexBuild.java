@@ -1,4 +1,4 @@
-package org.tarndb.txn;
+package org.tarndb.txn.schema;
 
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -15,6 +15,8 @@ import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.IndexLoader;
+import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.TransactionState;
 
 /** A blocking index build within a transaction. The table must be locked exclusively and have no pending commits. */
 final class BlockingIndexBuild {
@@ -24,8 +26,8 @@ final class BlockingIndexBuild {
         TarnException of(TableDef table, IndexEntries index, byte[] entry, byte[] other);
     }
 
-    private final Transaction transaction;
-    private final StatementWaits waits;
+    private final TransactionState transaction;
+    private final RunningStatement statement;
     private final DatabaseVersion tip;
     private final TableDef table;
     private final long sortBytes;
@@ -34,11 +36,10 @@ final class BlockingIndexBuild {
      * @param table the table definition including the transaction's changes
      * @param sortBytes the memory budget of the sort
      */
-    BlockingIndexBuild(
-            Transaction transaction, StatementWaits waits, DatabaseVersion tip, TableDef table, long sortBytes) {
+    BlockingIndexBuild(RunningStatement statement, DatabaseVersion tip, TableDef table, long sortBytes) {
         this.sortBytes = sortBytes;
-        this.transaction = transaction;
-        this.waits = waits;
+        this.transaction = statement.transaction();
+        this.statement = statement;
         this.tip = tip;
         this.table = table;
     }
@@ -53,10 +54,10 @@ final class BlockingIndexBuild {
         TableVersion version = tip.table(table.id());
         Tree<byte[]> rows =
                 version == null || transaction.changes().isRewritten(table.id()) ? Tree.empty() : version.rows();
-        transaction.holdMemory(rows.size() * Changes.INDEX_ENTRY_BYTES);
+        transaction.reserveMemory(rows.size() * Changes.INDEX_ENTRY_BYTES);
         Tree<byte[]> own = transaction.changes().writeSet().changesOf(table.id());
-        Tree<byte[]> loaded =
-                IndexLoader.entries(index, rows, own, transaction.context().sorts, sortBytes, waits::throwIfCancelled);
+        Tree<byte[]> loaded = IndexLoader.entries(
+                index, rows, own, transaction.context().sorts, sortBytes, statement::throwIfCancelled);
         Changes changed = transaction.changes().withEntries(change, def.id(), loaded);
         if (def.unique() || def.shape().isComputed()) {
             Tree<byte[]> entries = withOwnRows(changed, def, loaded);

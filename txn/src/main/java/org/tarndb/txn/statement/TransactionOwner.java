@@ -1,10 +1,10 @@
-package org.tarndb.txn;
+package org.tarndb.txn.statement;
 
 import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.status.TransactionId;
 
-/** A transaction in the lock table. */
-final class TransactionOwner extends LockOwner {
+/** The identity of a transaction in the lock table, with the activity that other transactions can observe. */
+public final class TransactionOwner extends LockOwner {
     private final TransactionId transactionId;
     /** Written by the transaction's thread and read by other threads for monitoring and error messages. */
     private volatile String statement = "";
@@ -16,20 +16,16 @@ final class TransactionOwner extends LockOwner {
         this.transactionId = transactionId;
     }
 
-    TransactionId transactionId() {
-        return transactionId;
-    }
-
-    String statement() {
+    public String statement() {
         return statement;
     }
 
-    void setStatement(String sql) {
+    public void setStatement(String sql) {
         statement = sql;
     }
 
     /** Returns the CSN of the prepared commit that the transaction is waiting for, or -1. */
-    long awaitedCsn() {
+    public long awaitedCsn() {
         return awaitedCsn;
     }
 

@@ -1,4 +1,4 @@
-package org.tarndb.txn;
+package org.tarndb.txn.schema;
 
 import java.util.List;
 import java.util.Set;
@@ -12,35 +12,36 @@ import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.ddl.PublicationSpec;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.TransactionState;
 
 /**
  * DDL for publications. Each operation locks the publication's name. Creating a publication also locks the names of its
  * tables, so that they cannot be dropped concurrently.
  */
 final class PublicationEditor {
-    private final Transaction transaction;
-    private final StatementWaits waits;
-    private final SchemaWriter schema;
+    private final TransactionState transaction;
+    private final RunningStatement statement;
 
-    PublicationEditor(Transaction transaction, StatementWaits waits, SchemaWriter schema) {
-        this.transaction = transaction;
-        this.waits = waits;
-        this.schema = schema;
+    PublicationEditor(RunningStatement statement) {
+        this.transaction = statement.transaction();
+        this.statement = statement;
     }
 
     void create(PublicationSpec spec) {
         String name = spec.name();
-        waits.lock(CatalogLocks.ofPublication(name), LockMode.EXCLUSIVE);
-        if (schema.catalog(known -> !known.publications().containsKey(name))
+        statement.lock(CatalogLocks.ofPublication(name), LockMode.EXCLUSIVE);
+        if (statement
+                .catalog(candidate -> !candidate.publications().containsKey(name))
                 .publications()
                 .containsKey(name)) {
             throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "publication \"" + name + "\" already exists");
         }
         for (TableDef table : spec.tables()) {
-            waits.lock(CatalogLocks.ofTable(table.name()), LockMode.SHARED);
-            schema.currentTable(table);
+            statement.lock(CatalogLocks.ofTable(table.name()), LockMode.SHARED);
+            statement.currentTable(table);
         }
-        schema.change(new CatalogChange.SetPublication(new PublicationDef(
+        statement.changeCatalog(new CatalogChange.SetPublication(new PublicationDef(
                 transaction.context().nextObjectId(),
                 name,
                 spec.tables().stream().map(TableDef::id).toList(),
@@ -54,22 +55,23 @@ final class PublicationEditor {
     }
 
     void alter(String name, UnaryOperator<PublicationDef> change) {
-        waits.lock(CatalogLocks.ofPublication(name), LockMode.EXCLUSIVE);
+        statement.lock(CatalogLocks.ofPublication(name), LockMode.EXCLUSIVE);
         PublicationDef publication = require(name);
         PublicationDef changed = change.apply(publication);
         if (!changed.equals(publication)) {
-            schema.change(new CatalogChange.SetPublication(changed));
+            statement.changeCatalog(new CatalogChange.SetPublication(changed));
         }
     }
 
     void drop(String name) {
-        waits.lock(CatalogLocks.ofPublication(name), LockMode.EXCLUSIVE);
+        statement.lock(CatalogLocks.ofPublication(name), LockMode.EXCLUSIVE);
         require(name);
-        schema.change(new CatalogChange.DropPublication(name));
+        statement.changeCatalog(new CatalogChange.DropPublication(name));
     }
 
     private PublicationDef require(String name) {
-        Catalog catalog = schema.catalog(known -> known.publications().containsKey(name));
+        Catalog catalog =
+                statement.catalog(candidate -> candidate.publications().containsKey(name));
         PublicationDef publication = catalog.publications().get(name);
         if (publication == null) {
             throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "publication \"" + name + "\" does not exist");
@@ -85,7 +87,7 @@ final class PublicationEditor {
      */
     void dropTables(List<TableDef> tables, Set<Long> ids, boolean cascade) {
         for (PublicationDef publication :
-                List.copyOf(schema.catalog().publications().values())) {
+                List.copyOf(statement.catalog().publications().values())) {
             if (publication.tableIds().stream().noneMatch(ids::contains)) {
                 continue;
             }
@@ -97,14 +99,14 @@ final class PublicationEditor {
                         .withDetail("Publication \"" + publication.name() + "\" depends on it.")
                         .withHint("Use DROP ... CASCADE to drop the dependent objects too.");
             }
-            waits.lock(CatalogLocks.ofPublication(publication.name()), LockMode.EXCLUSIVE);
+            statement.lock(CatalogLocks.ofPublication(publication.name()), LockMode.EXCLUSIVE);
             dropTables(require(publication.name()), tables, ids);
         }
     }
 
     private void dropTables(PublicationDef publication, List<TableDef> tables, Set<Long> ids) {
         if (ids.containsAll(publication.tableIds())) {
-            schema.change(new CatalogChange.DropPublication(publication.name()));
+            statement.changeCatalog(new CatalogChange.DropPublication(publication.name()));
             return;
         }
         PublicationDef remaining = publication;
@@ -113,7 +115,7 @@ final class PublicationEditor {
                 remaining = remaining.withoutTable(table);
             }
         }
-        schema.change(new CatalogChange.SetPublication(remaining));
+        statement.changeCatalog(new CatalogChange.SetPublication(remaining));
     }
 
     private static TableDef firstOf(PublicationDef publication, List<TableDef> tables) {

@@ -3,33 +3,18 @@ package org.tarndb.txn;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.CheckDef;
-import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.ForeignKeyDef;
-import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
-import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
-import org.tarndb.storage.catalog.TableOption;
 import org.tarndb.storage.codec.KeyCodec;
-import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
-import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
-import org.tarndb.txn.ddl.ForeignKeySpec;
-import org.tarndb.txn.ddl.IndexSpec;
-import org.tarndb.txn.ddl.PublicationSpec;
-import org.tarndb.txn.ddl.TableAlteration;
-import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
@@ -38,6 +23,9 @@ import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.lock.LockWait;
 import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.RowCheck;
+import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.StatementRestart;
+import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.VersionReadView;
 import org.tarndb.txn.view.WriteSet;
@@ -53,17 +41,14 @@ import org.tarndb.txn.view.WriteSet;
  * <p>Operations throw {@link TarnException} with LOCK_TIMEOUT, DEADLOCK_DETECTED, SERIALIZATION_FAILURE,
  * QUERY_CANCELED, DEPENDENCY_ROLLED_BACK, SCHEMA_CHANGED, OUT_OF_MEMORY or a constraint violation.
  */
-final class StatementRun implements StatementScope {
+public final class RowWriter {
     /** A row waiting to be reinserted under its new primary key. */
-    private record Insertion(TableDef table, byte[] key, byte[] row, byte[] origin) {}
+    private record Insertion(TableDef table, byte[] key, byte[] row, byte[] originalKey) {}
 
-    private final Transaction transaction;
+    private final TransactionState transaction;
     private final VersionReadView view;
-    private final StatementWaits waits;
+    private final RunningStatement statement;
     private final UniqueChecks uniqueChecks;
-    private final SchemaWriter schema;
-    private final ConstraintWriter constraints;
-    private final RunAccess access;
     /** Created on the first write that involves a foreign key. */
     private @Nullable ForeignKeyEnforcer foreignKeys;
 
@@ -74,22 +59,14 @@ final class StatementRun implements StatementScope {
     /** Reinsertion is postponed until all old keys are removed, so that rows can swap primary keys. */
     private final List<Insertion> insertions = new ArrayList<>(0);
 
-    StatementRun(Transaction transaction, DatabaseVersion version, Cancellation cancellation) {
-        this.transaction = transaction;
-        this.view = transaction.view(version);
-        this.waits = new StatementWaits(transaction, cancellation);
-        this.uniqueChecks = new UniqueChecks(transaction, view, waits);
-        this.schema = new SchemaWriter(transaction, version, waits);
-        this.access = new RunAccess(this, transaction, waits, schema);
-        this.constraints = new ConstraintWriter(transaction, waits, schema, access);
+    RowWriter(RunningStatement statement, VersionReadView view) {
+        this.transaction = statement.transaction();
+        this.view = view;
+        this.statement = statement;
+        this.uniqueChecks = new UniqueChecks(view, statement);
     }
 
-    @Override
-    public ReadView view() {
-        return view;
-    }
-
-    @Override
+    /** Inserts a row encoded in the table's layout. Assigns a row ID if the table has no primary key. */
     public void insert(TableDef table, byte[] row) {
         TableDef current = lockTable(table);
         if (hasForeignKeys(current)) {
@@ -104,7 +81,7 @@ final class StatementRun implements StatementScope {
     }
 
     private void insertAt(TableDef table, byte[] key, byte[] row) {
-        waits.lock(LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
+        statement.lock(LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
         byte[] own = transaction.changes().writeSet().changesOf(table.id()).get(key);
         if (own == null) {
             requireAbsent(table, key);
@@ -117,21 +94,21 @@ final class StatementRun implements StatementScope {
     /** Checks that a primary key is unused. If a prepared row has it, waits for that commit's outcome. */
     private void requireAbsent(TableDef table, byte[] key) {
         while (true) {
-            DatabaseVersion tip = waits.tip();
+            DatabaseVersion tip = statement.tip();
             byte[] row = rowIn(tip, table, key);
-            byte[] confirmed = rowIn(transaction.context().pipeline.confirmed(), table, key);
+            byte[] confirmed = rowIn(statement.confirmed(), table, key);
             if (row == null) {
                 requireAbsentInSnapshot(table, key);
                 if (confirmed != null) {
-                    transaction.buildOn(tip);
+                    transaction.advanceReadVersion(tip);
                 }
                 return;
             }
             if (confirmed == row) {
-                requireSeen(transaction, view, table, key, row);
+                requireVisible(transaction, view, table, key, row);
                 throw DuplicateKeys.primaryKeyViolation(table, key);
             }
-            waits.awaitDecided(tip);
+            statement.awaitDecided(tip);
         }
     }
 
@@ -139,7 +116,7 @@ final class StatementRun implements StatementScope {
      * Prepares to report a duplicate key, which reveals that a row exists. At SERIALIZABLE the row must be visible in
      * the snapshot, and it is added to the read set.
      */
-    static void requireSeen(Transaction transaction, ReadView view, TableDef table, byte[] key, byte[] row) {
+    static void requireVisible(TransactionState transaction, ReadView view, TableDef table, byte[] key, byte[] row) {
         if (transaction.isolation() == IsolationLevel.SERIALIZABLE
                 && view.table(table).get(key) != row) {
             throw concurrentUpdate(table, key);
@@ -158,20 +135,25 @@ final class StatementRun implements StatementScope {
         return found == null ? null : found.rows().get(key);
     }
 
-    @Override
+    /**
+     * Replaces a row, possibly changing its primary key.
+     *
+     * @param oldRow the same array that the statement's read view returned
+     * @return false, without any effect, if this statement has already modified the row
+     */
     public boolean update(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
         TableDef current = lockTable(table);
         if (!lockUnchanged(current, key, oldRow)) {
             return false;
         }
-        updateClaimed(current, key, oldRow, newRow);
+        updateLocked(current, key, oldRow, newRow);
         return true;
     }
 
-    void updateClaimed(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
-        byte[] origin = key;
+    private void updateLocked(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
+        byte[] originalKey = key;
         if (hasForeignKeys(table)) {
-            origin = foreignKeys().originalKey(table, key);
+            originalKey = foreignKeys().originalKey(table, key);
             foreignKeys().beforeUpdate(table, key, oldRow, newRow);
         }
         byte[] newKey = table.hasPrimaryKey() ? table.keyCodec().keyOf(table.layout(), newRow) : key;
@@ -179,31 +161,36 @@ final class StatementRun implements StatementScope {
             put(table, key, oldRow, newRow);
         } else {
             remove(table, key, oldRow);
-            insertions.add(new Insertion(table, newKey, newRow, origin));
+            insertions.add(new Insertion(table, newKey, newRow, originalKey));
         }
     }
 
-    @Override
+    /**
+     * Deletes a row.
+     *
+     * @param oldRow the same array that the statement's read view returned
+     * @return false, without any effect, if this statement has already modified the row
+     */
     public boolean delete(TableDef table, byte[] key, byte[] oldRow) {
         TableDef current = lockTable(table);
         if (!lockUnchanged(current, key, oldRow)) {
             return false;
         }
-        deleteClaimed(current, key, oldRow, true);
+        deleteLocked(current, key, oldRow, true);
         return true;
     }
 
-    @Override
+    /** Deletes a row like {@link #delete}, but without referential actions. Foreign keys are still checked. */
     public boolean truncate(TableDef table, byte[] key, byte[] oldRow) {
         TableDef current = lockTable(table);
         if (!lockUnchanged(current, key, oldRow)) {
             return false;
         }
-        deleteClaimed(current, key, oldRow, false);
+        deleteLocked(current, key, oldRow, false);
         return true;
     }
 
-    void deleteClaimed(TableDef table, byte[] key, byte[] oldRow, boolean withActions) {
+    private void deleteLocked(TableDef table, byte[] key, byte[] oldRow, boolean withActions) {
         if (hasForeignKeys(table)) {
             foreignKeys().beforeDelete(table, key, oldRow, withActions);
         }
@@ -212,13 +199,13 @@ final class StatementRun implements StatementScope {
 
     /** Locks a row and checks that it is unchanged. Returns false if this statement has already modified it. */
     private boolean lockUnchanged(TableDef table, byte[] key, byte[] oldRow) {
-        waits.lock(LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
+        statement.lock(LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
         byte[] atStart = view.writeSet().changesOf(table.id()).get(key);
         byte[] now = transaction.changes().writeSet().changesOf(table.id()).get(key);
         if (now != atStart) {
             return false;
         }
-        byte[] current = now != null ? now : rowIn(waits.tip(), table, key);
+        byte[] current = now != null ? now : rowIn(statement.tip(), table, key);
         if (current == oldRow) {
             return true;
         }
@@ -228,25 +215,15 @@ final class StatementRun implements StatementScope {
         throw concurrentUpdate(table, key);
     }
 
-    /** Locks a row for a referential action and returns its newest value, or null if it has been deleted. */
-    byte @Nullable [] claimForAction(TableDef table, byte[] key) {
-        waits.lock(LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
-        byte[] own = transaction.changes().writeSet().changesOf(table.id()).get(key);
-        if (own != null) {
-            return own == WriteSet.DELETED ? null : own;
-        }
-        DatabaseVersion tip = waits.tip();
-        byte[] row = rowIn(tip, table, key);
-        if (transaction.isolation() != IsolationLevel.READ_COMMITTED && rowIn(view.version(), table, key) != row) {
-            throw concurrentUpdate(table, key);
-        }
-        if (row != null && rowIn(transaction.context().pipeline.confirmed(), table, key) != row) {
-            transaction.buildOn(tip);
-        }
-        return row;
-    }
-
-    @Override
+    /**
+     * Locks a row until the transaction ends. If the row has changed since it was read, the statement restarts at READ
+     * COMMITTED and fails with SERIALIZATION_FAILURE at higher levels.
+     *
+     * @param row the same array that the statement's read view returned
+     * @param mode SHARED or EXCLUSIVE
+     * @return false if the row was skipped because of SKIP LOCKED
+     * @throws TarnException LOCK_NOT_AVAILABLE if NOWAIT was requested and the row is locked
+     */
     public boolean lockRow(TableDef table, byte[] key, byte[] row, LockMode mode, LockWait wait) {
         TableDef current = lockTable(table);
         if (transaction.changes().writeSet().changesOf(table.id()).get(key) != null) {
@@ -254,10 +231,10 @@ final class StatementRun implements StatementScope {
         }
         LockOwner owner = transaction.owner();
         int before = owner.heldCount();
-        if (!waits.lock(LockKey.row(table.id(), key), mode, wait)) {
+        if (!statement.lock(LockKey.row(table.id(), key), mode, wait)) {
             return false;
         }
-        if (rowIn(waits.tip(), current, key) == row) {
+        if (rowIn(statement.tip(), current, key) == row) {
             return true;
         }
         if (transaction.isolation() != IsolationLevel.READ_COMMITTED) {
@@ -282,13 +259,12 @@ final class StatementRun implements StatementScope {
             check(table, key, newRow);
         }
         lockUniqueKeys(table, key, oldRow, newRow);
-        Changes changes = transaction.changes();
-        transaction.setChanges(changes.withWriteSet(changes.writeSet().put(table.id(), key, newRow)));
+        transaction.putRow(table.id(), key, newRow);
     }
 
     private void check(TableDef table, byte[] key, byte[] row) {
         if (table != checkedTable) {
-            rowCheck = transaction.rules().checkOf(table);
+            rowCheck = transaction.evaluator().checkOf(table);
             checkedTable = table;
         }
         rowCheck.check(key, row);
@@ -296,8 +272,7 @@ final class StatementRun implements StatementScope {
 
     private void remove(TableDef table, byte[] key, byte[] oldRow) {
         lockUniqueKeys(table, key, oldRow, null);
-        Changes changes = transaction.changes();
-        transaction.setChanges(changes.withWriteSet(changes.writeSet().put(table.id(), key, WriteSet.DELETED)));
+        transaction.putRow(table.id(), key, WriteSet.DELETED);
     }
 
     /**
@@ -320,10 +295,10 @@ final class StatementRun implements StatementScope {
             }
             long indexId = index.index().id();
             if (oldKey != null) {
-                waits.lock(LockKey.uniqueKey(indexId, oldKey), LockMode.EXCLUSIVE);
+                statement.lock(LockKey.uniqueKey(indexId, oldKey), LockMode.EXCLUSIVE);
             }
             if (newKey != null) {
-                waits.lock(LockKey.uniqueKey(indexId, newKey), LockMode.EXCLUSIVE);
+                statement.lock(LockKey.uniqueKey(indexId, newKey), LockMode.EXCLUSIVE);
                 uniqueChecks.add(table, index, newKey, rowKey);
             }
         }
@@ -335,19 +310,19 @@ final class StatementRun implements StatementScope {
 
     /** Locks the table for writing and returns its definition, including indexes registered since planning. */
     private TableDef lockTable(TableDef table) {
-        waits.lockForWriting(table.id());
-        transaction.noteCatalog(waits);
-        return schema.tableForRowsOf(table);
+        statement.lockForWriting(table.id());
+        transaction.beforeRowChange();
+        return statement.tableForRowsOf(table);
     }
 
     private boolean hasForeignKeys(TableDef table) {
-        return ForeignKeyEnforcer.appliesTo(schema.catalog(), table);
+        return ForeignKeyEnforcer.appliesTo(statement.catalog(), table);
     }
 
     private ForeignKeyEnforcer foreignKeys() {
         ForeignKeyEnforcer enforcer = foreignKeys;
         if (enforcer == null) {
-            enforcer = new ForeignKeyEnforcer(access);
+            enforcer = new ForeignKeyEnforcer(statement, new ActionWriter());
             foreignKeys = enforcer;
         }
         return enforcer;
@@ -370,7 +345,7 @@ final class StatementRun implements StatementScope {
         for (Insertion insertion : insertions) {
             insertAt(insertion.table, insertion.key, insertion.row);
             if (hasForeignKeys(insertion.table)) {
-                foreignKeys().recordMove(insertion.table, insertion.key, insertion.origin);
+                foreignKeys().recordMove(insertion.table, insertion.key, insertion.originalKey);
             }
         }
         insertions.clear();
@@ -386,7 +361,11 @@ final class StatementRun implements StatementScope {
         foreignKeys().checkLate(key -> ids.contains(key.id()));
     }
 
-    @Override
+    /**
+     * Executes SET CONSTRAINTS. Constraints that become immediate are checked now.
+     *
+     * @param keys deferrable foreign keys, or null for all
+     */
     public void setConstraints(@Nullable List<ForeignKeyDef> keys, boolean deferred) {
         ConstraintModes before = transaction.constraintModes();
         ConstraintModes after = keys == null ? before.withAll(deferred) : before.with(keys, deferred);
@@ -394,98 +373,34 @@ final class StatementRun implements StatementScope {
         checkConstraints(key -> before.isDeferred(key) && !after.isDeferred(key));
     }
 
-    @Override
-    public void createSchema(String name) {
-        schema.createSchema(name);
-    }
+    /** Applies the row changes of referential actions. */
+    private final class ActionWriter implements ForeignKeyEnforcer.ActionTarget {
+        @Override
+        public byte @Nullable [] lockLatest(TableDef table, byte[] key) {
+            statement.lock(LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
+            byte[] own = transaction.changes().writeSet().changesOf(table.id()).get(key);
+            if (own != null) {
+                return own == WriteSet.DELETED ? null : own;
+            }
+            DatabaseVersion tip = statement.tip();
+            byte[] row = rowIn(tip, table, key);
+            if (transaction.isolation() != IsolationLevel.READ_COMMITTED && rowIn(view.version(), table, key) != row) {
+                throw concurrentUpdate(table, key);
+            }
+            if (row != null && rowIn(statement.confirmed(), table, key) != row) {
+                transaction.advanceReadVersion(tip);
+            }
+            return row;
+        }
 
-    @Override
-    public void dropSchema(String name) {
-        schema.dropSchema(name);
-    }
+        @Override
+        public void delete(TableDef table, byte[] key, byte[] row) {
+            deleteLocked(statement.currentTable(table), key, row, true);
+        }
 
-    @Override
-    public TableDef createTable(TableSpec spec) {
-        return constraints.createTable(spec);
-    }
-
-    @Override
-    public void dropTables(List<TableDef> tables, boolean cascade) {
-        constraints.dropTables(tables, cascade);
-    }
-
-    @Override
-    public void createPublication(PublicationSpec spec) {
-        new PublicationEditor(transaction, waits, schema).create(spec);
-    }
-
-    @Override
-    public void alterPublication(String name, UnaryOperator<PublicationDef> change) {
-        new PublicationEditor(transaction, waits, schema).alter(name, change);
-    }
-
-    @Override
-    public void dropPublication(String name) {
-        new PublicationEditor(transaction, waits, schema).drop(name);
-    }
-
-    @Override
-    public void addCheck(TableDef table, CheckDef check) {
-        constraints.addCheck(table, check);
-    }
-
-    @Override
-    public void addForeignKey(TableDef table, ForeignKeySpec spec) {
-        constraints.addForeignKey(table, spec);
-    }
-
-    @Override
-    public void addUnique(TableDef table, IndexSpec spec) {
-        constraints.addUnique(table, spec);
-    }
-
-    @Override
-    public void dropConstraint(TableDef table, String name, boolean cascade) {
-        constraints.drop(table, name, cascade);
-    }
-
-    @Override
-    public void setProperty(DatabaseProperty property, @Nullable String value) {
-        schema.setProperty(property, value);
-    }
-
-    @Override
-    public void setTableOptions(TableDef table, Map<TableOption, @Nullable String> options) {
-        schema.setTableOptions(table, options);
-    }
-
-    @Override
-    public TableDef alterTable(TableDef table, TableAlteration alteration) {
-        return new AlterTableExecutor(transaction, view.version(), waits, schema, constraints).alter(table, alteration);
-    }
-
-    @Override
-    public IndexDef createIndex(TableDef table, IndexSpec spec) {
-        return schema.createIndex(table, spec);
-    }
-
-    @Override
-    public void reindex(TableDef table, String index) {
-        schema.reindex(table, index);
-    }
-
-    @Override
-    public void renameIndex(TableName name, String newName) {
-        new ObjectRenamer(transaction, waits, schema, constraints).renameIndex(name, newName);
-    }
-
-    @Override
-    public void renameConstraint(TableDef table, String name, String newName) {
-        new ObjectRenamer(transaction, waits, schema, constraints).renameConstraint(table, name, newName);
-    }
-
-    @Override
-    public void dropIndex(TableName name) {
-        schema.dropIndex(name);
+        @Override
+        public void update(TableDef table, byte[] key, byte[] row, byte[] newRow) {
+            updateLocked(statement.currentTable(table), key, row, newRow);
+        }
     }
 }

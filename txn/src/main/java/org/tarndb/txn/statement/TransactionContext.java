@@ -1,4 +1,4 @@
-package org.tarndb.txn;
+package org.tarndb.txn.statement;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,13 +19,13 @@ import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionStatus;
 
 /** The services and ID generators that all transactions of a database share. Thread-safe. */
-final class TransactionContext {
-    final Env env;
-    final CommitPipeline pipeline;
-    final LockTable locks;
-    final long lockTimeoutNanos;
-    final MemoryAccount memory;
-    final SortSpace sorts;
+public final class TransactionContext {
+    public final Env env;
+    public final CommitPipeline pipeline;
+    public final LockTable locks;
+    public final long lockTimeoutNanos;
+    public final MemoryAccount memory;
+    public final SortSpace sorts;
     private final VersionHistory history;
     private final @Nullable Checkpointer checkpointer;
     /** See {@link TransactionId}. */
@@ -35,7 +35,7 @@ final class TransactionContext {
     private final AtomicLong lastObjectId;
     private final Map<Long, AtomicLong> lastRowIds = new ConcurrentHashMap<>();
 
-    TransactionContext(
+    public TransactionContext(
             Env env,
             long epoch,
             CommitPipeline pipeline,
@@ -57,35 +57,35 @@ final class TransactionContext {
         this.lastObjectId = new AtomicLong(pipeline.tip().catalog().lastObjectId());
     }
 
-    void afterCommit() {
+    public void afterCommit() {
         history.trim();
         if (checkpointer != null) {
             checkpointer.afterCommit();
         }
     }
 
-    TransactionId nextTransactionId() {
+    public TransactionId nextTransactionId() {
         return new TransactionId(epoch, lastTransactionNumber.incrementAndGet());
     }
 
-    TransactionStatus status(TransactionId id) {
+    public TransactionStatus status(TransactionId id) {
         return pipeline.status(id, epoch, lastTransactionNumber.get());
     }
 
     /** Returns a new catalog object ID. IDs are not reused after a rollback. */
-    long nextObjectId() {
+    public long nextObjectId() {
         return lastObjectId.incrementAndGet();
     }
 
     /** Returns a new hidden row ID, greater than every existing one in the table. */
-    long nextRowId(long tableId) {
+    public long nextRowId(long tableId) {
         return lastRowIds
                 .computeIfAbsent(tableId, id -> new AtomicLong(highestRowId(id)))
                 .incrementAndGet();
     }
 
     /** Restarts the row ID sequence of a table whose primary key was dropped. */
-    void setLastRowId(long tableId, long lastRowId) {
+    public void setLastRowId(long tableId, long lastRowId) {
         lastRowIds.put(tableId, new AtomicLong(lastRowId));
     }
 

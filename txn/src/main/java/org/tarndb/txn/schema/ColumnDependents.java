@@ -1,4 +1,4 @@
-package org.tarndb.txn;
+package org.tarndb.txn.schema;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -13,20 +13,20 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.RunningStatement;
 
 /** The keys, indexes and foreign keys that depend on a column. */
 final class ColumnDependents {
-    private final StatementWaits waits;
-    private final SchemaWriter schema;
-    private final ConstraintWriter constraints;
+    private final RunningStatement statement;
+    private final SchemaEditor schema;
+
     private final TableDef table;
     private final int ordinal;
 
-    ColumnDependents(
-            StatementWaits waits, SchemaWriter schema, ConstraintWriter constraints, TableDef table, int ordinal) {
-        this.waits = waits;
+    ColumnDependents(RunningStatement statement, SchemaEditor schema, TableDef table, int ordinal) {
+        this.statement = statement;
         this.schema = schema;
-        this.constraints = constraints;
+
         this.table = table;
         this.ordinal = ordinal;
     }
@@ -81,7 +81,7 @@ final class ColumnDependents {
 
     /** Returns the foreign keys that reference a key containing the column. */
     private List<Reference> references() {
-        return schema.catalog().referencesTo(table.id()).stream()
+        return statement.catalog().referencesTo(table.id()).stream()
                 .filter(reference -> isReferenced(reference.key()))
                 .toList();
     }
@@ -102,21 +102,21 @@ final class ColumnDependents {
     void drop() {
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (key.columns().contains(ordinal)) {
-                constraints.dropForeignKey(table, key);
+                schema.dropForeignKey(table, key);
             }
         }
-        references().forEach(constraints::dropReference);
-        TableDef current = schema.currentTable(table);
+        references().forEach(schema::dropReference);
+        TableDef current = statement.currentTable(table);
         for (IndexDef index : current.indexes()) {
             if (table.entries(index).uses(ordinal) && !index.isReplacement()) {
                 requireNoSupport(current, index.id(), "index \"" + index.name() + "\"");
-                waits.lock(
+                statement.lock(
                         CatalogLocks.ofIndex(new TableName(table.name().schema(), index.name())), LockMode.EXCLUSIVE);
-                schema.change(new CatalogChange.DropIndex(index));
+                statement.changeCatalog(new CatalogChange.DropIndex(index));
             }
         }
         if (isInPrimaryKey()) {
-            requireUnreferenced(schema.catalog(), current);
+            requireUnreferenced(statement.catalog(), current);
         }
     }
 

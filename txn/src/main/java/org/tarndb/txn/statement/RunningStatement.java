@@ -1,0 +1,251 @@
+package org.tarndb.txn.statement;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.lock.LockTable;
+import org.tarndb.txn.lock.LockWait;
+import org.tarndb.txn.view.WriteSet;
+
+/**
+ * The services that row operations and DDL share during one execution of a statement: locking, waiting for prepared
+ * commits, and access to the newest catalog. Waits end when the statement is canceled or the transaction is aborted.
+ * Not thread-safe.
+ */
+public final class RunningStatement {
+    private final TransactionState transaction;
+    private final Cancellation cancellation;
+    private final DatabaseVersion readVersion;
+    private final WriteSet writeSetAtStart;
+    private long[] lockedTables = {};
+
+    // The inputs and the cached result of withOwnChanges.
+    private @Nullable Catalog cachedBase;
+    private List<CatalogChange> cachedChanges = List.of();
+    private @Nullable Catalog cachedCatalog;
+
+    public RunningStatement(TransactionState transaction, DatabaseVersion readVersion, Cancellation cancellation) {
+        this.transaction = transaction;
+        this.cancellation = cancellation;
+        this.readVersion = readVersion;
+        this.writeSetAtStart = transaction.changes().writeSet();
+    }
+
+    public TransactionState transaction() {
+        return transaction;
+    }
+
+    /** Returns the version that the statement reads. */
+    public DatabaseVersion readVersion() {
+        return readVersion;
+    }
+
+    /** Returns the transaction's changes so far, including those of this statement. */
+    public Changes changes() {
+        return transaction.changes();
+    }
+
+    /** Returns the write set without this statement's changes. */
+    public WriteSet writeSetAtStart() {
+        return writeSetAtStart;
+    }
+
+    /** Returns the newest confirmed version. */
+    public DatabaseVersion confirmed() {
+        return transaction.context().pipeline.confirmed();
+    }
+
+    /** Returns the newest prepared version. The transaction is aborted if that version rolls back. */
+    public DatabaseVersion tip() {
+        return transaction.context().pipeline.tipFor(transaction);
+    }
+
+    /** Acquires the intention lock that row changes require. */
+    public void lockForWriting(long tableId) {
+        for (long locked : lockedTables) {
+            if (locked == tableId) {
+                return;
+            }
+        }
+        lock(LockKey.table(tableId), LockMode.INTENTION_EXCLUSIVE);
+        lockedTables = Arrays.copyOf(lockedTables, lockedTables.length + 1);
+        lockedTables[lockedTables.length - 1] = tableId;
+    }
+
+    public void lock(LockKey key, LockMode mode) {
+        lock(key, mode, LockWait.DEFAULT);
+    }
+
+    /** Acquires a lock. Returns false only if the lock is unavailable and the policy is SKIP LOCKED. */
+    public boolean lock(LockKey key, LockMode mode, LockWait wait) {
+        transaction.reserveMemory(0);
+        LockTable locks = transaction.context().locks;
+        if (locks.tryAcquire(transaction.owner(), key, mode)) {
+            return true;
+        }
+        switch (wait.rule()) {
+            case DEFAULT -> waitFor(key, mode, transaction.context().lockTimeoutNanos);
+            case AT_MOST -> waitFor(key, mode, wait.nanos());
+            case NOWAIT -> locks.acquireNow(transaction.owner(), key, mode);
+            case SKIP_LOCKED -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void waitFor(LockKey key, LockMode mode, long timeoutNanos) {
+        Cancellation combined = transaction.abortSignal().nested();
+        try (Cancellation.Registration registration = combined.follow(cancellation)) {
+            transaction.context().locks.acquire(transaction.owner(), key, mode, timeoutNanos, combined);
+        }
+    }
+
+    /** Waits, up to the lock timeout, until all commits in the version are confirmed or rolled back. */
+    public void awaitDecided(DatabaseVersion version) {
+        long deadlineNanos = transaction.context().env.clock().deadlineAfter(transaction.context().lockTimeoutNanos);
+        // Checking again takes the commit latch, so a cascading rollback has aborted its readers before this returns.
+        for (PendingCommit pending; (pending = lastPendingUpTo(version)) != null; ) {
+            await(pending, deadlineNanos);
+        }
+    }
+
+    /** Waits like {@link #awaitDecided}, then throws DEPENDENCY_ROLLED_BACK if the version was rolled back. */
+    public void awaitConfirmed(DatabaseVersion version) {
+        awaitDecided(version);
+        throwIfCancelled();
+    }
+
+    private @Nullable PendingCommit lastPendingUpTo(DatabaseVersion version) {
+        return transaction.context().pipeline.lastPendingUpTo(version.csn());
+    }
+
+    private void await(PendingCommit pending, long deadlineNanos) {
+        Cancellation combined = transaction.abortSignal().nested();
+        transaction.owner().setAwaitedCsn(pending.csn());
+        try (Cancellation.Registration registration = combined.follow(cancellation)) {
+            if (!pending.awaitDecided(transaction.context().env.waits(), deadlineNanos, combined)) {
+                throw new TarnException(ErrorCode.LOCK_TIMEOUT, "canceling statement due to lock timeout")
+                        .withDetail("The statement was waiting for the prepared transaction at CSN " + pending.csn()
+                                + " to be confirmed.")
+                        .withHint("Retry the statement.");
+            }
+        } finally {
+            transaction.owner().setAwaitedCsn(-1);
+        }
+    }
+
+    /** Throws if the statement is canceled or the transaction is aborted. */
+    public void throwIfCancelled() {
+        transaction.abortSignal().throwIfCancelled();
+        cancellation.throwIfCancelled();
+    }
+
+    /** Returns the tip's catalog with the transaction's changes applied. */
+    public Catalog catalog() {
+        return withOwnChanges(tip().catalog());
+    }
+
+    /**
+     * Returns the newest catalog for checking a DDL precondition, such as that a name is unused. The caller must still
+     * test the result.
+     *
+     * <p>If only a prepared commit violates the precondition, this method waits for its outcome. If the precondition
+     * held in the version that the statement read but no longer does, a READ COMMITTED statement restarts, so that
+     * clauses such as IF EXISTS are evaluated again.
+     */
+    public Catalog catalog(Predicate<Catalog> precondition) {
+        Catalog newest = awaitCatalog(precondition);
+        boolean stale = !precondition.test(newest)
+                && !precondition.test(tip().catalog())
+                && precondition.test(readVersion.catalog());
+        if (stale && transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+            throw StatementRestart.INSTANCE;
+        }
+        return newest;
+    }
+
+    private Catalog awaitCatalog(Predicate<Catalog> precondition) {
+        while (true) {
+            DatabaseVersion tip = tip();
+            Catalog newest = withOwnChanges(tip.catalog());
+            boolean violatedByPrepared = !precondition.test(tip.catalog())
+                    && precondition.test(confirmed().catalog());
+            if (!violatedByPrepared || precondition.test(newest)) {
+                return newest;
+            }
+            awaitDecided(tip);
+        }
+    }
+
+    private Catalog withOwnChanges(Catalog base) {
+        List<CatalogChange> own = changes().catalogChanges();
+        if (own.isEmpty()) {
+            return base;
+        }
+        Catalog catalog = cachedCatalog;
+        if (catalog == null || cachedBase != base || cachedChanges != own) {
+            catalog = changes().applyTo(base);
+            cachedBase = base;
+            cachedChanges = own;
+            cachedCatalog = catalog;
+        }
+        return catalog;
+    }
+
+    /** Returns the table's current definition. Throws SCHEMA_CHANGED if it has been dropped. */
+    public TableDef currentTable(TableDef table) {
+        TableDef current = catalog().table(table.id());
+        if (current == null) {
+            throw new TarnException(ErrorCode.SCHEMA_CHANGED, "table \"" + table.name() + "\" was dropped concurrently")
+                    .withHint("Retry the transaction.");
+        }
+        return current;
+    }
+
+    /** Returns the table's current definition, whose name, columns and checks must still match the plan's. */
+    public TableDef requireUnaltered(TableDef planned) {
+        TableDef current = currentTable(planned);
+        if (current.layout().schemaId() != planned.layout().schemaId()
+                || !current.name().equals(planned.name())
+                || !current.columns().equals(planned.columns())
+                || !current.checks().equals(planned.checks())) {
+            throw concurrentAlteration(current);
+        }
+        return current;
+    }
+
+    /** Returns the table's current definition, which must accept rows encoded for {@code planned}. */
+    public TableDef tableForRowsOf(TableDef planned) {
+        TableDef current = currentTable(planned);
+        if (current != planned && !current.acceptsRowsOf(planned)) {
+            throw concurrentAlteration(current);
+        }
+        return current;
+    }
+
+    /** Returns the exception for a concurrent ALTER TABLE: a restart at READ COMMITTED, otherwise an error. */
+    public RuntimeException concurrentAlteration(TableDef table) {
+        return transaction.isolation() == IsolationLevel.READ_COMMITTED
+                ? StatementRestart.INSTANCE
+                : new TarnException(ErrorCode.SCHEMA_CHANGED, "table \"" + table.name() + "\" was altered concurrently")
+                        .withHint("Retry the transaction.");
+    }
+
+    public void changeCatalog(CatalogChange change) {
+        transaction.setChanges(transaction.changes().with(change));
+    }
+}

@@ -1,0 +1,275 @@
+package org.tarndb.txn.statement;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.commit.ActiveTransaction;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.isolation.ReadSet;
+import org.tarndb.txn.memory.TransactionMemory;
+import org.tarndb.txn.view.VersionReadView;
+import org.tarndb.txn.view.WriteSet;
+import org.tarndb.txn.view.WriteSetIndexes;
+
+/**
+ * The data of a transaction in progress: its changes, the version that it reads, and its memory reservation. Not
+ * thread-safe, but monitoring may read stale values from other threads.
+ */
+public final class TransactionState extends ActiveTransaction {
+
+    /** The estimated heap size of a lock, including its key and its pending constraint check. */
+    private static final long LOCK_BYTES = 256;
+
+    private final TransactionContext context;
+    private final TransactionOwner owner;
+    private final IsolationLevel isolation;
+    private final boolean readOnly;
+    private final RowEvaluator evaluator;
+    private final long startNanos;
+    private final WriteSetIndexes writeSetIndexes = new WriteSetIndexes();
+    private final TransactionMemory memory;
+    private Changes changes = Changes.NONE;
+    /** The changes at the start of the running statement, which stay on the heap until it ends. */
+    private Changes changesBefore = Changes.NONE;
+
+    private ConstraintModes constraintModes = ConstraintModes.INITIAL;
+
+    private @Nullable DatabaseVersion snapshot;
+    /** Null unless the transaction is serializable and may write. */
+    private @Nullable ReadSet reads;
+
+    /**
+     * At READ COMMITTED, the prepared version that this transaction's changes are based on. Statements read it until it
+     * is confirmed, because the write set over an older version would expose part of another transaction.
+     */
+    private @Nullable DatabaseVersion minimumVersion;
+    /** The tip's catalog at the first row change. Every statement has enforced the foreign keys in it. */
+    private @Nullable Catalog firstCatalog;
+
+    // The inputs and the cached result of viewCatalog.
+    private @Nullable Catalog viewBase;
+    private List<CatalogChange> viewChanges = List.of();
+    private @Nullable Catalog viewCatalog;
+
+    public TransactionState(
+            TransactionContext context, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
+        super(context.nextTransactionId());
+        this.context = context;
+        this.owner = new TransactionOwner(id());
+        this.isolation = isolation;
+        this.readOnly = readOnly;
+        this.evaluator = evaluator;
+        this.startNanos = context.env.clock().nanoTime();
+        this.memory = new TransactionMemory(context.memory);
+    }
+
+    public IsolationLevel isolation() {
+        return isolation;
+    }
+
+    public boolean isReadOnly() {
+        return readOnly;
+    }
+
+    public long startNanos() {
+        return startNanos;
+    }
+
+    public @Nullable DatabaseVersion snapshot() {
+        return snapshot;
+    }
+
+    public @Nullable ReadSet reads() {
+        return reads;
+    }
+
+    public @Nullable DatabaseVersion minimumVersion() {
+        return minimumVersion;
+    }
+
+    public @Nullable Catalog firstCatalog() {
+        return firstCatalog;
+    }
+
+    public TransactionContext context() {
+        return context;
+    }
+
+    public TransactionOwner owner() {
+        return owner;
+    }
+
+    public WriteSetIndexes writeSetIndexes() {
+        return writeSetIndexes;
+    }
+
+    public Changes changes() {
+        return changes;
+    }
+
+    public RowEvaluator evaluator() {
+        return evaluator;
+    }
+
+    public ConstraintModes constraintModes() {
+        return constraintModes;
+    }
+
+    public void setConstraintModes(ConstraintModes modes) {
+        constraintModes = modes;
+    }
+
+    public VersionReadView viewOf(DatabaseVersion version) {
+        return new VersionReadView(version, viewCatalog(version.catalog()), changes.writeSet(), writeSetIndexes, reads);
+    }
+
+    /** Returns the version that a new statement reads. The first call takes the read snapshot, if any. */
+    public DatabaseVersion versionToRead() {
+        if (isolation == IsolationLevel.READ_COMMITTED) {
+            return newestToRead();
+        }
+        DatabaseVersion version = snapshot;
+        if (version == null) {
+            version = context.pipeline.confirmed();
+            snapshot = version;
+            reads = isolation == IsolationLevel.SERIALIZABLE && !readOnly ? new ReadSet(version) : null;
+        }
+        return version;
+    }
+
+    private DatabaseVersion newestToRead() {
+        DatabaseVersion confirmed = context.pipeline.confirmed();
+        DatabaseVersion prepared = minimumVersion;
+        if (prepared != null && prepared.csn() > confirmed.csn()) {
+            return prepared;
+        }
+        minimumVersion = null;
+        return confirmed;
+    }
+
+    /** Ensures that later READ COMMITTED statements read this version or a newer one, because changes depend on it. */
+    public void advanceReadVersion(DatabaseVersion version) {
+        if (isolation == IsolationLevel.READ_COMMITTED
+                && version.csn() > newestToRead().csn()) {
+            minimumVersion = version;
+        }
+    }
+
+    /**
+     * Returns the catalog with this transaction's changes. Indexes that the transaction creates or rebuilds are marked
+     * as building, because the versions that it reads lack their entries.
+     */
+    public Catalog viewCatalog(Catalog base) {
+        List<CatalogChange> own = changes.catalogChanges();
+        if (own.isEmpty()) {
+            return base;
+        }
+        Catalog cached = viewCatalog;
+        if (cached != null && viewBase == base && viewChanges == own) {
+            return cached;
+        }
+        Catalog catalog = changes.applyTo(base);
+        for (CatalogChange change : own) {
+            catalog = withoutUnreadableIndexes(catalog, change);
+        }
+        viewBase = base;
+        viewChanges = own;
+        viewCatalog = catalog;
+        return catalog;
+    }
+
+    private static Catalog withoutUnreadableIndexes(Catalog catalog, CatalogChange change) {
+        TableDef table =
+                change.tableId().isPresent() ? catalog.table(change.tableId().getAsLong()) : null;
+        if (table == null) {
+            return catalog;
+        }
+        Catalog changed = catalog;
+        for (IndexDef index : table.indexes()) {
+            if ((change instanceof CatalogChange.AlterTable alter && alter.isRewrite())
+                    || (change instanceof CatalogChange.CreateIndex create
+                            && create.index().id() == index.id())
+                    || (change instanceof CatalogChange.Reindex reindex && reindex.indexId() == index.id())) {
+                changed = changed.withIndex(index.withState(IndexState.BUILDING));
+            }
+        }
+        return changed;
+    }
+
+    /** Replaces the changes. Throws OUT_OF_MEMORY, without any effect, if they exceed the memory limit. */
+    public void setChanges(Changes changed) {
+        memory.ensureReserved(bytesInStatement(changed));
+        changes = changed;
+    }
+
+    /** Returns the memory in use, including overwritten rows, which are retained until the statement ends. */
+    private long bytesInStatement(Changes changed) {
+        Changes before = changesBefore;
+        long replaced = before.writeSet().bytes()
+                - before.writeSet().writtenBytes()
+                + changed.writeSet().writtenBytes()
+                - changed.writeSet().bytes();
+        return changed.bytes() + replaced + lockBytes();
+    }
+
+    private long lockBytes() {
+        return owner.heldCount() * LOCK_BYTES;
+    }
+
+    /** Reserves memory for the current changes and locks plus {@code extraBytes}. Throws OUT_OF_MEMORY. */
+    public void reserveMemory(long extraBytes) {
+        memory.ensureReserved(bytesInStatement(changes) + extraBytes);
+    }
+
+    /** Sets {@link #firstCatalog} if this is the first row change. */
+    public void beforeRowChange() {
+        if (firstCatalog == null) {
+            firstCatalog = context.pipeline.tipFor(this).catalog();
+        }
+    }
+
+    /** Adds a row or {@link WriteSet#DELETED} to the write set. Throws OUT_OF_MEMORY. */
+    public void putRow(long tableId, byte[] key, byte[] row) {
+        setChanges(changes.withWriteSet(changes.writeSet().put(tableId, key, row)));
+    }
+
+    /** Restores earlier changes without adjusting the memory reservation. */
+    public void restoreChanges(Changes earlier) {
+        changes = earlier;
+    }
+
+    public void beginStatement(String sql) {
+        owner.setStatement(sql);
+        changesBefore = changes;
+    }
+
+    public void endStatement() {
+        changesBefore = Changes.NONE;
+        trimMemory();
+    }
+
+    /** Shrinks the memory reservation to the size of the current changes and locks. */
+    public void trimMemory() {
+        memory.shrinkTo(changes.bytes() + lockBytes());
+    }
+
+    public void releaseMemory() {
+        memory.release();
+    }
+
+    /** Drops the changes and the read snapshot. Memory stays reserved, because a prepared commit still uses it. */
+    public void clear() {
+        changes = Changes.NONE;
+        snapshot = null;
+        minimumVersion = null;
+        if (reads != null) {
+            reads.close();
+        }
+    }
+}
