@@ -176,7 +176,7 @@ class SpillingBuildTest {
                 column(connection, "SELECT index_name FROM information_schema.indexes WHERE index_name = 'i'"));
         assertNoTemporaryFiles();
         run(connection, "INSERT INTO t VALUES (" + rows + ", 'y')");
-        files.heal();
+        files.clearFaults();
         run(connection, sql);
         assertConsistent(rows + 1);
         assertNoTemporaryFiles();

@@ -252,7 +252,7 @@ class SynchronousTest {
             connection.setAutoCommit(false);
             run(connection, "CREATE SCHEMA s");
             String id = String.valueOf(queryValue(connection, "SELECT tarn_transaction_id()"));
-            journal.atAppend(csn -> appended.countDown());
+            journal.onAppend(csn -> appended.countDown());
             CompletableFuture<Void> commit = commitInBackground(connection);
             appended.await();
             // Reading the limbo takes the commit latch, so the append has completed afterward.

@@ -194,8 +194,8 @@ public final class Database implements AutoCloseable {
             SortFiles sorts = SortFiles.in(env.files(), files.temporaryDirectory());
             Recovery.RecoveredState recovered = Recovery.run(env, files, checkpoints, sorts);
             checkpoints.removeLeftovers();
-            long open =
-                    files.countOpening(env.files(), recovered.state().outcomes().lastEpoch());
+            long open = files.incrementOpenCount(
+                    env.files(), recovered.state().outcomes().lastEpoch());
             Journal journal = FileJournal.open(
                     env,
                     files.journalDirectory(),
@@ -220,7 +220,7 @@ public final class Database implements AutoCloseable {
 
     private static List<String> recoveryWarnings(Recovery.RecoveredState recovered, List<String> leftovers) {
         List<String> notes = new ArrayList<>(leftovers);
-        recovered.journalEnd().tornTail().ifPresent(tail -> notes.add(tail.note()));
+        recovered.journalEnd().tornTail().ifPresent(tail -> notes.add(tail.describe()));
         return notes;
     }
 

@@ -305,7 +305,7 @@ public final class RowWriter {
     }
 
     private static byte @Nullable [] keyIfConstrained(IndexEntries index, byte @Nullable [] key) {
-        return key != null && index.isConstrained(key) ? key : null;
+        return key != null && index.mustBeUnique(key) ? key : null;
     }
 
     /** Locks the table for writing and returns its definition, including indexes registered since planning. */

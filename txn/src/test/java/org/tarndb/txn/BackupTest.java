@@ -142,7 +142,7 @@ class BackupTest {
                     assertEquals(ErrorCode.CANNOT_CONNECT, refused.code());
                     result = backup(db);
                 }
-                files.heal();
+                files.clearFaults();
                 assertEquals(db.database.confirmedVersion().csn(), result.csn());
                 assertEquals(ROWS, readBackup(files));
             }

@@ -45,7 +45,7 @@ class DirectoryCheckTest {
             }
             files.fail(Operation.CREATE, "**/checkpoint/**", 0, SimulatedFileSystem.ALWAYS, Fault.DISK_FULL);
             run(db, db.database::close);
-            files.heal();
+            files.clearFaults();
             db.close();
         }
         return files;

@@ -255,7 +255,7 @@ class IsolationTest {
         long held = db.database.locks().heldCount();
         assertEquals(2, held, "the table and the row");
         List<Long> heldAtAppend = new ArrayList<>();
-        db.journal.atAppend(csn -> heldAtAppend.add(db.database.locks().heldCount()));
+        db.journal.onAppend(csn -> heldAtAppend.add(db.database.locks().heldCount()));
         prepare(t);
         assertEquals(List.of(held), heldAtAppend);
         assertEquals(0, db.database.locks().heldCount());

@@ -255,7 +255,7 @@ final class ModelRun {
         }
         List<Long> pending = db.journal.pendingCsns();
         if (pending.isEmpty()) {
-            db.journal.refusePending();
+            db.journal.rejectPending();
             return;
         }
         long csn = pending.get(random.nextInt(pending.size()));
@@ -338,7 +338,7 @@ final class ModelRun {
             if (!crash) {
                 close();
             }
-            files.heal();
+            files.clearFaults();
             if (crash) {
                 restart(files.crash(random.nextLong()), unknown ? unknownAfterCrash : model.possibleAfterCrash(quorum));
             } else {
@@ -348,7 +348,7 @@ final class ModelRun {
                         unknown ? unknownAfterCrash : model.possibleAfterCrash(quorum));
             }
         }
-        files.heal();
+        files.clearFaults();
     }
 
     private void close() {
@@ -385,7 +385,7 @@ final class ModelRun {
         disk.check();
         db.close();
         files = found;
-        files.heal();
+        files.clearFaults();
         journalFailed = false;
         List<Map<Long, Object>> possible = random.nextInt(4) == 0 ? crashWhileOpening(expected, afterCrash) : expected;
         db = open();
@@ -467,14 +467,14 @@ final class ModelRun {
     private void quiesce() {
         log("quiesce");
         if (onFiles) {
-            files.heal();
+            files.clearFaults();
             disk.unhold();
         }
         build.goOn();
         for (int i = 0; i < 100 && !isQuiet(); i++) {
             transactions.stream().filter(ModelTransaction::isIdle).forEach(ModelTransaction::rollback);
             if (journalFailed) {
-                db.journal.refusePending();
+                db.journal.rejectPending();
             } else {
                 db.journal.acknowledgeAll();
                 quorum.acknowledgeAll();

@@ -359,7 +359,7 @@ class RecoveryTest {
         assertTrue(message.contains("journal") && message.contains("open it again"), message);
         assertEquals(Map.of(1L, 10L), db.rows());
         assertEquals(1, db.database.confirmed().table(db.table()).count(), "reads still work");
-        files.heal();
+        files.clearFaults();
         close(db);
         TestDatabase reopened = open();
         assertEquals(Map.of(1L, 10L), reopened.rows(), "the rolled-back commit must not be recovered");
@@ -401,7 +401,7 @@ class RecoveryTest {
         assertEquals(
                 ErrorCode.COMMIT_ROLLED_BACK,
                 commit.failure(TarnException.class).code());
-        files.heal();
+        files.clearFaults();
         db = crashAndOpen(db, name -> false);
         assertEquals(Map.of(1L, 10L), db.rows());
         close(db);
@@ -446,7 +446,7 @@ class RecoveryTest {
         db.scheduler.runUntilIdle();
         call.result(); // Closing succeeds because the journal contains every commit.
         db.close();
-        files.heal();
+        files.clearFaults();
         assertEquals(0, files.openHandles());
         TestDatabase reopened = open();
         assertEquals(Map.of(1L, 10L), reopened.rows());

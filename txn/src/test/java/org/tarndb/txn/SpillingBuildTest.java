@@ -121,7 +121,7 @@ class SpillingBuildTest {
             db.insert(transaction, 0, 0L);
             transaction.commit();
         });
-        files.heal();
+        files.clearFaults();
         assertEquals(BuildPhase.DONE, build(true).status().phase());
         assertIndexMatchesRows();
     }
@@ -154,7 +154,7 @@ class SpillingBuildTest {
         TarnException error = createIndex("I");
         assertTrue(error != null && error.code() == ErrorCode.DISK_FULL);
         assertEquals(List.of(), temporaryFiles());
-        files.heal();
+        files.clearFaults();
         assertNull(createIndex("I"));
         assertIndexMatchesRows();
         assertEquals(List.of(), temporaryFiles());
@@ -177,7 +177,7 @@ class SpillingBuildTest {
                 db.database.recoveryWarnings().get(0).contains(leftovers.get(0).toString()),
                 db.database.recoveryWarnings()::toString);
         assertEquals(BuildPhase.DONE, buildAllowingLeftovers("K").status().phase());
-        files.heal();
+        files.clearFaults();
         close();
         db = open();
         assertEquals(List.of(), temporaryFiles());

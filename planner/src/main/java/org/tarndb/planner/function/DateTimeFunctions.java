@@ -33,11 +33,12 @@ final class DateTimeFunctions {
             case CURRENT_DATE ->
                 (arguments, context) -> now(context).toLocalDate().toEpochDay();
             case LOCALTIME ->
-                (arguments, context) -> DateTimes.cut(now(context).toLocalTime().toNanoOfDay(), type);
+                (arguments, context) ->
+                        DateTimes.truncate(now(context).toLocalTime().toNanoOfDay(), type);
             case LOCALTIMESTAMP ->
                 (arguments, context) ->
-                        DateTimes.cut(Values.toMicros(now(context).toLocalDateTime()), type);
-            case CURRENT_TIMESTAMP -> (arguments, context) -> DateTimes.cut(now(context), type);
+                        DateTimes.truncate(Values.toMicros(now(context).toLocalDateTime()), type);
+            case CURRENT_TIMESTAMP -> (arguments, context) -> DateTimes.truncate(now(context), type);
             case EXTRACT ->
                 (arguments, context) -> DateTimeFields.extract(field(arguments), argument(arguments, 1), types.get(1));
             case DATE_TRUNC ->

@@ -65,7 +65,7 @@ public final class ScalarFunctions {
         return (arguments, context) -> {
             Object value = function.apply(arguments, context);
             if (value instanceof Double number) {
-                return Numbers.round(Numbers.exact(number, SqlType.DOUBLE), type);
+                return Numbers.round(Numbers.toExact(number, SqlType.DOUBLE), type);
             }
             return value == null ? null : Numbers.round(NumberFunctions.toDecimal(value), type);
         };

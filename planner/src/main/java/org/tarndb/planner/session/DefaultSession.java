@@ -76,7 +76,7 @@ public final class DefaultSession implements Session {
         if (limitNanos == 0) {
             return prepare(parsed, cancellation);
         }
-        Cancellation timed = cancellation.nested();
+        Cancellation timed = cancellation.newChild();
         try (Cancellation.Registration timer = engine.timer().schedule(timed, limitNanos)) {
             return prepare(parsed, timed);
         }
@@ -131,7 +131,7 @@ public final class DefaultSession implements Session {
      */
     private Result executeTimed(
             DefaultPreparedSql prepared, Parameters parameters, Cancellation cancellation, long limitNanos) {
-        Cancellation timed = cancellation.nested();
+        Cancellation timed = cancellation.newChild();
         Cancellation.Registration timer = engine.timer().schedule(timed, limitNanos);
         Rows rows = null;
         try {
@@ -307,7 +307,7 @@ public final class DefaultSession implements Session {
 
     @Override
     public Cancellation newCancellation() {
-        return sessionCancellation.nested();
+        return sessionCancellation.newChild();
     }
 
     // Transactions

@@ -98,6 +98,6 @@ class CanceledBuildTest {
         } catch (TarnException e) {
             closing[0] = e;
         }
-        files.heal();
+        files.clearFaults();
     }
 }

@@ -31,7 +31,7 @@ public final class Catalog {
     private final Map<TableName, IndexDef> indexesByName;
     private final Map<TableName, TableDef> tablesByConstraint;
     /** Incoming foreign keys by ID of the referenced table. */
-    private final Map<Long, List<Reference>> references;
+    private final Map<Long, List<ForeignKeyReference>> references;
 
     private final long lastObjectId;
     private final SortedMap<String, String> properties;
@@ -77,7 +77,7 @@ public final class Catalog {
             tablesByConstraint.put(new TableName(schema, key.name()), table);
             references
                     .computeIfAbsent(key.referencedTableId(), id -> new ArrayList<>(2))
-                    .add(new Reference(table, key));
+                    .add(new ForeignKeyReference(table, key));
         }
     }
 
@@ -115,8 +115,8 @@ public final class Catalog {
     }
 
     /** Returns the foreign keys that reference a table, including self-references. */
-    public List<Reference> referencesTo(long tableId) {
-        List<Reference> found = references.isEmpty() ? null : references.get(tableId);
+    public List<ForeignKeyReference> referencesTo(long tableId) {
+        List<ForeignKeyReference> found = references.isEmpty() ? null : references.get(tableId);
         return found == null ? List.of() : Collections.unmodifiableList(found);
     }
 
@@ -204,9 +204,9 @@ public final class Catalog {
      * Returns a copy in which a fully built index is active. A replacement index is removed instead, because the
      * original index takes over its entries.
      */
-    public Catalog withPublished(IndexDef index) {
+    public Catalog withActivatedIndex(IndexDef index) {
         TableDef table = requireTable(index.tableId());
-        return withTable(index.isReplacement() ? table.withoutIndex(index.id()) : table.withPublished(index));
+        return withTable(index.isReplacement() ? table.withoutIndex(index.id()) : table.withActivatedIndex(index));
     }
 
     public Catalog withoutIndex(IndexDef index) {

@@ -26,13 +26,13 @@ public final class CatalogCodec {
 
     public static byte[] encode(Catalog catalog) {
         ByteWriter writer = new ByteWriter();
-        writer.putByte(VERSION).putUnsigned(catalog.lastObjectId());
-        writer.putUnsigned(catalog.schemas().size());
+        writer.putByte(VERSION).putVarint(catalog.lastObjectId());
+        writer.putVarint(catalog.schemas().size());
         catalog.schemas().forEach(writer::putString);
-        writer.putUnsigned(catalog.tables().size());
+        writer.putVarint(catalog.tables().size());
         catalog.tables().forEach(table -> writeTable(writer, table));
-        writeTexts(writer, catalog.properties());
-        writer.putUnsigned(catalog.publications().size());
+        writeStringMap(writer, catalog.properties());
+        writer.putVarint(catalog.publications().size());
         catalog.publications().values().forEach(publication -> writePublication(writer, publication));
         return writer.toBytes();
     }
@@ -45,7 +45,7 @@ public final class CatalogCodec {
     public static Catalog decode(byte[] bytes, String source) {
         ByteReader reader = new ByteReader(bytes, source);
         reader.requireVersion(VERSION);
-        long lastObjectId = reader.getUnsigned();
+        long lastObjectId = reader.getVarint();
         SortedSet<String> schemas = new TreeSet<>();
         for (int i = reader.getCount(); i > 0; i--) {
             schemas.add(reader.getString());
@@ -55,7 +55,7 @@ public final class CatalogCodec {
             TableDef table = readTable(reader);
             tables.put(table.id(), table);
         }
-        SortedMap<String, String> properties = readTexts(reader);
+        SortedMap<String, String> properties = readStringMap(reader);
         SortedMap<String, PublicationDef> publications = new TreeMap<>();
         for (int i = reader.getCount(); i > 0; i--) {
             PublicationDef publication = readPublication(reader);
@@ -66,30 +66,30 @@ public final class CatalogCodec {
     }
 
     public static void writeTable(ByteWriter writer, TableDef table) {
-        writer.putUnsigned(table.id());
+        writer.putVarint(table.id());
         writeName(writer, table.name());
-        writer.putUnsigned(table.columns().size());
+        writer.putVarint(table.columns().size());
         table.columns().forEach(column -> writeColumn(writer, column));
-        writer.putUnsigned(table.primaryKey().size());
-        table.primaryKey().forEach(writer::putUnsigned);
+        writer.putVarint(table.primaryKey().size());
+        table.primaryKey().forEach(writer::putVarint);
         writer.putString(table.primaryKeyName());
-        writer.putUnsigned(table.indexes().size());
+        writer.putVarint(table.indexes().size());
         table.indexes().forEach(index -> writeIndex(writer, index));
-        writeTexts(writer, table.options());
-        writer.putUnsigned(table.checks().size());
+        writeStringMap(writer, table.options());
+        writer.putVarint(table.checks().size());
         table.checks().forEach(check -> writeCheck(writer, check));
-        writer.putUnsigned(table.foreignKeys().size());
+        writer.putVarint(table.foreignKeys().size());
         table.foreignKeys().forEach(key -> writeForeignKey(writer, key));
         writeRowSchemas(writer, table.schemas());
     }
 
     public static TableDef readTable(ByteReader reader) {
-        TableDef.Builder table = TableDef.builder(reader.getUnsigned(), readName(reader));
+        TableDef.Builder table = TableDef.builder(reader.getVarint(), readName(reader));
         List<ColumnDef> columns = readList(reader, CatalogCodec::readColumn);
         table.columns(columns)
                 .primaryKey(readList(reader, in -> readOrdinal(in, columns.size())), reader.getString())
                 .indexes(readList(reader, in -> readCheckedIndex(in, columns.size())))
-                .options(readTexts(reader))
+                .options(readStringMap(reader))
                 .checks(readList(reader, CatalogCodec::readCheck))
                 .foreignKeys(readList(reader, in -> readCheckedForeignKey(in, columns.size())));
         try {
@@ -97,7 +97,7 @@ public final class CatalogCodec {
                             reader, columns.stream().map(ColumnDef::type).toList()))
                     .build();
         } catch (IllegalArgumentException e) {
-            throw reader.damaged("invalid table definition: " + e.getMessage());
+            throw reader.corruptionError("invalid table definition: " + e.getMessage());
         }
     }
 
@@ -113,7 +113,7 @@ public final class CatalogCodec {
         IndexDef index = readIndex(reader);
         if (index.columns().stream().anyMatch(column -> column.ordinal() >= columns)
                 || index.shape().included().stream().anyMatch(ordinal -> ordinal >= columns)) {
-            throw reader.damaged("index \"" + index.name() + "\" references a nonexistent column");
+            throw reader.corruptionError("index \"" + index.name() + "\" references a nonexistent column");
         }
         return index;
     }
@@ -121,7 +121,7 @@ public final class CatalogCodec {
     private static ForeignKeyDef readCheckedForeignKey(ByteReader reader, int columns) {
         ForeignKeyDef key = readForeignKey(reader);
         if (key.columns().stream().anyMatch(ordinal -> ordinal >= columns)) {
-            throw reader.damaged("foreign key \"" + key.name() + "\" references a nonexistent column");
+            throw reader.corruptionError("foreign key \"" + key.name() + "\" references a nonexistent column");
         }
         return key;
     }
@@ -135,31 +135,31 @@ public final class CatalogCodec {
     }
 
     public static void writeForeignKey(ByteWriter writer, ForeignKeyDef key) {
-        writer.putUnsigned(key.id()).putString(key.name());
-        writer.putUnsigned(key.columns().size());
-        key.columns().forEach(writer::putUnsigned);
-        writer.putUnsigned(key.referencedTableId())
-                .putUnsigned(key.referencedIndexId())
+        writer.putVarint(key.id()).putString(key.name());
+        writer.putVarint(key.columns().size());
+        key.columns().forEach(writer::putVarint);
+        writer.putVarint(key.referencedTableId())
+                .putVarint(key.referencedIndexId())
                 .putByte(key.onDelete().number())
                 .putByte(key.onUpdate().number())
                 .putBoolean(key.deferrable())
                 .putBoolean(key.initiallyDeferred())
-                .putUnsigned(key.supportingIndexId())
+                .putVarint(key.supportingIndexId())
                 .putByte(key.state().number());
     }
 
     public static ForeignKeyDef readForeignKey(ByteReader reader) {
         return new ForeignKeyDef(
-                reader.getUnsigned(),
+                reader.getVarint(),
                 reader.getString(),
                 readList(reader, ByteReader::getInt),
-                reader.getUnsigned(),
-                reader.getUnsigned(),
+                reader.getVarint(),
+                reader.getVarint(),
                 readAction(reader),
                 readAction(reader),
                 reader.getBoolean(),
                 reader.getBoolean(),
-                reader.getUnsigned(),
+                reader.getVarint(),
                 readState(reader));
     }
 
@@ -167,7 +167,7 @@ public final class CatalogCodec {
         try {
             return ForeignKeyState.ofNumber(reader.getByte());
         } catch (IllegalArgumentException e) {
-            throw reader.damaged("invalid foreign key definition: " + e.getMessage());
+            throw reader.corruptionError("invalid foreign key definition: " + e.getMessage());
         }
     }
 
@@ -175,45 +175,46 @@ public final class CatalogCodec {
         try {
             return ReferentialAction.ofNumber(reader.getByte());
         } catch (IllegalArgumentException e) {
-            throw reader.damaged("invalid foreign key definition: " + e.getMessage());
+            throw reader.corruptionError("invalid foreign key definition: " + e.getMessage());
         }
     }
 
     public static void writePublication(ByteWriter writer, PublicationDef publication) {
-        writer.putUnsigned(publication.id()).putString(publication.name());
-        writer.putUnsigned(publication.tableIds().size());
-        publication.tableIds().forEach(writer::putUnsigned);
-        writeTexts(writer.putString(publication.location()).putBoolean(publication.isParent()), publication.options());
-        writer.putUnsigned(publication.everyMillis())
-                .putUnsigned(publication.keepVersions())
-                .putUnsigned(publication.keepMillis())
+        writer.putVarint(publication.id()).putString(publication.name());
+        writer.putVarint(publication.tableIds().size());
+        publication.tableIds().forEach(writer::putVarint);
+        writeStringMap(
+                writer.putString(publication.location()).putBoolean(publication.isParent()), publication.options());
+        writer.putVarint(publication.everyMillis())
+                .putVarint(publication.keepVersions())
+                .putVarint(publication.keepMillis())
                 .putBoolean(publication.paused());
     }
 
     public static PublicationDef readPublication(ByteReader reader) {
         try {
             return new PublicationDef(
-                    reader.getUnsigned(),
+                    reader.getVarint(),
                     reader.getString(),
-                    readList(reader, ByteReader::getUnsigned),
+                    readList(reader, ByteReader::getVarint),
                     reader.getString(),
                     reader.getBoolean(),
-                    readTexts(reader),
-                    reader.getUnsigned(),
+                    readStringMap(reader),
+                    reader.getVarint(),
                     reader.getInt(),
-                    reader.getUnsigned(),
+                    reader.getVarint(),
                     reader.getBoolean());
         } catch (IllegalArgumentException e) {
-            throw reader.damaged("invalid publication definition: " + e.getMessage());
+            throw reader.corruptionError("invalid publication definition: " + e.getMessage());
         }
     }
 
-    public static void writeTexts(ByteWriter writer, SortedMap<String, String> map) {
-        writer.putUnsigned(map.size());
+    public static void writeStringMap(ByteWriter writer, SortedMap<String, String> map) {
+        writer.putVarint(map.size());
         map.forEach((name, text) -> writer.putString(name).putString(text));
     }
 
-    public static SortedMap<String, String> readTexts(ByteReader reader) {
+    public static SortedMap<String, String> readStringMap(ByteReader reader) {
         SortedMap<String, String> map = new TreeMap<>();
         for (int i = reader.getCount(); i > 0; i--) {
             map.put(reader.getString(), reader.getString());
@@ -222,20 +223,20 @@ public final class CatalogCodec {
     }
 
     public static void writeShape(ByteWriter writer, IndexShape shape) {
-        writer.putUnsigned(shape.columns().size());
+        writer.putVarint(shape.columns().size());
         for (IndexColumn column : shape.columns()) {
             String expression = column.expression();
             writer.putBoolean(expression != null);
             if (expression != null) {
                 writer.putString(expression);
             } else {
-                writer.putUnsigned(column.ordinal());
+                writer.putVarint(column.ordinal());
             }
             writer.putBoolean(column.descending()).putBoolean(column.nullsFirst());
         }
         writer.putBoolean(shape.unique()).putBoolean(shape.nullsDistinct());
-        writer.putUnsigned(shape.included().size());
-        shape.included().forEach(writer::putUnsigned);
+        writer.putVarint(shape.included().size());
+        shape.included().forEach(writer::putVarint);
         writeOptional(writer, shape.predicate());
     }
 
@@ -249,23 +250,23 @@ public final class CatalogCodec {
     }
 
     public static void writeIndex(ByteWriter writer, IndexDef index) {
-        writer.putUnsigned(index.id()).putString(index.name()).putUnsigned(index.tableId());
+        writer.putVarint(index.id()).putString(index.name()).putVarint(index.tableId());
         writeShape(writer, index.shape());
         writer.putBoolean(index.constraint()).putBoolean(index.isPublic());
-        writeTexts(writer, index.options());
-        writer.putUnsigned(index.replaces());
+        writeStringMap(writer, index.options());
+        writer.putVarint(index.replaces());
     }
 
     public static IndexDef readIndex(ByteReader reader) {
         return new IndexDef(
-                reader.getUnsigned(),
+                reader.getVarint(),
                 reader.getString(),
-                reader.getUnsigned(),
+                reader.getVarint(),
                 readShape(reader),
                 reader.getBoolean(),
                 reader.getBoolean() ? IndexState.PUBLIC : IndexState.BUILDING,
-                readTexts(reader),
-                reader.getUnsigned());
+                readStringMap(reader),
+                reader.getVarint());
     }
 
     private static IndexColumn readIndexColumn(ByteReader reader) {
@@ -324,41 +325,41 @@ public final class CatalogCodec {
                 return layout.get(row, 0);
             }
         } catch (IllegalArgumentException | DateTimeException e) {
-            throw reader.damaged("invalid stored default of type " + type + ": " + e.getMessage());
+            throw reader.corruptionError("invalid stored default of type " + type + ": " + e.getMessage());
         }
-        throw reader.damaged("invalid stored default of type " + type);
+        throw reader.corruptionError("invalid stored default of type " + type);
     }
 
     private static void writeType(ByteWriter writer, SqlType type) {
-        writer.putByte(type.kind().number()).putUnsigned(type.precision() + 1L).putUnsigned(type.scale());
+        writer.putByte(type.kind().number()).putVarint(type.precision() + 1L).putVarint(type.scale());
     }
 
     private static SqlType readType(ByteReader reader) {
         try {
             return new SqlType(TypeKind.ofNumber(reader.getByte()), reader.getInt() - 1, reader.getInt());
         } catch (IllegalArgumentException e) {
-            throw reader.damaged("invalid column type: " + e.getMessage());
+            throw reader.corruptionError("invalid column type: " + e.getMessage());
         }
     }
 
     private static int readOrdinal(ByteReader reader, int columns) {
         int ordinal = reader.getInt();
         if (ordinal >= columns) {
-            throw reader.damaged("key column " + ordinal + " is out of range for " + columns + " columns");
+            throw reader.corruptionError("key column " + ordinal + " is out of range for " + columns + " columns");
         }
         return ordinal;
     }
 
     private static void writeRowSchemas(ByteWriter writer, RowSchemas schemas) {
-        writer.putUnsigned(schemas.schemaId()).putUnsigned(schemas.lastColumnId() + 1L);
+        writer.putVarint(schemas.schemaId()).putVarint(schemas.lastColumnId() + 1L);
         for (RowSchemas.Column column : schemas.columns()) {
-            writeValue(writer.putUnsigned(column.id()), column.type(), column.absent());
+            writeValue(writer.putVarint(column.id()), column.type(), column.missingValue());
         }
-        writer.putUnsigned(schemas.earlier().size());
-        for (RowSchemas.Earlier earlier : schemas.earlier()) {
-            writer.putUnsigned(earlier.schemaId()).putUnsigned(earlier.columns().size());
+        writer.putVarint(schemas.oldSchemas().size());
+        for (RowSchemas.OldSchema earlier : schemas.oldSchemas()) {
+            writer.putVarint(earlier.schemaId()).putVarint(earlier.columns().size());
             for (RowSchemas.StoredColumn column : earlier.columns()) {
-                writeType(writer.putUnsigned(column.id()), column.type());
+                writeType(writer.putVarint(column.id()), column.type());
             }
         }
     }
@@ -375,14 +376,14 @@ public final class CatalogCodec {
         for (SqlType type : types) {
             columns.add(new RowSchemas.Column(reader.getInt(), type, readValue(reader, type)));
         }
-        List<RowSchemas.Earlier> earlier = new ArrayList<>();
+        List<RowSchemas.OldSchema> earlier = new ArrayList<>();
         for (int i = reader.getCount(); i > 0; i--) {
             int earlierId = reader.getInt();
             List<RowSchemas.StoredColumn> stored = new ArrayList<>();
             for (int n = reader.getCount(); n > 0; n--) {
                 stored.add(new RowSchemas.StoredColumn(reader.getInt(), readType(reader)));
             }
-            earlier.add(new RowSchemas.Earlier(earlierId, stored));
+            earlier.add(new RowSchemas.OldSchema(earlierId, stored));
         }
         return new RowSchemas(schemaId, lastColumnId, columns, earlier);
     }

@@ -104,9 +104,9 @@ final class ComputedKey {
         for (int i = 0; i < parts.length; i++) {
             RowExpression expression = parts[i];
             if (expression == null) {
-                writer.column(codec.part(i), reader, row, codec.column(i));
+                writer.putColumn(codec.part(i), reader, row, codec.column(i));
             } else {
-                writer.value(codec.part(i), expression.evaluate(layout, row));
+                writer.putValue(codec.part(i), expression.evaluate(layout, row));
             }
         }
     }

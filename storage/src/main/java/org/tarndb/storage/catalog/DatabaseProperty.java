@@ -7,7 +7,7 @@ public enum DatabaseProperty {
     /** Whether commits wait for the quorum by default. Tables and transactions can override this setting. */
     SYNCHRONOUS {
         @Override
-        public String check(String text) {
+        public String validate(String text) {
             return OptionValues.requireBoolean(name(), text);
         }
     },
@@ -15,7 +15,7 @@ public enum DatabaseProperty {
     /** How long a superseded version remains readable, as a day-time interval. */
     RETENTION {
         @Override
-        public String check(String text) {
+        public String validate(String text) {
             return OptionValues.requireDuration(name(), text);
         }
     };
@@ -25,14 +25,14 @@ public enum DatabaseProperty {
      *
      * @throws TarnException INVALID_PARAMETER_VALUE if the value is invalid
      */
-    public abstract String check(String text);
+    public abstract String validate(String text);
 
     /**
      * Looks up a property, ignoring case.
      *
      * @throws TarnException UNDEFINED_OBJECT if the name is unknown
      */
-    public static DatabaseProperty named(String name) {
+    public static DatabaseProperty forName(String name) {
         return OptionValues.find(values(), name, "database property");
     }
 }

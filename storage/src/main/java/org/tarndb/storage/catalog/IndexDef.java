@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * @param constraint whether the index belongs to a constraint of the same name and cannot be dropped separately. A
  *     unique index backs a UNIQUE constraint; a non-unique index supports a foreign key.
  * @param options the build options, keyed by {@link IndexOption} name; empty once the index is active
- * @param replaces the ID of the index that this one rebuilds, or {@link #NOTHING}. A replacement has the original's
+ * @param replaces the ID of the index that this one rebuilds, or {@link #NO_INDEX}. A replacement has the original's
  *     name, is invisible to name lookups, and is removed when its build ends.
  */
 public record IndexDef(
@@ -25,14 +25,14 @@ public record IndexDef(
         SortedMap<String, String> options,
         long replaces) {
     /** The value of {@code replaces} for an ordinary index. */
-    public static final long NOTHING = 0;
+    public static final long NO_INDEX = 0;
 
     public IndexDef {
         options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
     }
 
     public IndexDef(long id, String name, long tableId, IndexShape shape, boolean constraint, IndexState state) {
-        this(id, name, tableId, shape, constraint, state, Collections.emptySortedMap(), NOTHING);
+        this(id, name, tableId, shape, constraint, state, Collections.emptySortedMap(), NO_INDEX);
     }
 
     /** Creates an index without a predicate or included columns. */
@@ -69,7 +69,7 @@ public record IndexDef(
     }
 
     /** Returns a copy that is marked as the replacement for the specified index. */
-    public IndexDef replacing(long indexId) {
+    public IndexDef asReplacementFor(long indexId) {
         return new IndexDef(id, name, tableId, shape, constraint, state, options, indexId);
     }
 
@@ -78,12 +78,12 @@ public record IndexDef(
     }
 
     /** Returns the definition after a successful build: state PUBLIC and no build options. */
-    public IndexDef published() {
+    public IndexDef asActive() {
         return withState(IndexState.PUBLIC).withOptions(Collections.emptySortedMap());
     }
 
     public boolean isReplacement() {
-        return replaces != NOTHING;
+        return replaces != NO_INDEX;
     }
 
     public boolean isUniqueConstraint() {
@@ -95,7 +95,7 @@ public record IndexDef(
     }
 
     /** Returns whether the index is active and not partial. */
-    public boolean findsAllRows() {
+    public boolean coversAllRows() {
         return isPublic() && shape.predicate() == null;
     }
 }

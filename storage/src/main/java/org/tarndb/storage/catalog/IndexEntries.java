@@ -82,14 +82,14 @@ public final class IndexEntries {
     }
 
     /** Returns whether the key, the predicate or the INCLUDE list uses the column. */
-    public boolean uses(int ordinal) {
+    public boolean usesColumn(int ordinal) {
         return index.columns().stream().anyMatch(column -> column.ordinal() == ordinal)
                 || index.shape().included().contains(ordinal)
-                || computesFrom(ordinal);
+                || usesInExpression(ordinal);
     }
 
     /** Returns whether a key expression or the predicate uses the column. */
-    public boolean computesFrom(int ordinal) {
+    public boolean usesInExpression(int ordinal) {
         return isComputed && computed().uses(ordinal);
     }
 
@@ -132,7 +132,7 @@ public final class IndexEntries {
         try {
             return key(row);
         } catch (TarnException e) {
-            if (!isUncomputable(e)) {
+            if (!isEvaluationError(e)) {
                 throw e;
             }
             throw e.wrap(
@@ -153,7 +153,7 @@ public final class IndexEntries {
         try {
             return key(row);
         } catch (TarnException e) {
-            if (!isUncomputable(e)) {
+            if (!isEvaluationError(e)) {
                 throw e;
             }
             return null;
@@ -161,7 +161,7 @@ public final class IndexEntries {
     }
 
     /** Returns whether the error is a data exception (SQLSTATE class 22) that an index expression can raise. */
-    public boolean isUncomputable(TarnException e) {
+    public boolean isEvaluationError(TarnException e) {
         return isComputed && e.code().sqlState().startsWith("22");
     }
 
@@ -191,7 +191,7 @@ public final class IndexEntries {
         } else {
             computed().write(writer, table.layout(), row);
         }
-        writer.raw(rowKey);
+        writer.putRaw(rowKey);
         return true;
     }
 
@@ -225,7 +225,7 @@ public final class IndexEntries {
      * Returns whether the key must be unique. In a unique index, only keys that contain a NULL under NULLS DISTINCT are
      * exempt.
      */
-    public boolean isConstrained(byte[] keyOrEntry) {
+    public boolean mustBeUnique(byte[] keyOrEntry) {
         return index.unique() && (!index.shape().nullsDistinct() || !codec().hasNull(keyOrEntry));
     }
 

@@ -7,14 +7,14 @@ public enum IndexOption {
     /** The maximum number of rows that an online build reads per second. */
     MAX_ROWS_PER_SECOND {
         @Override
-        public String check(String text) {
+        public String validate(String text) {
             return OptionValues.requireNumber(name(), text, 1, MAX_RATE);
         }
     },
     /** The heap budget for sorting entries, stored in bytes. */
     MEMORY {
         @Override
-        public String check(String text) {
+        public String validate(String text) {
             return OptionValues.requireSize(name(), text, MIN_MEMORY_BYTES);
         }
     };
@@ -27,14 +27,14 @@ public enum IndexOption {
      *
      * @throws TarnException INVALID_PARAMETER_VALUE if the value is invalid
      */
-    public abstract String check(String text);
+    public abstract String validate(String text);
 
     /**
      * Looks up an option, ignoring case.
      *
      * @throws TarnException UNDEFINED_OBJECT if the name is unknown
      */
-    public static IndexOption named(String name) {
+    public static IndexOption forName(String name) {
         return OptionValues.find(values(), name, "index option");
     }
 }

@@ -26,7 +26,7 @@ public final class TableAlterations {
         columns.add(column);
         return table.toBuilder()
                 .columns(columns)
-                .schemas(table.schemas().with(column.type(), missingValue))
+                .schemas(table.schemas().withColumn(column.type(), missingValue))
                 .build();
     }
 
@@ -47,7 +47,7 @@ public final class TableAlterations {
                 .foreignKeys(table.foreignKeys().stream()
                         .map(key -> key.withColumns(renumber(ordinal, key.columns())))
                         .toList())
-                .schemas(table.schemas().without(ordinal))
+                .schemas(table.schemas().withoutColumn(ordinal))
                 .build();
     }
 
@@ -72,10 +72,10 @@ public final class TableAlterations {
         if (before.equals(type)) {
             return true;
         }
-        boolean inKey =
-                table.primaryKey().contains(ordinal) || table.entries().stream().anyMatch(index -> index.uses(ordinal));
+        boolean inKey = table.primaryKey().contains(ordinal)
+                || table.entries().stream().anyMatch(index -> index.usesColumn(ordinal));
         return RowSchemas.isReadableAs(before, type)
-                && (!inKey || KeyCodec.haveSameBytes(before, type))
+                && (!inKey || KeyCodec.haveSameEncoding(before, type))
                 && table.entries().stream().allMatch(index -> entriesRemainValid(index, ordinal, before, type));
     }
 
@@ -86,7 +86,7 @@ public final class TableAlterations {
     private static boolean entriesRemainValid(IndexEntries index, int ordinal, SqlType before, SqlType type) {
         boolean sameEncoding = before.kind() == type.kind()
                 && (before.kind() == TypeKind.VARCHAR || before.kind() == TypeKind.VARBINARY);
-        return !index.computesFrom(ordinal)
+        return !index.usesInExpression(ordinal)
                 && (sameEncoding || !index.index().shape().included().contains(ordinal));
     }
 
@@ -156,13 +156,13 @@ public final class TableAlterations {
      * @param columns one definition for each existing column, possibly with a different type
      * @param primaryKey the column ordinals of the new primary key
      */
-    public static TableDef rewritten(
+    public static TableDef afterRewrite(
             TableDef table, List<ColumnDef> columns, List<Integer> primaryKey, String primaryKeyName) {
         return table.toBuilder()
                 .columns(columns)
                 .primaryKey(primaryKey, primaryKeyName)
                 .schemas(table.schemas()
-                        .rewritten(columns.stream().map(ColumnDef::type).toList()))
+                        .afterRewrite(columns.stream().map(ColumnDef::type).toList()))
                 .build();
     }
 }

@@ -167,8 +167,8 @@ public final class TableDef {
     }
 
     /** Returns the column's value in rows written before it was added, in internal form, or null for NULL. */
-    public @Nullable Object absentValue(int ordinal) {
-        return schemas.columns().get(ordinal).absent();
+    public @Nullable Object missingValue(int ordinal) {
+        return schemas.columns().get(ordinal).missingValue();
     }
 
     /** Returns the row layout. The instance changes only when the row schema changes. */
@@ -240,7 +240,7 @@ public final class TableDef {
         if (columns.equals(earlier.columns) && schemas == earlier.schemas) {
             return true;
         }
-        if (!schemas.include(earlier.schemas)) {
+        if (!schemas.canRead(earlier.schemas)) {
             return false;
         }
         for (int i = 0; i < columns.size(); i++) {
@@ -258,7 +258,7 @@ public final class TableDef {
                 return !columns.get(i).nullable();
             }
         }
-        return column.absent() != null;
+        return column.missingValue() != null;
     }
 
     TableDef withIndex(IndexDef index) {
@@ -296,12 +296,12 @@ public final class TableDef {
     }
 
     /** Returns a copy in which the index is active and foreign keys that were waiting for it are enforced. */
-    TableDef withPublished(IndexDef index) {
+    TableDef withActivatedIndex(IndexDef index) {
         List<ForeignKeyDef> keys = new ArrayList<>(foreignKeys);
         keys.replaceAll(key -> key.supportingIndexId() == index.id() && !key.isEnforced()
                 ? key.withState(ForeignKeyState.VALIDATING)
                 : key);
-        return withIndex(index.published()).toBuilder().foreignKeys(keys).build();
+        return withIndex(index.asActive()).toBuilder().foreignKeys(keys).build();
     }
 
     /** Returns the index that is being built to replace the specified index, or null. */

@@ -7,7 +7,7 @@ public enum TableOption {
     /** Whether commits that write to the table wait for the quorum. A transaction can override this option. */
     SYNCHRONOUS {
         @Override
-        public String check(String text) {
+        public String validate(String text) {
             return OptionValues.requireBoolean(name(), text);
         }
     };
@@ -17,14 +17,14 @@ public enum TableOption {
      *
      * @throws TarnException INVALID_PARAMETER_VALUE if the value is invalid
      */
-    public abstract String check(String text);
+    public abstract String validate(String text);
 
     /**
      * Looks up an option, ignoring case.
      *
      * @throws TarnException UNDEFINED_OBJECT if the name is unknown
      */
-    public static TableOption named(String name) {
+    public static TableOption forName(String name) {
         return OptionValues.find(values(), name, "table option");
     }
 }

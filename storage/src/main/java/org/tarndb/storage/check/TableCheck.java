@@ -76,7 +76,7 @@ public final class TableCheck {
     }
 
     private CheckResult checkRows() {
-        Faults problems = new Faults();
+        Problems problems = new Problems();
         checkStructure(version.rows(), problems);
         Cursor<byte[]> rows = version.rows().cursor(KeyRange.all());
         long count = 0;
@@ -97,7 +97,7 @@ public final class TableCheck {
         return problems.result(table.name().toString(), count, "rows");
     }
 
-    private void checkNulls(Cursor<byte[]> rows, Faults problems) {
+    private void checkNulls(Cursor<byte[]> rows, Problems problems) {
         for (int i = 0; i < table.columns().size(); i++) {
             if (!table.columns().get(i).nullable() && table.layout().isNull(rows.value(), i)) {
                 problems.add("row " + table.describeKey(rows.key()) + " has NULL in not-null column \""
@@ -109,7 +109,7 @@ public final class TableCheck {
     private CheckResult checkIndex(IndexEntries index) {
         IndexDef def = index.index();
         IndexVersion indexVersion = version.index(def.id());
-        Faults problems = new Faults();
+        Problems problems = new Problems();
         if (indexVersion == null) {
             problems.add("index has no tree");
             return problems.result(def.name(), 0, "");
@@ -129,7 +129,7 @@ public final class TableCheck {
     }
 
     /** Returns whether every entry can be split into an index key and a row key, as the other checks require. */
-    private boolean areReadable(IndexEntries index, Tree<byte[]> entries, Faults problems) {
+    private boolean areReadable(IndexEntries index, Tree<byte[]> entries, Problems problems) {
         Cursor<byte[]> cursor = entries.cursor(KeyRange.all());
         while (cursor.next()) {
             if (!isReadable(index, cursor.key())) {
@@ -149,7 +149,7 @@ public final class TableCheck {
         }
     }
 
-    private void compare(IndexEntries index, IndexVersion indexVersion, Faults problems) {
+    private void compare(IndexEntries index, IndexVersion indexVersion, Problems problems) {
         Cursor<byte[]> rows = version.rows().cursor(KeyRange.all());
         long expected = 0;
         long count = 0;
@@ -174,7 +174,7 @@ public final class TableCheck {
         }
     }
 
-    private void compare(IndexEntries index, Cursor<byte[]> row, byte @Nullable [] value, Faults problems) {
+    private void compare(IndexEntries index, Cursor<byte[]> row, byte @Nullable [] value, Problems problems) {
         if (value == null) {
             problems.add("row " + table.describeKey(row.key()) + " has no entry");
         } else if (!Arrays.equals(value, index.value(row.value()))) {
@@ -183,7 +183,7 @@ public final class TableCheck {
         }
     }
 
-    private void findOrphanEntries(IndexEntries index, IndexVersion indexVersion, Faults problems) {
+    private void findOrphanEntries(IndexEntries index, IndexVersion indexVersion, Problems problems) {
         Cursor<byte[]> entries = indexVersion.entries().cursor(KeyRange.all());
         while (entries.next()) {
             byte[] rowKey = index.rowKey(entries);
@@ -198,19 +198,19 @@ public final class TableCheck {
         }
     }
 
-    private void findDuplicates(IndexEntries index, Tree<byte[]> entries, Faults problems) {
+    private void findDuplicates(IndexEntries index, Tree<byte[]> entries, Problems problems) {
         Cursor<byte[]> cursor = entries.cursor(KeyRange.all());
         byte[] last = null;
         while (cursor.next()) {
             byte[] key = Arrays.copyOf(cursor.key(), index.keyLength(cursor.key()));
-            if (last != null && Arrays.equals(last, key) && index.isConstrained(key)) {
+            if (last != null && Arrays.equals(last, key) && index.mustBeUnique(key)) {
                 problems.add("duplicate key " + index.describe(key));
             }
             last = key;
         }
     }
 
-    private static void checkStructure(Tree<byte[]> tree, Faults problems) {
+    private static void checkStructure(Tree<byte[]> tree, Problems problems) {
         String problem = TreeCheck.firstProblem(tree);
         if (problem != null) {
             problems.add("invalid tree structure: " + problem);
@@ -225,7 +225,7 @@ public final class TableCheck {
     }
 
     /** A collector that counts problems and keeps the first message. */
-    private static final class Faults {
+    private static final class Problems {
         private @Nullable String first;
         private long count;
 
@@ -291,7 +291,7 @@ public final class TableCheck {
         }
 
         private CheckResult run(Tree<byte[]> rows, Cancellation cancellation) {
-            Faults problems = new Faults();
+            Problems problems = new Problems();
             Cursor<byte[]> cursor = rows.cursor(KeyRange.all());
             long references = 0;
             for (long count = 0; cursor.next(); count++) {

@@ -8,7 +8,7 @@ import java.util.Set;
 import org.tarndb.storage.checkpoint.Manifest.RunEntry;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.format.Damage;
+import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.run.RunReader;
 import org.tarndb.storage.run.RunSummary;
 
@@ -73,13 +73,14 @@ public final class Checkpoint {
         RunEntry run = run(tree);
         Path path = directory.resolve(run.fileName());
         if (!files.exists(path)) {
-            throw Damage.missing(path, "The latest checkpoint references this file.");
+            throw FileErrors.missing(path, "The latest checkpoint references this file.");
         }
         RunReader reader = RunReader.open(files, path);
         RunSummary found = reader.summary();
         if (!found.equals(run.summary())) {
             reader.close();
-            throw Damage.at(path, 0, "run does not match the manifest: expected " + run.summary() + ", found " + found);
+            throw FileErrors.corruptedAt(
+                    path, 0, "run does not match the manifest: expected " + run.summary() + ", found " + found);
         }
         return reader;
     }

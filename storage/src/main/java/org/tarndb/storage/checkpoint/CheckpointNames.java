@@ -30,7 +30,7 @@ final class CheckpointNames {
     }
 
     /** Returns whether the name follows the scheme. Cleanup never deletes other files. */
-    static boolean isOurs(Path path) {
+    static boolean isCheckpointFile(Path path) {
         return nameOf(path).matches("\\d{10,19}(-\\d+-\\d+\\.run|\\.manifest(\\.tmp)?)");
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.format.Damage;
+import org.tarndb.storage.format.FileErrors;
 
 /**
  * The checkpoint directory of a database, which holds the latest checkpoint and at most one in progress.
@@ -28,16 +28,16 @@ public final class CheckpointStore {
     private final UUID databaseId;
 
     @GuardedBy("this")
-    private @Nullable Checkpoint newest;
+    private @Nullable Checkpoint latest;
 
     @GuardedBy("this")
     private boolean writing;
 
-    private CheckpointStore(FileSystem files, Path directory, UUID databaseId, @Nullable Checkpoint newest) {
+    private CheckpointStore(FileSystem files, Path directory, UUID databaseId, @Nullable Checkpoint latest) {
         this.files = files;
         this.directory = directory;
         this.databaseId = databaseId;
-        this.newest = newest;
+        this.latest = latest;
     }
 
     /**
@@ -67,11 +67,12 @@ public final class CheckpointStore {
     private static Checkpoint read(FileSystem files, Path path, long sequence, UUID databaseId) {
         Manifest manifest = Manifest.read(files, path);
         if (!manifest.databaseId().equals(databaseId)) {
-            throw Damage.at(
+            throw FileErrors.corruptedAt(
                     path, 0, "manifest belongs to database " + manifest.databaseId() + ", expected " + databaseId);
         }
         if (manifest.sequence() != sequence) {
-            throw Damage.at(path, 0, "sequence number " + manifest.sequence() + " does not match the file name");
+            throw FileErrors.corruptedAt(
+                    path, 0, "sequence number " + manifest.sequence() + " does not match the file name");
         }
         Path directory = path.toAbsolutePath().getParent();
         if (directory == null) {
@@ -81,8 +82,8 @@ public final class CheckpointStore {
     }
 
     /** Returns the latest committed checkpoint. */
-    public synchronized Optional<Checkpoint> newest() {
-        return Optional.ofNullable(newest);
+    public synchronized Optional<Checkpoint> latest() {
+        return Optional.ofNullable(latest);
     }
 
     /**
@@ -99,7 +100,7 @@ public final class CheckpointStore {
                 throw TarnException.internal(
                         "checkpoint CSN " + csn + " is lower than previous checkpoint CSN " + previous.csn());
             }
-            removeUnneeded(previous);
+            deleteObsoleteFiles(previous);
             long sequence = previous == null ? 1 : previous.manifest().sequence() + 1;
             return new CheckpointWriter(
                     this,
@@ -108,7 +109,7 @@ public final class CheckpointStore {
                     previous,
                     new Manifest(databaseId, sequence, csn, properties, catalog, List.of()));
         } catch (RuntimeException | Error e) {
-            ended(null);
+            finishWriting(null);
             throw e;
         }
     }
@@ -118,14 +119,14 @@ public final class CheckpointStore {
             throw TarnException.internal("another checkpoint is already in progress");
         }
         writing = true;
-        return newest;
+        return latest;
     }
 
     /** Ends the checkpoint in progress. {@code committed} is null if it was aborted. */
-    synchronized void ended(@Nullable Checkpoint committed) {
+    synchronized void finishWriting(@Nullable Checkpoint committed) {
         writing = false;
         if (committed != null) {
-            newest = committed;
+            latest = committed;
         }
     }
 
@@ -136,9 +137,9 @@ public final class CheckpointStore {
     public void removeLeftovers() {
         Checkpoint needed = startWriting();
         try {
-            removeUnneeded(needed);
+            deleteObsoleteFiles(needed);
         } finally {
-            ended(null);
+            finishWriting(null);
         }
     }
 
@@ -146,8 +147,8 @@ public final class CheckpointStore {
      * Deletes all checkpoint files except those of {@code needed}. Manifests are deleted durably first: a failed commit
      * may have left a renamed manifest, which must not outlive its runs.
      */
-    void removeUnneeded(@Nullable Checkpoint needed) {
-        List<Path> unneeded = unneeded(needed);
+    void deleteObsoleteFiles(@Nullable Checkpoint needed) {
+        List<Path> unneeded = obsoleteFiles(needed);
         List<Path> manifests = unneeded.stream()
                 .filter(path -> CheckpointNames.manifestSequence(path).isPresent())
                 .toList();
@@ -159,18 +160,18 @@ public final class CheckpointStore {
     }
 
     /** Returns the files that {@link #removeLeftovers} would delete. */
-    public List<Path> unneeded() {
-        return unneeded(newest().orElse(null));
+    public List<Path> obsoleteFiles() {
+        return obsoleteFiles(latest().orElse(null));
     }
 
-    private List<Path> unneeded(@Nullable Checkpoint needed) {
+    private List<Path> obsoleteFiles(@Nullable Checkpoint needed) {
         Set<String> neededNames = new HashSet<>();
         if (needed != null) {
             neededNames.add(CheckpointNames.manifest(needed.manifest().sequence()));
             needed.manifest().runs().forEach(run -> neededNames.add(run.fileName()));
         }
         return files.list(directory).stream()
-                .filter(CheckpointNames::isOurs)
+                .filter(CheckpointNames::isCheckpointFile)
                 .filter(path -> !neededNames.contains(CheckpointNames.nameOf(path)))
                 .toList();
     }

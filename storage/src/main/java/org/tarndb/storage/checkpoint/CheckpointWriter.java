@@ -49,7 +49,7 @@ public final class CheckpointWriter implements AutoCloseable {
     }
 
     /** Writes a tree's entries to a new run. The run is not durable until {@link #commit} returns. */
-    public void tree(TreeRef tree, EntrySource entries) {
+    public void writeTree(TreeRef tree, EntrySource entries) {
         String name = CheckpointNames.run(draft.sequence(), tree);
         Path path = directory.resolve(name);
         created.add(path);
@@ -63,7 +63,7 @@ public final class CheckpointWriter implements AutoCloseable {
     }
 
     /** Reuses the previous checkpoint's run for a tree that has not changed. */
-    public void reuse(TreeRef tree) {
+    public void reuseTree(TreeRef tree) {
         if (previous == null) {
             throw TarnException.internal("cannot reuse " + tree + " without a previous checkpoint");
         }
@@ -91,9 +91,9 @@ public final class CheckpointWriter implements AutoCloseable {
         files.syncDirectory(directory);
         Checkpoint committed = new Checkpoint(files, directory, manifest);
         ended = true;
-        store.ended(committed);
+        store.finishWriting(committed);
         try {
-            store.removeUnneeded(committed);
+            store.deleteObsoleteFiles(committed);
         } catch (TarnException e) {
             // The checkpoint is already durable. The next checkpoint retries the cleanup and reports a failure.
             return committed;
@@ -122,7 +122,7 @@ public final class CheckpointWriter implements AutoCloseable {
         } catch (TarnException e) {
             // The next checkpoint or the next startup deletes the remaining files.
         } finally {
-            store.ended(null);
+            store.finishWriting(null);
         }
     }
 

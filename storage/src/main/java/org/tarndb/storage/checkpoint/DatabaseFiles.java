@@ -11,7 +11,7 @@ import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.format.Damage;
+import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.journal.FileJournal;
 
 /**
@@ -115,7 +115,7 @@ public final class DatabaseFiles implements AutoCloseable {
      * @return the absolute path of the directory
      * @throws TarnException BACKUP_TARGET_NOT_EMPTY if the path is in use
      */
-    public static Path createWith(Env env, Path path, long csn, Consumer<DatabaseFiles> checkpointWriter) {
+    public static Path createBackup(Env env, Path path, long csn, Consumer<DatabaseFiles> checkpointWriter) {
         FileSystem files = env.files();
         Path directory = path.toAbsolutePath().normalize();
         requireEmpty(files, directory);
@@ -202,7 +202,7 @@ public final class DatabaseFiles implements AutoCloseable {
             return;
         }
         if (files.exists(directory.resolve(OpenCounter.FILE_NAME))) {
-            throw Damage.missing(
+            throw FileErrors.missing(
                     directory.resolve(DatabaseIdentity.FILE_NAME), "The directory contains other database files.");
         }
         if (files.exists(directory.resolve(UNFINISHED_NAME))) {
@@ -223,7 +223,7 @@ public final class DatabaseFiles implements AutoCloseable {
         }
         if (!FileJournal.isUnused(files, directory.resolve(JOURNAL_NAME))
                 || !files.list(directory.resolve(CHECKPOINT_NAME)).isEmpty()) {
-            throw Damage.missing(
+            throw FileErrors.missing(
                     directory.resolve(DatabaseIdentity.FILE_NAME), "The directory contains other database files.");
         }
     }
@@ -240,7 +240,7 @@ public final class DatabaseFiles implements AutoCloseable {
 
     private static void requireDirectory(FileSystem files, Path directory) {
         if (!files.isDirectory(directory)) {
-            throw Damage.missing(directory, "Every database has this subdirectory.");
+            throw FileErrors.missing(directory, "Every database has this subdirectory.");
         }
     }
 
@@ -258,7 +258,7 @@ public final class DatabaseFiles implements AutoCloseable {
      *
      * @return a number greater than {@code floor} and greater than all earlier results
      */
-    public long countOpening(FileSystem fileSystem, long floor) {
+    public long incrementOpenCount(FileSystem fileSystem, long floor) {
         return OpenCounter.next(fileSystem, directory, floor);
     }
 
@@ -267,7 +267,7 @@ public final class DatabaseFiles implements AutoCloseable {
      *
      * @throws TarnException FILE_CORRUPTED if it is not
      */
-    public void verifyOpenings(FileSystem fileSystem) {
+    public void verifyOpenCounter(FileSystem fileSystem) {
         OpenCounter.verify(fileSystem, directory);
     }
 

@@ -6,16 +6,16 @@ import java.util.UUID;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
-import org.tarndb.storage.format.FileKind;
-import org.tarndb.storage.format.Sealed;
+import org.tarndb.storage.format.FileSection;
+import org.tarndb.storage.format.SectionType;
 
 /**
- * The identity file, which marks a directory as a database. It is one {@link Sealed} that holds the 16-byte database
+ * The identity file, which marks a directory as a database. It is one {@link FileSection} that holds the 16-byte database
  * ID. Its format version is the version of the database as a whole.
  */
 final class DatabaseIdentity {
     /** Version 1 folded unquoted identifiers to upper case, so its names and stored SQL would no longer resolve. */
-    static final FileKind KIND = new FileKind("TARN-DB\n", 2, "database identity");
+    static final SectionType SECTION_TYPE = new SectionType("TARN-DB\n", 2, "database identity");
 
     static final String FILE_NAME = "tarn.identity";
     static final String TEMPORARY_NAME = FILE_NAME + ".tmp";
@@ -32,7 +32,7 @@ final class DatabaseIdentity {
         }
         ByteBuffer body = ByteBuffer.allocate(BODY_BYTES);
         body.putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
-        byte[] section = Sealed.seal(KIND, body.array());
+        byte[] section = FileSection.encode(SECTION_TYPE, body.array());
         try (FileHandle file = files.open(temporary, OpenMode.CREATE)) {
             file.write(0, section, 0, section.length);
             file.force();
@@ -45,7 +45,7 @@ final class DatabaseIdentity {
         Path path = directory.resolve(FILE_NAME);
         try (FileHandle file = files.open(path, OpenMode.READ)) {
             int length = (int) Math.min(file.size(), 4096);
-            ByteBuffer body = Sealed.body(Sealed.read(KIND, path, file, 0, length));
+            ByteBuffer body = FileSection.body(FileSection.read(SECTION_TYPE, path, file, 0, length));
             return new UUID(body.getLong(), body.getLong());
         }
     }

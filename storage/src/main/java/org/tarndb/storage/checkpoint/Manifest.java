@@ -15,13 +15,13 @@ import java.util.UUID;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
-import org.tarndb.storage.format.Damage;
-import org.tarndb.storage.format.FileKind;
-import org.tarndb.storage.format.Sealed;
+import org.tarndb.storage.format.FileErrors;
+import org.tarndb.storage.format.FileSection;
+import org.tarndb.storage.format.SectionType;
 import org.tarndb.storage.run.RunSummary;
 
 /**
- * A checkpoint manifest. The file is one {@link Sealed} with this big-endian body (sizes in bytes):
+ * A checkpoint manifest. The file is one {@link FileSection} with this big-endian body (sizes in bytes):
  *
  * <pre>
  *   database ID                       16
@@ -41,7 +41,7 @@ import org.tarndb.storage.run.RunSummary;
  */
 @SuppressWarnings("ArrayRecordComponent") // equals() is not used.
 record Manifest(UUID databaseId, long sequence, long csn, byte[] properties, byte[] catalog, List<RunEntry> runs) {
-    static final FileKind KIND = new FileKind("TARN-CKP", 1, "checkpoint manifest");
+    static final SectionType SECTION_TYPE = new SectionType("TARN-CKP", 1, "checkpoint manifest");
 
     byte[] encode() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -59,7 +59,7 @@ record Manifest(UUID databaseId, long sequence, long csn, byte[] properties, byt
         } catch (IOException e) {
             throw new UncheckedIOException(e); // Unreachable for an in-memory stream.
         }
-        return Sealed.seal(KIND, bytes.toByteArray());
+        return FileSection.encode(SECTION_TYPE, bytes.toByteArray());
     }
 
     private static void writeRun(DataOutputStream out, RunEntry run) throws IOException {
@@ -80,11 +80,11 @@ record Manifest(UUID databaseId, long sequence, long csn, byte[] properties, byt
     static Manifest read(FileSystem files, Path path) {
         try (FileHandle file = files.open(path, OpenMode.READ)) {
             int length = (int) Math.min(file.size(), Integer.MAX_VALUE - 8);
-            ByteBuffer body = Sealed.body(Sealed.read(KIND, path, file, 0, length));
+            ByteBuffer body = FileSection.body(FileSection.read(SECTION_TYPE, path, file, 0, length));
             try {
                 return decode(body);
             } catch (BufferUnderflowException e) {
-                throw Damage.at(path, length, "checkpoint manifest is truncated");
+                throw FileErrors.corruptedAt(path, length, "checkpoint manifest is truncated");
             }
         }
     }

@@ -8,22 +8,22 @@ import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.format.FileKind;
-import org.tarndb.storage.format.Sealed;
+import org.tarndb.storage.format.FileSection;
+import org.tarndb.storage.format.SectionType;
 
 /**
  * A durable count of how many times the database has been opened.
  *
- * <p>The file has two slots of {@value #SLOT_BYTES} bytes, each holding a {@link Sealed} with an 8-byte count. An
+ * <p>The file has two slots of {@value #SLOT_BYTES} bytes, each holding a {@link FileSection} with an 8-byte count. An
  * increment overwrites the older slot in place, so it survives a torn write and works on a full disk.
  */
 final class OpenCounter {
-    static final FileKind KIND = new FileKind("TARN-OPN", 1, "open counter");
+    static final SectionType SECTION_TYPE = new SectionType("TARN-OPN", 1, "open counter");
     static final String FILE_NAME = "tarn.opens";
     static final String TEMPORARY_NAME = FILE_NAME + ".tmp";
 
     private static final int SLOT_BYTES = 512;
-    private static final int SECTION_BYTES = Long.BYTES + Sealed.OVERHEAD_BYTES;
+    private static final int SECTION_BYTES = Long.BYTES + FileSection.OVERHEAD_BYTES;
 
     private OpenCounter() {}
 
@@ -89,7 +89,8 @@ final class OpenCounter {
     }
 
     private static byte[] section(long number) {
-        return Sealed.seal(KIND, ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+        return FileSection.encode(
+                SECTION_TYPE, ByteBuffer.allocate(Long.BYTES).putLong(number).array());
     }
 
     /** Returns the slot's count, or null if the slot is empty or torn. */
@@ -105,7 +106,7 @@ final class OpenCounter {
     }
 
     private static long readSlot(Path path, FileHandle file, int slot) {
-        return Sealed.body(Sealed.read(KIND, path, file, (long) slot * SLOT_BYTES, SECTION_BYTES))
+        return FileSection.body(FileSection.read(SECTION_TYPE, path, file, (long) slot * SLOT_BYTES, SECTION_BYTES))
                 .getLong();
     }
 }

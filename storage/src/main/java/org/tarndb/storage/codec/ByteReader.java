@@ -3,7 +3,7 @@ package org.tarndb.storage.codec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.format.Damage;
+import org.tarndb.storage.format.FileErrors;
 
 /**
  * A reader for data written by {@link ByteWriter}. Methods throw FILE_CORRUPTED if the data is truncated or invalid.
@@ -43,7 +43,7 @@ public final class ByteReader {
     private void nextPart() {
         do {
             if (nextPart == parts.size()) {
-                throw damaged("unexpected end of data at offset " + size);
+                throw corruptionError("unexpected end of data at offset " + size);
             }
             partOffset += part.length;
             part = parts.get(nextPart++);
@@ -58,12 +58,12 @@ public final class ByteReader {
     public boolean getBoolean() {
         int value = getByte();
         if (value > 1) {
-            throw damaged("invalid boolean at offset " + (offset() - 1));
+            throw corruptionError("invalid boolean at offset " + (offset() - 1));
         }
         return value == 1;
     }
 
-    public long getUnsigned() {
+    public long getVarint() {
         // Collect the bytes first, because the varint may cross a part boundary or be truncated.
         for (int i = 0; i < varintBuffer.length; i++) {
             varintBuffer[i] = (byte) getByte();
@@ -71,22 +71,22 @@ public final class ByteReader {
                 return Varint.getLong(varintBuffer, 0);
             }
         }
-        throw damaged("unterminated varint before offset " + offset());
+        throw corruptionError("unterminated varint before offset " + offset());
     }
 
     /** Reads an element count or a length, and checks that it does not exceed the input size. */
     public int getCount() {
-        long value = getUnsigned();
+        long value = getVarint();
         if (value < 0 || value > Math.min(size, Integer.MAX_VALUE)) {
-            throw damaged("count " + value + " before offset " + offset() + " exceeds the data size");
+            throw corruptionError("count " + value + " before offset " + offset() + " exceeds the data size");
         }
         return (int) value;
     }
 
     public int getInt() {
-        long value = getUnsigned();
+        long value = getVarint();
         if (value < 0 || value > Integer.MAX_VALUE) {
-            throw damaged("integer " + value + " before offset " + offset() + " is out of range");
+            throw corruptionError("integer " + value + " before offset " + offset() + " is out of range");
         }
         return (int) value;
     }
@@ -94,7 +94,7 @@ public final class ByteReader {
     public byte[] getBytes() {
         int count = getCount();
         if (count > size - offset()) {
-            throw damaged("unexpected end of data at offset " + size);
+            throw corruptionError("unexpected end of data at offset " + size);
         }
         byte[] bytes = new byte[count];
         for (int copied = 0; copied < count; ) {
@@ -121,19 +121,19 @@ public final class ByteReader {
     public void requireVersion(int supportedVersion) {
         int version = getByte();
         if (version != supportedVersion) {
-            throw Damage.unknownVersion(source, version, supportedVersion);
+            throw FileErrors.unsupportedVersion(source, version, supportedVersion);
         }
     }
 
     /** Throws FILE_CORRUPTED unless all bytes have been read. */
     public void requireEnd() {
         if (offset() != size) {
-            throw damaged("unexpected trailing data at offset " + offset());
+            throw corruptionError("unexpected trailing data at offset " + offset());
         }
     }
 
     /** Creates a FILE_CORRUPTED error that names this reader's source. */
-    public TarnException damaged(String problem) {
-        return Damage.corrupted(source + " is corrupted: " + problem);
+    public TarnException corruptionError(String problem) {
+        return FileErrors.corrupted(source + " is corrupted: " + problem);
     }
 }

@@ -47,7 +47,7 @@ public final class ByteWriter {
     }
 
     /** Writes a {@link Varint}. */
-    public ByteWriter putUnsigned(long value) {
+    public ByteWriter putVarint(long value) {
         if (part.length - length >= Varint.MAX_LONG_BYTES) {
             length = Varint.put(part, length, value);
             return this;
@@ -63,7 +63,7 @@ public final class ByteWriter {
 
     /** Writes the length as a varint, followed by the bytes. */
     public ByteWriter putBytes(byte[] bytes) {
-        putUnsigned(bytes.length);
+        putVarint(bytes.length);
         for (int from = 0; from < bytes.length; ) {
             if (length == part.length) {
                 grow(bytes.length - from);

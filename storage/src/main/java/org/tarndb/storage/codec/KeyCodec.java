@@ -69,7 +69,7 @@ public final class KeyCodec {
     }
 
     /** Returns whether two types have the same key encoding. They must satisfy {@link RowSchemas#isReadableAs}. */
-    public static boolean haveSameBytes(SqlType from, SqlType to) {
+    public static boolean haveSameEncoding(SqlType from, SqlType to) {
         return from.equals(to)
                 || switch (from.kind()) {
                     case DECIMAL ->
@@ -102,7 +102,7 @@ public final class KeyCodec {
     public byte[] encodePrefix(@Nullable Object[] values, int count) {
         KeyWriter writer = count == parts.length && fixedLength > 0 ? new KeyWriter(fixedLength) : new KeyWriter();
         for (int i = 0; i < count; i++) {
-            writer.value(parts[i], values[i]);
+            writer.putValue(parts[i], values[i]);
         }
         return writer.takeBytes();
     }
@@ -111,7 +111,7 @@ public final class KeyCodec {
     public void write(KeyWriter writer, RowLayout layout, byte[] row) {
         RowReader reader = layout.reader(row);
         for (int i = 0; i < parts.length; i++) {
-            writer.column(parts[i], reader, row, columns[i]);
+            writer.putColumn(parts[i], reader, row, columns[i]);
         }
     }
 
@@ -256,7 +256,7 @@ public final class KeyCodec {
             }
             default -> {
                 byte[] plain = unescape(bytes);
-                return type.kind().isCharacter() ? Text.decode(plain, 0, plain.length) : plain;
+                return type.kind().isCharacter() ? Utf8.decode(plain, 0, plain.length) : plain;
             }
         }
     }

@@ -22,7 +22,7 @@ public final class KeyReader {
      * Returns whether the key encoding of the type is lossless. Keys normalize -0.0 to 0.0 and drop the offset of a
      * TIMESTAMP WITH TIME ZONE.
      */
-    public static boolean isExact(SqlType type) {
+    public static boolean isLossless(SqlType type) {
         return !type.kind().isApproximate() && type.kind() != TypeKind.TIMESTAMP_WITH_TIME_ZONE;
     }
 

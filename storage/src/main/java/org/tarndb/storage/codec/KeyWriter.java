@@ -71,7 +71,7 @@ public final class KeyWriter {
     }
 
     /** Appends bytes without encoding them. */
-    public void raw(byte[] bytes) {
+    public void putRaw(byte[] bytes) {
         ensureRemaining(bytes.length);
         System.arraycopy(bytes, 0, buffer, length, bytes.length);
         length += bytes.length;
@@ -82,7 +82,7 @@ public final class KeyWriter {
      *
      * @throws TarnException INTERNAL_ERROR for NULL in a part that is not nullable
      */
-    public void value(KeyPart part, @Nullable Object value) {
+    public void putValue(KeyPart part, @Nullable Object value) {
         if (putNullMarker(part, value == null) || value == null) {
             return;
         }
@@ -97,7 +97,7 @@ public final class KeyWriter {
     }
 
     /** Appends a column of an encoded row, avoiding boxing and string decoding where possible. */
-    public void column(KeyPart part, RowReader reader, byte[] row, int column) {
+    public void putColumn(KeyPart part, RowReader reader, byte[] row, int column) {
         if (putNullMarker(part, reader.isNull(row, column))) {
             return;
         }
@@ -151,7 +151,7 @@ public final class KeyWriter {
     private void putObject(SqlType type, Object value) {
         switch (type.kind()) {
             case CHAR, VARCHAR -> {
-                byte[] bytes = Text.encode((String) value);
+                byte[] bytes = Utf8.encode((String) value);
                 putEscaped(bytes, 0, bytes.length);
             }
             case BINARY, VARBINARY -> putEscaped((byte[]) value, 0, ((byte[]) value).length);

@@ -142,7 +142,7 @@ final class RowFormat implements RowReader {
         switch (type.kind()) {
             case CHAR, VARCHAR -> {
                 int start = variableStart(row, column);
-                return Text.decode(row, start, variableEnd(row, column) - start);
+                return Utf8.decode(row, start, variableEnd(row, column) - start);
             }
             case BINARY, VARBINARY -> {
                 return Arrays.copyOfRange(row, variableStart(row, column), variableEnd(row, column));
@@ -266,7 +266,7 @@ final class RowFormat implements RowReader {
             return EMPTY;
         }
         return switch (type.kind()) {
-            case CHAR, VARCHAR -> Text.encode((String) value);
+            case CHAR, VARCHAR -> Utf8.encode((String) value);
             case BINARY, VARBINARY -> (byte[]) value;
             case DECIMAL ->
                 ((BigDecimal) value).setScale(type.scale()).unscaledValue().toByteArray();

@@ -13,19 +13,19 @@ import org.tarndb.storage.type.SqlType;
  * rows. Reading a row with an unknown schema throws SCHEMA_CHANGED. {@link RowFormat} describes the bytes. Immutable.
  */
 public final class RowLayout implements RowReader {
-    private static final EarlierRows[] NONE = {};
+    private static final OldSchemaReader[] NONE = {};
 
     private final RowFormat current;
     private final int schemaId;
     /** Readers for old schemas, indexed by schema ID. Unused IDs map to null. */
-    private final @Nullable EarlierRows[] oldReaders;
+    private final @Nullable OldSchemaReader[] oldReaders;
 
     /** Creates the layout of a table that has never been altered. */
     public RowLayout(List<SqlType> types) {
         this(new RowFormat(types), 0, NONE);
     }
 
-    RowLayout(RowFormat current, int schemaId, @Nullable EarlierRows[] oldReaders) {
+    RowLayout(RowFormat current, int schemaId, @Nullable OldSchemaReader[] oldReaders) {
         this.current = current;
         this.schemaId = schemaId;
         this.oldReaders = oldReaders;
@@ -56,7 +56,7 @@ public final class RowLayout implements RowReader {
     }
 
     /** Returns whether this layout knows the row's schema. A table rewrite discards all older schemas. */
-    public boolean reads(byte[] row) {
+    public boolean canRead(byte[] row) {
         return schemaId(row) == schemaId || find(schemaId(row)) != null;
     }
 
@@ -75,8 +75,8 @@ public final class RowLayout implements RowReader {
         return current;
     }
 
-    private EarlierRows oldSchemaReader(byte[] row) {
-        EarlierRows reader = find(schemaId(row));
+    private OldSchemaReader oldSchemaReader(byte[] row) {
+        OldSchemaReader reader = find(schemaId(row));
         if (reader == null) {
             throw new TarnException(ErrorCode.SCHEMA_CHANGED, "table was altered concurrently")
                     .withDetail("The statement uses row schema " + schemaId + " but read a row with schema "
@@ -86,7 +86,7 @@ public final class RowLayout implements RowReader {
         return reader;
     }
 
-    private @Nullable EarlierRows find(int id) {
+    private @Nullable OldSchemaReader find(int id) {
         return id < oldReaders.length ? oldReaders[id] : null;
     }
 
@@ -141,7 +141,7 @@ public final class RowLayout implements RowReader {
         if (schemaId(row) == schemaId) {
             return current.isWellFormed(row);
         }
-        EarlierRows reader = find(schemaId(row));
+        OldSchemaReader reader = find(schemaId(row));
         return reader != null && reader.stored().isWellFormed(row);
     }
 
@@ -154,14 +154,14 @@ public final class RowLayout implements RowReader {
      * A reader that presents rows of an old schema as rows of the current schema. It skips dropped columns and supplies the
      * recorded value for added columns. Immutable.
      */
-    static final class EarlierRows implements RowReader {
+    static final class OldSchemaReader implements RowReader {
         private final RowFormat stored;
         /** The stored position of each current column, or -1 if the column was added later. */
         private final int[] sources;
         /** The value of each current column in rows that do not contain it. */
         private final @Nullable Object[] missingValues;
 
-        EarlierRows(RowFormat stored, int[] sources, @Nullable Object[] missingValues) {
+        OldSchemaReader(RowFormat stored, int[] sources, @Nullable Object[] missingValues) {
             this.stored = stored;
             this.sources = sources;
             this.missingValues = missingValues;

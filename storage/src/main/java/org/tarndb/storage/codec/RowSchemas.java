@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.codec.RowLayout.EarlierRows;
+import org.tarndb.storage.codec.RowLayout.OldSchemaReader;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -20,7 +20,7 @@ import org.tarndb.storage.type.TypeKind;
  */
 public final class RowSchemas {
     /** The limit keeps catalogs small and is well below the number of 16-bit schema IDs. */
-    static final int MAX_EARLIER = 1024;
+    static final int MAX_OLD_SCHEMAS = 1024;
 
     private static final int SCHEMA_IDS = 1 << 16;
 
@@ -28,16 +28,16 @@ public final class RowSchemas {
      * A column of the current schema.
      *
      * @param id the column ID, which is never reused within the table
-     * @param absent the value, in internal form, for rows written before the column was added
+     * @param missingValue the value, in internal form, for rows written before the column was added
      */
-    public record Column(int id, SqlType type, @Nullable Object absent) {}
+    public record Column(int id, SqlType type, @Nullable Object missingValue) {}
 
     /** A column of an old schema, which may since have been dropped. */
     public record StoredColumn(int id, SqlType type) {}
 
     /** A schema that is no longer used for new rows. */
-    public record Earlier(int schemaId, List<StoredColumn> columns) {
-        public Earlier {
+    public record OldSchema(int schemaId, List<StoredColumn> columns) {
+        public OldSchema {
             columns = List.copyOf(columns);
         }
     }
@@ -45,7 +45,7 @@ public final class RowSchemas {
     private final int schemaId;
     private final int lastColumnId;
     private final List<Column> columns;
-    private final List<Earlier> earlier;
+    private final List<OldSchema> oldSchemas;
     private final RowLayout layout;
 
     /**
@@ -53,11 +53,11 @@ public final class RowSchemas {
      *
      * @throws IllegalArgumentException if an ID is duplicated or out of range
      */
-    public RowSchemas(int schemaId, int lastColumnId, List<Column> columns, List<Earlier> earlier) {
+    public RowSchemas(int schemaId, int lastColumnId, List<Column> columns, List<OldSchema> oldSchemas) {
         this.schemaId = schemaId;
         this.lastColumnId = lastColumnId;
         this.columns = List.copyOf(columns);
-        this.earlier = List.copyOf(earlier);
+        this.oldSchemas = List.copyOf(oldSchemas);
         requireDistinct();
         this.layout = createLayout();
     }
@@ -74,7 +74,7 @@ public final class RowSchemas {
     private void requireDistinct() {
         Set<Integer> schemas = new HashSet<>();
         requireUniqueId(schemas, schemaId, SCHEMA_IDS);
-        earlier.forEach(schema -> requireUniqueId(schemas, schema.schemaId(), SCHEMA_IDS));
+        oldSchemas.forEach(schema -> requireUniqueId(schemas, schema.schemaId(), SCHEMA_IDS));
         Set<Integer> ids = new HashSet<>();
         columns.forEach(column -> requireUniqueId(ids, column.id(), lastColumnId + 1));
     }
@@ -87,20 +87,21 @@ public final class RowSchemas {
 
     private RowLayout createLayout() {
         RowFormat current = new RowFormat(columns.stream().map(Column::type).toList());
-        int ids = earlier.stream().mapToInt(Earlier::schemaId).max().orElse(-1) + 1;
-        @Nullable EarlierRows[] readers = new @Nullable EarlierRows[ids];
-        @Nullable Object[] missingValues = columns.stream().map(Column::absent).toArray();
-        for (Earlier schema : earlier) {
+        int ids = oldSchemas.stream().mapToInt(OldSchema::schemaId).max().orElse(-1) + 1;
+        @Nullable OldSchemaReader[] readers = new @Nullable OldSchemaReader[ids];
+        @Nullable
+        Object[] missingValues = columns.stream().map(Column::missingValue).toArray();
+        for (OldSchema schema : oldSchemas) {
             readers[schema.schemaId()] = reader(schema, missingValues);
         }
         return new RowLayout(current, schemaId, readers);
     }
 
-    private EarlierRows reader(Earlier from, @Nullable Object[] missingValues) {
+    private OldSchemaReader reader(OldSchema from, @Nullable Object[] missingValues) {
         List<StoredColumn> stored = from.columns();
         int[] sources = new int[columns.size()];
         Arrays.setAll(sources, i -> indexOf(stored, columns.get(i).id()));
-        return new EarlierRows(
+        return new OldSchemaReader(
                 new RowFormat(stored.stream().map(StoredColumn::type).toList()), sources, missingValues);
     }
 
@@ -127,8 +128,8 @@ public final class RowSchemas {
         return columns;
     }
 
-    public List<Earlier> earlier() {
-        return earlier;
+    public List<OldSchema> oldSchemas() {
+        return oldSchemas;
     }
 
     public RowLayout layout() {
@@ -141,13 +142,13 @@ public final class RowSchemas {
      * @param missingValue the column's value in existing rows, in internal form
      * @throws TarnException LIMIT_EXCEEDED if the table has too many old schemas
      */
-    public RowSchemas with(SqlType type, @Nullable Object missingValue) {
+    public RowSchemas withColumn(SqlType type, @Nullable Object missingValue) {
         List<Column> changed = new ArrayList<>(columns);
         changed.add(new Column(lastColumnId + 1, type, missingValue));
         return next(lastColumnId + 1, changed);
     }
 
-    public RowSchemas without(int ordinal) {
+    public RowSchemas withoutColumn(int ordinal) {
         List<Column> changed = new ArrayList<>(columns);
         changed.remove(ordinal);
         return next(lastColumnId, changed);
@@ -157,7 +158,7 @@ public final class RowSchemas {
     public RowSchemas withType(int ordinal, SqlType type) {
         List<Column> changed = new ArrayList<>(columns);
         Column column = columns.get(ordinal);
-        changed.set(ordinal, new Column(column.id(), type, column.absent()));
+        changed.set(ordinal, new Column(column.id(), type, column.missingValue()));
         return next(lastColumnId, changed);
     }
 
@@ -167,7 +168,7 @@ public final class RowSchemas {
      *
      * @param types the new type of each current column
      */
-    public RowSchemas rewritten(List<SqlType> types) {
+    public RowSchemas afterRewrite(List<SqlType> types) {
         List<Column> changed = new ArrayList<>();
         int lastId = lastColumnId;
         for (int i = 0; i < types.size(); i++) {
@@ -179,34 +180,34 @@ public final class RowSchemas {
     }
 
     /** Returns whether this history can read rows written in the current schema of {@code other}. */
-    public boolean include(RowSchemas other) {
-        List<StoredColumn> written = other.stored();
+    public boolean canRead(RowSchemas other) {
+        List<StoredColumn> written = other.storedColumns();
         return schemaId == other.schemaId
-                ? stored().equals(written)
-                : earlier.contains(new Earlier(other.schemaId, written));
+                ? storedColumns().equals(written)
+                : oldSchemas.contains(new OldSchema(other.schemaId, written));
     }
 
-    private List<StoredColumn> stored() {
+    private List<StoredColumn> storedColumns() {
         return columns.stream()
                 .map(column -> new StoredColumn(column.id(), column.type()))
                 .toList();
     }
 
     private RowSchemas next(int lastId, List<Column> changed) {
-        if (earlier.size() == MAX_EARLIER) {
+        if (oldSchemas.size() == MAX_OLD_SCHEMAS) {
             throw new TarnException(
                             ErrorCode.LIMIT_EXCEEDED, "too many column changes since the table was last rewritten")
-                    .withDetail("The maximum is " + MAX_EARLIER + ".")
+                    .withDetail("The maximum is " + MAX_OLD_SCHEMAS + ".")
                     .withHint("Copy the rows into a new table.");
         }
-        List<Earlier> history = new ArrayList<>(earlier);
-        history.add(new Earlier(schemaId, stored()));
+        List<OldSchema> history = new ArrayList<>(oldSchemas);
+        history.add(new OldSchema(schemaId, storedColumns()));
         return new RowSchemas(freeSchemaId(), lastId, changed, history);
     }
 
     private int freeSchemaId() {
         Set<Integer> used = new HashSet<>();
-        earlier.forEach(schema -> used.add(schema.schemaId()));
+        oldSchemas.forEach(schema -> used.add(schema.schemaId()));
         int id = schemaId;
         do {
             id = (id + 1) % SCHEMA_IDS;

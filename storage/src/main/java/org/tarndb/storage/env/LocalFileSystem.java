@@ -43,7 +43,7 @@ enum LocalFileSystem implements FileSystem {
             }
             return new LocalFile(file, new RandomAccessFile(file.toFile(), mode == OpenMode.READ ? "r" : "rw"));
         } catch (IOException e) {
-            throw IoFailure.of(mode == OpenMode.CREATE ? "create" : "open", file, e);
+            throw IoErrors.of(mode == OpenMode.CREATE ? "create" : "open", file, e);
         }
     }
 
@@ -71,7 +71,7 @@ enum LocalFileSystem implements FileSystem {
             if (hasFileAncestor(path)) {
                 return Optional.empty();
             }
-            throw IoFailure.of("get the status of", path, e);
+            throw IoErrors.of("get the status of", path, e);
         }
     }
 
@@ -92,9 +92,9 @@ enum LocalFileSystem implements FileSystem {
         } catch (NoSuchFileException | NotDirectoryException e) {
             return List.of();
         } catch (IOException e) {
-            throw IoFailure.of("list", directory, e);
+            throw IoErrors.of("list", directory, e);
         } catch (UncheckedIOException e) {
-            throw IoFailure.of("list", directory, new IOException(e.getMessage(), e));
+            throw IoErrors.of("list", directory, new IOException(e.getMessage(), e));
         }
     }
 
@@ -120,10 +120,10 @@ enum LocalFileSystem implements FileSystem {
             Files.createDirectory(directory);
         } catch (FileAlreadyExistsException e) {
             if (!Files.isDirectory(directory)) {
-                throw IoFailure.of("create directory", directory, e);
+                throw IoErrors.of("create directory", directory, e);
             }
         } catch (IOException e) {
-            throw IoFailure.of("create directory", directory, e);
+            throw IoErrors.of("create directory", directory, e);
         }
     }
 
@@ -136,7 +136,7 @@ enum LocalFileSystem implements FileSystem {
                 Files.createDirectory(directory);
             }
         } catch (IOException e) {
-            throw IoFailure.of("create directory", directory, e);
+            throw IoErrors.of("create directory", directory, e);
         }
     }
 
@@ -148,7 +148,7 @@ enum LocalFileSystem implements FileSystem {
             }
             Files.delete(directory);
         } catch (IOException e) {
-            throw IoFailure.of("delete directory", directory, e);
+            throw IoErrors.of("delete directory", directory, e);
         }
     }
 
@@ -157,7 +157,7 @@ enum LocalFileSystem implements FileSystem {
         try {
             Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw IoFailure.of("rename \"" + from + "\" to", to, e);
+            throw IoErrors.of("rename \"" + from + "\" to", to, e);
         }
     }
 
@@ -169,9 +169,9 @@ enum LocalFileSystem implements FileSystem {
         } catch (FileAlreadyExistsException e) {
             return false;
         } catch (UnsupportedOperationException e) {
-            throw IoFailure.of("link \"" + file + "\" to", name, new IOException("hard links are not supported", e));
+            throw IoErrors.of("link \"" + file + "\" to", name, new IOException("hard links are not supported", e));
         } catch (IOException e) {
-            throw IoFailure.of("link \"" + file + "\" to", name, e);
+            throw IoErrors.of("link \"" + file + "\" to", name, e);
         }
     }
 
@@ -180,7 +180,7 @@ enum LocalFileSystem implements FileSystem {
         try {
             Files.delete(file);
         } catch (IOException e) {
-            throw IoFailure.of("delete", file, e);
+            throw IoErrors.of("delete", file, e);
         }
     }
 
@@ -211,7 +211,7 @@ enum LocalFileSystem implements FileSystem {
         } catch (ClosedByInterruptException e) {
             return false;
         } catch (IOException e) {
-            throw IoFailure.of("sync directory", directory, e);
+            throw IoErrors.of("sync directory", directory, e);
         }
     }
 
@@ -250,7 +250,7 @@ enum LocalFileSystem implements FileSystem {
                 }
                 return done;
             } catch (IOException e) {
-                throw IoFailure.of("read", path, e);
+                throw IoErrors.of("read", path, e);
             }
         }
 
@@ -260,7 +260,7 @@ enum LocalFileSystem implements FileSystem {
                 file.seek(position);
                 file.write(source, offset, length);
             } catch (IOException e) {
-                throw IoFailure.of("write to", path, e);
+                throw IoErrors.of("write to", path, e);
             }
         }
 
@@ -269,7 +269,7 @@ enum LocalFileSystem implements FileSystem {
             try {
                 descriptor().sync();
             } catch (IOException e) {
-                throw IoFailure.of("sync", path, e);
+                throw IoErrors.of("sync", path, e);
             }
         }
 
@@ -283,7 +283,7 @@ enum LocalFileSystem implements FileSystem {
             try {
                 return file.length();
             } catch (IOException e) {
-                throw IoFailure.of("get the size of", path, e);
+                throw IoErrors.of("get the size of", path, e);
             }
         }
 
@@ -294,7 +294,7 @@ enum LocalFileSystem implements FileSystem {
                     file.setLength(size);
                 }
             } catch (IOException e) {
-                throw IoFailure.of("truncate", path, e);
+                throw IoErrors.of("truncate", path, e);
             }
         }
 
@@ -303,7 +303,7 @@ enum LocalFileSystem implements FileSystem {
             try {
                 file.close();
             } catch (IOException e) {
-                throw IoFailure.of("close", path, e);
+                throw IoErrors.of("close", path, e);
             }
         }
     }

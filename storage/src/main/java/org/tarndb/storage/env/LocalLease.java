@@ -55,7 +55,7 @@ final class LocalLease implements FileLease {
                 HELD.put(key, lease);
                 return lease;
             } catch (IOException e) {
-                throw IoFailure.of("lock", lockFile, e);
+                throw IoErrors.of("lock", lockFile, e);
             }
         }
     }
@@ -116,7 +116,7 @@ final class LocalLease implements FileLease {
             try {
                 file.close();
             } catch (IOException e) {
-                throw IoFailure.of("unlock", key, e);
+                throw IoErrors.of("unlock", key, e);
             }
         }
     }

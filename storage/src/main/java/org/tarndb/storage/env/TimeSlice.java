@@ -14,9 +14,9 @@ public final class TimeSlice {
     /** The slice length: much longer than a context switch, but too short to delay a statement noticeably. */
     static final long WORK_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
     /** The sleep after each slice. Linux timer slack adds about 50 microseconds. */
-    static final long REST_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
+    static final long SLEEP_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
     /** How long the foreground counts as active after its last activity. */
-    static final long RECENT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    static final long ACTIVITY_WINDOW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     /** Sleeping is unnecessary when more processors than this are idle. */
     private static final int IDLE_PROCESSOR_THRESHOLD = 2;
 
@@ -40,17 +40,17 @@ public final class TimeSlice {
         this.foregroundActivity = foregroundActivity;
         this.startNanos = clock.nanoTime();
         this.lastActivity = foregroundActivity.getAsLong();
-        this.lastActivityNanos = startNanos - RECENT_NANOS;
+        this.lastActivityNanos = startNanos - ACTIVITY_WINDOW_NANOS;
     }
 
     /** Sleeps or yields if the slice has expired. Call frequently, and never while holding a contended lock. */
-    public void pass() {
+    public void yieldIfDue() {
         long now = clock.nanoTime();
         if (now - startNanos < WORK_NANOS) {
             return;
         }
         if (isForegroundActive(now) && processors.count() * (1 - processors.load()) <= IDLE_PROCESSOR_THRESHOLD) {
-            waits.awaitUninterruptibly(new Signal(), now + REST_NANOS);
+            waits.awaitUninterruptibly(new Signal(), now + SLEEP_NANOS);
         } else {
             Thread.yield();
         }
@@ -63,6 +63,6 @@ public final class TimeSlice {
             lastActivity = activity;
             lastActivityNanos = now;
         }
-        return now - lastActivityNanos < RECENT_NANOS;
+        return now - lastActivityNanos < ACTIVITY_WINDOW_NANOS;
     }
 }

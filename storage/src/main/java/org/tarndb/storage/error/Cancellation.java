@@ -38,7 +38,7 @@ public final class Cancellation {
     }
 
     /** Creates a child token that is canceled whenever this token is. The child needs no cleanup. */
-    public Cancellation nested() {
+    public Cancellation newChild() {
         return new Cancellation(this);
     }
 

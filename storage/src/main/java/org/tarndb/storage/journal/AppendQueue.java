@@ -21,7 +21,7 @@ final class AppendQueue {
      *     request
      * @param closing whether the journal must close after this batch
      */
-    record Work(List<Entry> entries, long releasedCsn, boolean closing) {
+    record Batch(List<Entry> entries, long releasedCsn, boolean closing) {
         long bytes() {
             long sum = 0;
             for (Entry entry : entries) {
@@ -31,7 +31,7 @@ final class AppendQueue {
         }
     }
 
-    static final Work NO_WORK = new Work(List.of(), Long.MIN_VALUE, false);
+    static final Batch EMPTY_BATCH = new Batch(List.of(), Long.MIN_VALUE, false);
 
     @GuardedBy("this")
     private List<Entry> entries = new ArrayList<>();
@@ -81,7 +81,7 @@ final class AppendQueue {
     }
 
     /** Makes all future calls to {@link #add} fail with the specified cause. */
-    synchronized void end(TarnException cause) {
+    synchronized void terminate(TarnException cause) {
         if (terminationCause == null) {
             terminationCause = cause;
             closing = true;
@@ -89,18 +89,18 @@ final class AppendQueue {
     }
 
     /** Discards queued records without allocating. Returns the first discarded CSN, or {@code Long.MAX_VALUE}. */
-    synchronized long drop() {
+    synchronized long discard() {
         long first = entries.isEmpty() ? Long.MAX_VALUE : entries.get(0).csn();
         entries.clear();
         return first;
     }
 
-    /** Behaves like {@link #drop}, but atomically terminates the queue if it is already empty. */
-    synchronized long dropOrEnd(TarnException cause) {
+    /** Behaves like {@link #discard}, but atomically terminates the queue if it is already empty. */
+    synchronized long discardOrTerminate(TarnException cause) {
         if (entries.isEmpty()) {
-            end(cause);
+            terminate(cause);
         }
-        return drop();
+        return discard();
     }
 
     @GuardedBy("this")
@@ -116,12 +116,12 @@ final class AppendQueue {
     }
 
     /** Subtracts a processed batch from the queued byte count. */
-    synchronized void done(long count) {
+    synchronized void markProcessed(long count) {
         bytes -= count;
     }
 
     /** Waits for a request or the deadline, then removes and returns all pending requests. */
-    Work await(Waits waits, long deadlineNanos) throws InterruptedException {
+    Batch await(Waits waits, long deadlineNanos) throws InterruptedException {
         Signal signal = beginWait();
         if (signal != null) {
             waits.await(signal, deadlineNanos);
@@ -137,8 +137,8 @@ final class AppendQueue {
         return wakeUp;
     }
 
-    private synchronized Work take() {
-        Work batch = new Work(entries, releasedCsn, closing);
+    private synchronized Batch take() {
+        Batch batch = new Batch(entries, releasedCsn, closing);
         entries = new ArrayList<>();
         releasedCsn = Long.MIN_VALUE;
         wakeUp = null;

@@ -11,7 +11,7 @@ import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.env.Threads;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.format.Damage;
+import org.tarndb.storage.format.FileErrors;
 
 /**
  * A {@link Journal} that is stored as a write-ahead log in local segment files.
@@ -115,7 +115,8 @@ public final class FileJournal implements Journal {
     /** Throws FILE_CORRUPTED if the directory has no segment. A journal always keeps at least one. */
     public static void requireSegment(FileSystem files, Path directory) {
         if (SegmentName.list(files, directory).isEmpty()) {
-            throw Damage.missing(directory.resolve("*.journal"), "Every database has at least one journal segment.");
+            throw FileErrors.missing(
+                    directory.resolve("*.journal"), "Every database has at least one journal segment.");
         }
     }
 

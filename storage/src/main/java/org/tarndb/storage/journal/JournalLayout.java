@@ -2,8 +2,8 @@ package org.tarndb.storage.journal;
 
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
-import org.tarndb.storage.format.FileKind;
-import org.tarndb.storage.format.Sealed;
+import org.tarndb.storage.format.FileSection;
+import org.tarndb.storage.format.SectionType;
 
 /**
  * The format of a journal segment: a header followed by frames. A record consists of one or more frames in the same
@@ -34,10 +34,10 @@ import org.tarndb.storage.format.Sealed;
  * {@link JournalReader} uses it to distinguish a torn tail from corruption.
  */
 final class JournalLayout {
-    static final FileKind SEGMENT = new FileKind("TARN-JNL", 2, "journal segment");
+    static final SectionType SEGMENT = new SectionType("TARN-JNL", 2, "journal segment");
 
     static final int HEADER_BODY_BYTES = 16 + 6 * 8 + 4;
-    static final int HEADER_BYTES = HEADER_BODY_BYTES + Sealed.OVERHEAD_BYTES;
+    static final int HEADER_BYTES = HEADER_BODY_BYTES + FileSection.OVERHEAD_BYTES;
 
     /** "TFrm" in ASCII. */
     static final int FRAME_MAGIC = 0x5446726D;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.FileSystem;
-import org.tarndb.storage.format.Damage;
+import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.journal.JournalEnd.SegmentInfo;
 import org.tarndb.storage.journal.SegmentReader.Frame;
 
@@ -56,7 +56,7 @@ public final class JournalReader implements AutoCloseable {
     public static JournalReader open(FileSystem files, Path directory, UUID databaseId, long afterCsn) {
         List<SegmentName> segments = SegmentName.list(files, directory);
         if (segments.isEmpty() && afterCsn > 0) {
-            throw Damage.missing(
+            throw FileErrors.missing(
                     directory.resolve("*.journal"),
                     "A checkpoint exists at CSN " + afterCsn + ", but the journal has no segments.");
         }
@@ -78,8 +78,8 @@ public final class JournalReader implements AutoCloseable {
                     return i;
                 }
                 if (i == 0 || segments.get(i - 1).sequence() != segments.get(i).sequence() - 1) {
-                    throw Damage.missing(
-                            segments.get(i).neighbour(-1),
+                    throw FileErrors.missing(
+                            segments.get(i).siblingPattern(-1),
                             "Recovery needs the journal records after CSN " + afterCsn + " up to " + previousCsn + ".");
                 }
             }
@@ -153,7 +153,7 @@ public final class JournalReader implements AutoCloseable {
             if (continuation.has(JournalLayout.FLAG_FIRST)
                     || continuation.has(JournalLayout.FLAG_CLOSED)
                     || continuation.csn() != frame.csn()) {
-                throw Damage.at(reader.name().path(), last.endOffset(), "invalid continuation frame");
+                throw FileErrors.corruptedAt(reader.name().path(), last.endOffset(), "invalid continuation frame");
             }
             parts.add(continuation.payload());
             last = continuation;
@@ -168,10 +168,11 @@ public final class JournalReader implements AutoCloseable {
 
     private void checkOrder(SegmentReader reader, Frame frame) {
         if (!frame.has(JournalLayout.FLAG_FIRST)) {
-            throw Damage.at(reader.name().path(), offset, "unexpected continuation frame");
+            throw FileErrors.corruptedAt(reader.name().path(), offset, "unexpected continuation frame");
         }
         if (frame.csn() <= lastCsn) {
-            throw Damage.at(reader.name().path(), offset, "out-of-order CSN " + frame.csn() + " after CSN " + lastCsn);
+            throw FileErrors.corruptedAt(
+                    reader.name().path(), offset, "out-of-order CSN " + frame.csn() + " after CSN " + lastCsn);
         }
     }
 
@@ -191,8 +192,8 @@ public final class JournalReader implements AutoCloseable {
         }
         SegmentName name = remaining.getFirst();
         if (name.sequence() != previous.header().sequence() + 1) {
-            throw Damage.missing(
-                    previous.name().neighbour(1), "Recovery needs the journal records after CSN " + lastCsn + ".");
+            throw FileErrors.missing(
+                    previous.name().siblingPattern(1), "Recovery needs the journal records after CSN " + lastCsn + ".");
         }
         SegmentReader following = SegmentReader.open(files, name, databaseId);
         previous.close();
@@ -206,16 +207,17 @@ public final class JournalReader implements AutoCloseable {
     private void checkLink(SegmentReader previous, SegmentReader following) {
         SegmentHeader header = following.header();
         if (header.previousSalt() != previous.header().salt()) {
-            throw Damage.at(previous.name().path(), 0, "salt does not match the header of the next segment");
+            throw FileErrors.corruptedAt(
+                    previous.name().path(), 0, "salt does not match the header of the next segment");
         }
         if (header.previousEnd() != offset) {
-            throw Damage.at(
+            throw FileErrors.corruptedAt(
                     previous.name().path(),
                     offset,
                     "invalid record before the end of the segment at byte " + header.previousEnd());
         }
         if (header.previousCsn() < lastCsn) {
-            throw Damage.at(
+            throw FileErrors.corruptedAt(
                     following.name().path(), 0, "segment overlaps the previous segment, which ends at CSN " + lastCsn);
         }
     }
@@ -255,7 +257,8 @@ public final class JournalReader implements AutoCloseable {
             if (frame == null) {
                 offset += JournalLayout.ALIGNMENT_BYTES;
             } else if (frame.syncedTo() > invalidOffset) {
-                throw Damage.at(segment.name().path(), invalidOffset, "invalid frame in a synced part of the journal")
+                throw FileErrors.corruptedAt(
+                                segment.name().path(), invalidOffset, "invalid frame in a synced part of the journal")
                         .withDetail("The record with CSN " + frame.csn() + " at byte " + offset
                                 + " was written after this part had been forced to disk.");
             } else {

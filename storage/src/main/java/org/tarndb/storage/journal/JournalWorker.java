@@ -5,8 +5,8 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.AppendQueue.Batch;
 import org.tarndb.storage.journal.AppendQueue.Entry;
-import org.tarndb.storage.journal.AppendQueue.Work;
 
 /**
  * The main loop of the {@link FileJournal} thread. Other threads access only the volatile fields and the segment size
@@ -36,7 +36,7 @@ final class JournalWorker {
     private volatile JournalStatistics statistics = JournalStatistics.NONE;
 
     /** The batch being processed. */
-    private Work currentBatch = AppendQueue.NO_WORK;
+    private Batch currentBatch = AppendQueue.EMPTY_BATCH;
 
     /** Preallocated, because allocation may be impossible when this error is needed. */
     private final TarnException outOfMemory = new TarnException(
@@ -77,7 +77,7 @@ final class JournalWorker {
         try (segments) {
             processQueue(queue, listener);
         } catch (RuntimeException | Error e) {
-            queue.end(outOfMemory); // Has no effect unless rejectAllPending() also failed.
+            queue.terminate(outOfMemory); // Has no effect unless rejectAllPending() also failed.
             throw e;
         }
     }
@@ -88,7 +88,7 @@ final class JournalWorker {
                 currentBatch = await(queue);
                 boolean healthy = failure == null;
                 process(currentBatch, listener);
-                queue.done(currentBatch.bytes());
+                queue.markProcessed(currentBatch.bytes());
                 sizeBytes = segments.sizeBytes();
                 if (currentBatch.closing() && healthy) {
                     closeFailure = failure;
@@ -106,10 +106,10 @@ final class JournalWorker {
         if (failure == null && currentBatch.closing()) {
             closeFailure = cause;
         }
-        long rejectedFrom = Math.min(firstRejectedCsn(currentBatch), queue.drop());
+        long rejectedFrom = Math.min(firstRejectedCsn(currentBatch), queue.discard());
         do {
             listener.failed(rejectedFrom, true, cause);
-            rejectedFrom = queue.dropOrEnd(cause);
+            rejectedFrom = queue.discardOrTerminate(cause);
         } while (rejectedFrom != Long.MAX_VALUE);
     }
 
@@ -130,7 +130,7 @@ final class JournalWorker {
     }
 
     /** Waits for the next batch. Interrupts are ignored, because the thread is stopped through the queue. */
-    private Work await(AppendQueue queue) {
+    private Batch await(AppendQueue queue) {
         while (true) {
             try {
                 return queue.await(env.waits(), forceDeadlineNanos);
@@ -140,7 +140,7 @@ final class JournalWorker {
         }
     }
 
-    private void process(Work batch, Journal.Listener listener) {
+    private void process(Batch batch, Journal.Listener listener) {
         try {
             if (failure != null) {
                 reject(batch, listener);
@@ -159,14 +159,14 @@ final class JournalWorker {
         }
     }
 
-    private void reject(Work batch, Journal.Listener listener) {
+    private void reject(Batch batch, Journal.Listener listener) {
         TarnException cause = failure;
         if (cause != null && !batch.entries().isEmpty()) {
             listener.failed(batch.entries().get(0).csn(), true, cause);
         }
     }
 
-    private void write(Work batch, Journal.Listener listener) {
+    private void write(Batch batch, Journal.Listener listener) {
         if (batch.entries().isEmpty()) {
             return;
         }
@@ -251,12 +251,12 @@ final class JournalWorker {
     private void writeCloseMarker() {
         SegmentWriter segment = segments.current();
         if (segment != null) {
-            segment.writeClosing();
+            segment.writeCloseMarker();
             segment.markReported();
         }
     }
 
-    private void fail(TarnException cause, Work batch, Journal.Listener listener) {
+    private void fail(TarnException cause, Batch batch, Journal.Listener listener) {
         TarnException reported = undoWrites(cause);
         failure = reported;
         forceDeadlineNanos = Waits.NO_DEADLINE;
@@ -267,7 +267,7 @@ final class JournalWorker {
      * Returns the first unacknowledged CSN in the batch. Using {@code reportedCsn + 1} would be wrong, because that CSN
      * may belong to a confirmed commit that needed no record.
      */
-    private long firstRejectedCsn(Work batch) {
+    private long firstRejectedCsn(Batch batch) {
         for (Entry entry : batch.entries()) {
             if (entry.csn() > reportedCsn) {
                 return entry.csn();
@@ -283,7 +283,7 @@ final class JournalWorker {
             return cause;
         }
         try {
-            segment.cutToReported();
+            segment.truncateToReported();
             return cause;
         } catch (RuntimeException | Error e) {
             cause.addSuppressed(e);

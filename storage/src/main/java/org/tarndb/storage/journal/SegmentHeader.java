@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.UUID;
 import org.tarndb.storage.env.FileHandle;
-import org.tarndb.storage.format.Damage;
-import org.tarndb.storage.format.Sealed;
+import org.tarndb.storage.format.FileErrors;
+import org.tarndb.storage.format.FileSection;
 
 /** The header of a journal segment. {@link JournalLayout} describes the fields. */
 record SegmentHeader(
@@ -22,14 +22,14 @@ record SegmentHeader(
         body.putLong(databaseId.getMostSignificantBits()).putLong(databaseId.getLeastSignificantBits());
         body.putLong(sequence).putLong(firstCsn).putLong(salt);
         body.putLong(previousSalt).putLong(previousEnd).putLong(previousCsn);
-        return Sealed.seal(JournalLayout.SEGMENT, body.array());
+        return FileSection.encode(JournalLayout.SEGMENT, body.array());
     }
 
     /** Reads a header and checks it against the database ID and the file name. */
     static SegmentHeader read(SegmentName name, FileHandle file, UUID databaseId) {
         Path path = name.path();
-        byte[] section = Sealed.read(JournalLayout.SEGMENT, path, file, 0, JournalLayout.HEADER_BYTES);
-        ByteBuffer body = Sealed.body(section);
+        byte[] section = FileSection.read(JournalLayout.SEGMENT, path, file, 0, JournalLayout.HEADER_BYTES);
+        ByteBuffer body = FileSection.body(section);
         SegmentHeader header = new SegmentHeader(
                 new UUID(body.getLong(), body.getLong()),
                 body.getLong(),
@@ -39,10 +39,11 @@ record SegmentHeader(
                 body.getLong(),
                 body.getLong());
         if (!header.databaseId.equals(databaseId)) {
-            throw Damage.at(path, 0, "segment belongs to database " + header.databaseId + ", expected " + databaseId);
+            throw FileErrors.corruptedAt(
+                    path, 0, "segment belongs to database " + header.databaseId + ", expected " + databaseId);
         }
         if (header.sequence != name.sequence() || header.firstCsn != name.firstCsn()) {
-            throw Damage.at(
+            throw FileErrors.corruptedAt(
                     path,
                     0,
                     "sequence number " + header.sequence + " and first CSN " + header.firstCsn

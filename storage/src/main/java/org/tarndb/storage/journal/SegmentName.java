@@ -22,7 +22,7 @@ record SegmentName(Path path, long sequence, long firstCsn) {
     }
 
     /** Returns a glob for the segment numbered {@code sequence + offset}, for use in error messages. */
-    Path neighbour(int offset) {
+    Path siblingPattern(int offset) {
         return path.resolveSibling(String.format(Locale.ROOT, "%010d-*.journal", sequence + offset));
     }
 

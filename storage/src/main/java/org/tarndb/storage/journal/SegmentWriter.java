@@ -113,7 +113,7 @@ final class SegmentWriter implements AutoCloseable {
      *
      * @throws TarnException if truncation fails, in which case recovery may still find the records
      */
-    void cutToReported() {
+    void truncateToReported() {
         if (writeFailed || writtenOffset > reportedOffset) {
             file.truncate(reportedOffset);
             file.force();
@@ -124,7 +124,7 @@ final class SegmentWriter implements AutoCloseable {
      * Durably appends the close marker, which lets recovery distinguish corruption of the last record from a torn
      * write.
      */
-    void writeClosing() {
+    void writeCloseMarker() {
         write();
         force();
         addFrame(lastCsn, JournalLayout.FLAG_CLOSED, new byte[0]);

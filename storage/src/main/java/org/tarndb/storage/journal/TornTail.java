@@ -10,7 +10,7 @@ import java.nio.file.Path;
  */
 public record TornTail(Path file, long offset, long bytes) {
     /** Returns a description for the log. */
-    public String note() {
+    public String describe() {
         return "The journal ends in an incomplete write: discarding " + bytes + " bytes at offset " + offset + " of \""
                 + file + "\"";
     }

@@ -1,11 +1,11 @@
 package org.tarndb.storage.run;
 
-import org.tarndb.storage.format.FileKind;
-import org.tarndb.storage.format.Sealed;
+import org.tarndb.storage.format.FileSection;
+import org.tarndb.storage.format.SectionType;
 
 /**
  * The format of a run file. Numbers are big-endian, and sizes are in bytes. The header, index and footer are each a
- * {@link Sealed}.
+ * {@link FileSection}.
  *
  * <pre>
  *   header  empty body
@@ -30,16 +30,16 @@ import org.tarndb.storage.format.Sealed;
  * </pre>
  */
 final class RunLayout {
-    static final FileKind HEADER = new FileKind("TARN-RUN", 1, "run header");
-    static final FileKind INDEX = new FileKind("TARN-IDX", 1, "run index");
-    static final FileKind FOOTER = new FileKind("TARN-END", 1, "run footer");
+    static final SectionType HEADER = new SectionType("TARN-RUN", 1, "run header");
+    static final SectionType INDEX = new SectionType("TARN-IDX", 1, "run index");
+    static final SectionType FOOTER = new SectionType("TARN-END", 1, "run footer");
 
-    static final int HEADER_BYTES = Sealed.OVERHEAD_BYTES;
+    static final int HEADER_BYTES = FileSection.OVERHEAD_BYTES;
     static final int FOOTER_BODY_BYTES = 8 + 4 + 8 + 4 + 4;
-    static final int FOOTER_BYTES = FOOTER_BODY_BYTES + Sealed.OVERHEAD_BYTES;
+    static final int FOOTER_BYTES = FOOTER_BODY_BYTES + FileSection.OVERHEAD_BYTES;
 
     /** The fixed part of an index entry: offset, length, checksum and key length. */
-    static final int INDEX_LINE_BYTES = 8 + 4 + 4 + 4;
+    static final int INDEX_ENTRY_BYTES = 8 + 4 + 4 + 4;
 
     /** The size at which a block is finished. Its last entry may extend beyond this size. */
     static final int BLOCK_TARGET_BYTES = 32 * 1024;

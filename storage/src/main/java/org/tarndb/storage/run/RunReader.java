@@ -12,8 +12,8 @@ import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.format.Crc32c;
-import org.tarndb.storage.format.Damage;
-import org.tarndb.storage.format.Sealed;
+import org.tarndb.storage.format.FileErrors;
+import org.tarndb.storage.format.FileSection;
 import org.tarndb.storage.run.RunLayout.BlockHandle;
 
 /**
@@ -47,26 +47,26 @@ public final class RunReader implements AutoCloseable {
     }
 
     private static RunReader read(Path path, FileHandle file) {
-        Sealed.read(RunLayout.HEADER, path, file, 0, RunLayout.HEADER_BYTES);
+        FileSection.read(RunLayout.HEADER, path, file, 0, RunLayout.HEADER_BYTES);
         long size = file.size();
         long footerOffset = size - RunLayout.FOOTER_BYTES;
         if (footerOffset < RunLayout.HEADER_BYTES) {
-            throw Damage.at(path, size, "run is truncated");
+            throw FileErrors.corruptedAt(path, size, "run is truncated");
         }
-        byte[] footer = Sealed.read(RunLayout.FOOTER, path, file, footerOffset, RunLayout.FOOTER_BYTES);
-        ByteBuffer fields = Sealed.body(footer);
-        RunSummary summary = new RunSummary(fields.getLong(), size, Sealed.checksum(footer));
+        byte[] footer = FileSection.read(RunLayout.FOOTER, path, file, footerOffset, RunLayout.FOOTER_BYTES);
+        ByteBuffer fields = FileSection.body(footer);
+        RunSummary summary = new RunSummary(fields.getLong(), size, FileSection.checksum(footer));
         int blockCount = fields.getInt();
         long indexOffset = fields.getLong();
         int indexLength = fields.getInt();
         if (indexOffset < RunLayout.HEADER_BYTES || indexOffset + indexLength != footerOffset) {
-            throw Damage.at(path, footerOffset, "run footer does not match the file size");
+            throw FileErrors.corruptedAt(path, footerOffset, "run footer does not match the file size");
         }
-        byte[] index = Sealed.read(RunLayout.INDEX, path, file, indexOffset, indexLength);
-        if (Sealed.checksum(index) != fields.getInt()) {
-            throw Damage.at(path, indexOffset, "run index does not match the checksum in the footer");
+        byte[] index = FileSection.read(RunLayout.INDEX, path, file, indexOffset, indexLength);
+        if (FileSection.checksum(index) != fields.getInt()) {
+            throw FileErrors.corruptedAt(path, indexOffset, "run index does not match the checksum in the footer");
         }
-        return readIndex(path, file, summary, blockCount, indexOffset, Sealed.body(index));
+        return readIndex(path, file, summary, blockCount, indexOffset, FileSection.body(index));
     }
 
     private static RunReader readIndex(
@@ -79,7 +79,7 @@ public final class RunReader implements AutoCloseable {
             }
             return new RunReader(path, file, summary, blocks, lastKey);
         } catch (BufferUnderflowException | NegativeArraySizeException e) {
-            throw Damage.at(path, indexOffset, "run index is truncated");
+            throw FileErrors.corruptedAt(path, indexOffset, "run index is truncated");
         }
     }
 
@@ -141,7 +141,7 @@ public final class RunReader implements AutoCloseable {
         byte[] bytes = new byte[handle.length()];
         int read = file.read(handle.offset(), bytes, 0, bytes.length);
         if (read < bytes.length || Crc32c.of(bytes, 0, bytes.length) != handle.checksum()) {
-            throw Damage.at(path, handle.offset(), "checksum mismatch in run block " + number);
+            throw FileErrors.corruptedAt(path, handle.offset(), "checksum mismatch in run block " + number);
         }
         return new BlockCursor(bytes);
     }

@@ -12,7 +12,7 @@ import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Crc32c;
-import org.tarndb.storage.format.Sealed;
+import org.tarndb.storage.format.FileSection;
 import org.tarndb.storage.run.RunLayout.BlockHandle;
 
 /** A sequential writer for a run file. Not thread-safe. */
@@ -36,7 +36,7 @@ public final class RunWriter implements AutoCloseable {
     public static RunWriter create(FileSystem files, Path path) {
         RunWriter writer = new RunWriter(files.open(path, OpenMode.CREATE));
         try {
-            writer.append(Sealed.seal(RunLayout.HEADER, new byte[0]));
+            writer.append(FileSection.encode(RunLayout.HEADER, new byte[0]));
             return writer;
         } catch (RuntimeException | Error e) {
             writer.close();
@@ -78,19 +78,19 @@ public final class RunWriter implements AutoCloseable {
             writeBlock();
         }
         long indexOffset = position;
-        byte[] index = Sealed.seal(RunLayout.INDEX, indexBody());
+        byte[] index = FileSection.encode(RunLayout.INDEX, indexBody());
         append(index);
-        byte[] footer = Sealed.seal(RunLayout.FOOTER, footerBody(indexOffset, index));
+        byte[] footer = FileSection.encode(RunLayout.FOOTER, footerBody(indexOffset, index));
         append(footer);
         file.force();
-        return new RunSummary(entries, position, Sealed.checksum(footer));
+        return new RunSummary(entries, position, FileSection.checksum(footer));
     }
 
     private byte[] indexBody() {
         byte[] last = lastKey == null ? new byte[0] : lastKey;
         long size = 4L + last.length;
         for (BlockHandle handle : blocks) {
-            size += RunLayout.INDEX_LINE_BYTES + handle.firstKey().length;
+            size += RunLayout.INDEX_ENTRY_BYTES + handle.firstKey().length;
         }
         ByteBuffer body = ByteBuffer.allocate(Math.toIntExact(size));
         body.putInt(last.length).put(last);
@@ -107,7 +107,7 @@ public final class RunWriter implements AutoCloseable {
                 .putInt(blocks.size())
                 .putLong(indexOffset)
                 .putInt(index.length)
-                .putInt(Sealed.checksum(index))
+                .putInt(FileSection.checksum(index))
                 .array();
     }
 

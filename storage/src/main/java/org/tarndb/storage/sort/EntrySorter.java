@@ -81,7 +81,7 @@ public final class EntrySorter implements AutoCloseable {
     public SortedEntries sort() {
         SortBuffer current = requireBuffer();
         if (runs.isEmpty()) {
-            PrefixSort.sort(current, options.check());
+            PrefixSort.sort(current, options.cancellationCheck());
             buffer = null;
             return new BufferEntries(current);
         }
@@ -94,7 +94,7 @@ public final class EntrySorter implements AutoCloseable {
     }
 
     private void spill(SortBuffer full) {
-        PrefixSort.sort(full, options.check());
+        PrefixSort.sort(full, options.cancellationCheck());
         runs.add(write(new BufferEntries(full)));
         full.clear();
     }
@@ -114,27 +114,28 @@ public final class EntrySorter implements AutoCloseable {
     }
 
     private SortedRun write(SortedEntries entries) {
-        Path file = options.files().newName();
+        Path file = options.files().reservePath();
         files.add(file);
         try (SpillWriter writer = new SpillWriter(file, options.files().create(file), blockBytes, withValues)) {
             long bytesAtLastCheck = 0;
             for (int i = 1; entries.next(); i++) {
                 writer.add(entries.bytes(), entries.start(), entries.end(), withValues ? entries.value() : null);
-                if (i % ENTRIES_BETWEEN_CHECKS == 0 || writer.written() - bytesAtLastCheck > BYTES_BETWEEN_CHECKS) {
-                    bytesAtLastCheck = writer.written();
-                    options.check().run();
+                if (i % ENTRIES_BETWEEN_CHECKS == 0
+                        || writer.bytesWritten() - bytesAtLastCheck > BYTES_BETWEEN_CHECKS) {
+                    bytesAtLastCheck = writer.bytesWritten();
+                    options.cancellationCheck().run();
                 }
             }
             SortedRun run = writer.finish();
-            options.spilled().accept(run.bytes());
+            options.onSpill().accept(run.bytes());
             return run;
         }
     }
 
     private SortedEntries merge(List<SortedRun> sources) {
         for (SortedRun run : sources) {
-            readers.add(
-                    new SpillReader(run, options.files().open(run.file()), blockBytes, withValues, options.check()));
+            readers.add(new SpillReader(
+                    run, options.files().open(run.file()), blockBytes, withValues, options.cancellationCheck()));
         }
         return new RunMerge(List.copyOf(readers));
     }
@@ -178,7 +179,7 @@ public final class EntrySorter implements AutoCloseable {
             if (next == buffer.count()) {
                 return false;
             }
-            address = buffer.places()[next++];
+            address = buffer.addresses()[next++];
             return true;
         }
 

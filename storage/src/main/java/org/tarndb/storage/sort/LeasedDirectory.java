@@ -45,7 +45,7 @@ final class LeasedDirectory implements SpillDirectory {
     }
 
     @Override
-    public synchronized Path enter() {
+    public synchronized Path acquire() {
         LockedDirectory current = directory;
         if (current == null) {
             if (!staleRemoved) {
@@ -91,7 +91,7 @@ final class LeasedDirectory implements SpillDirectory {
     }
 
     @Override
-    public synchronized void leave() {
+    public synchronized void release() {
         referenceCount--;
         LockedDirectory current = directory;
         if (referenceCount == 0 && current != null) {

@@ -30,7 +30,7 @@ final class PrefixSort {
 
     private PrefixSort(SortBuffer buffer, Runnable cancellationCheck) {
         this.buffer = buffer;
-        this.addresses = buffer.places();
+        this.addresses = buffer.addresses();
         this.prefixes = new long[buffer.count()];
         this.cancellationCheck = cancellationCheck;
     }

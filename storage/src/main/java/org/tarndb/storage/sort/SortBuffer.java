@@ -60,7 +60,7 @@ final class SortBuffer {
         return commonLength;
     }
 
-    int[] places() {
+    int[] addresses() {
         return addresses;
     }
 

@@ -108,7 +108,7 @@ public final class SortFiles {
      * @throws TarnException OUT_OF_MEMORY if spilling is disabled; DISK_FULL or IO_ERROR if the directory cannot be
      *     created
      */
-    Path newName() {
+    Path reservePath() {
         if (this == NONE) {
             throw new TarnException(
                     ErrorCode.OUT_OF_MEMORY, "sort exceeds its memory limit and temporary files are not available");
@@ -116,7 +116,7 @@ public final class SortFiles {
         for (Path file; (file = leftovers.poll()) != null && tryDelete(file); ) {
             continue;
         }
-        return nextUnusedPath(directory.enter());
+        return nextUnusedPath(directory.acquire());
     }
 
     /** Returns the next path, skipping files left by an earlier process. */
@@ -150,19 +150,19 @@ public final class SortFiles {
             leftovers.add(file);
             return false;
         }
-        directory.leave();
+        directory.release();
         return true;
     }
 
     /** A permanent directory that is created on first use. */
     private record FixedDirectory(FileSystem files, Path path) implements SpillDirectory {
         @Override
-        public Path enter() {
+        public Path acquire() {
             files.createDirectories(path);
             return path;
         }
 
         @Override
-        public void leave() {}
+        public void release() {}
     }
 }

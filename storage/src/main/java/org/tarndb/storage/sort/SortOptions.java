@@ -7,10 +7,10 @@ import java.util.function.LongConsumer;
  *
  * @param memoryBytes the approximate heap budget; a single larger entry is still accepted
  * @param files the location of spill files
- * @param check a callback that runs about every 50 milliseconds or more often and throws to abort the sort
- * @param spilled a callback that receives the size in bytes of each spill file, including intermediate merges
+ * @param cancellationCheck a callback that runs about every 50 milliseconds or more often and throws to abort the sort
+ * @param onSpill a callback that receives the size in bytes of each spill file, including intermediate merges
  */
-public record SortOptions(long memoryBytes, SortFiles files, Runnable check, LongConsumer spilled) {
+public record SortOptions(long memoryBytes, SortFiles files, Runnable cancellationCheck, LongConsumer onSpill) {
     public SortOptions {
         if (memoryBytes <= 0) {
             throw new IllegalArgumentException("memoryBytes must be positive: " + memoryBytes);

@@ -33,7 +33,7 @@ record SortedRun(Path file, long bytes, long entries) {
         private final boolean withValues;
         private byte[] block;
         private int used = SortedRun.HEADER_BYTES;
-        private long written;
+        private long bytesWritten;
         private long entries;
 
         /** Creates a writer. A block exceeds {@code blockBytes} only if a single entry does. */
@@ -70,9 +70,9 @@ record SortedRun(Path file, long bytes, long entries) {
 
         private void flush() {
             int length = used - SortedRun.HEADER_BYTES;
-            ByteBuffer.wrap(block).putInt(0, length).putInt(4, checksum(block, length, written));
+            ByteBuffer.wrap(block).putInt(0, length).putInt(4, checksum(block, length, bytesWritten));
             try {
-                handle.write(written, block, 0, used);
+                handle.write(bytesWritten, block, 0, used);
             } catch (TarnException e) {
                 if (e.code() != ErrorCode.DISK_FULL) {
                     throw e;
@@ -84,7 +84,7 @@ record SortedRun(Path file, long bytes, long entries) {
                         .withHint(
                                 "Free some disk space or give the index build more memory, then retry the statement.");
             }
-            written += used;
+            bytesWritten += used;
             used = SortedRun.HEADER_BYTES;
         }
 
@@ -96,8 +96,8 @@ record SortedRun(Path file, long bytes, long entries) {
             return (int) crc.getValue();
         }
 
-        long written() {
-            return written;
+        long bytesWritten() {
+            return bytesWritten;
         }
 
         /** Writes the last block. Close the writer before reading the run. */
@@ -105,7 +105,7 @@ record SortedRun(Path file, long bytes, long entries) {
             if (used > SortedRun.HEADER_BYTES) {
                 flush();
             }
-            return new SortedRun(file, written, entries);
+            return new SortedRun(file, bytesWritten, entries);
         }
 
         @Override

@@ -10,8 +10,8 @@ interface SpillDirectory {
      *
      * @throws TarnException DISK_FULL or IO_ERROR, in which case no reference is acquired
      */
-    Path enter();
+    Path acquire();
 
     /** Releases a reference. Never throws. */
-    void leave();
+    void release();
 }

@@ -13,10 +13,10 @@ public final class Cursor<V> {
     private final KeyRange range;
     private final boolean descending;
     /** The ancestors of the current leaf, indexed by level from 1. {@code slots} holds the child index in each. */
-    private final Inner[] path;
+    private final InnerNode[] path;
 
     private final int[] slots;
-    private @Nullable Leaf leaf;
+    private @Nullable LeafNode leaf;
     /** The unread entries of the current leaf are the window {@code [low, high)}. */
     private int low;
 
@@ -25,7 +25,7 @@ public final class Cursor<V> {
     private boolean lastLeaf;
 
     /** The leaf that holds the current entry, or null before the first entry. */
-    private @Nullable Leaf entryLeaf;
+    private @Nullable LeafNode entryLeaf;
 
     private int entry;
     /** The current key, cached by {@link #key()}. */
@@ -35,7 +35,7 @@ public final class Cursor<V> {
         this.root = root;
         this.range = range;
         this.descending = descending;
-        path = new Inner[root.level() + 1];
+        path = new InnerNode[root.level() + 1];
         slots = new int[root.level() + 1];
     }
 
@@ -48,7 +48,7 @@ public final class Cursor<V> {
         return true;
     }
 
-    private void moveTo(Leaf leaf, int index) {
+    private void moveTo(LeafNode leaf, int index) {
         entryLeaf = leaf;
         entry = index;
         key = null;
@@ -86,8 +86,8 @@ public final class Cursor<V> {
         return (V) entryLeaf().value(entry);
     }
 
-    private Leaf entryLeaf() {
-        Leaf current = entryLeaf;
+    private LeafNode entryLeaf() {
+        LeafNode current = entryLeaf;
         if (current == null) {
             throw TarnException.internal("cursor is not positioned on an entry");
         }
@@ -99,7 +99,7 @@ public final class Cursor<V> {
      * target in scan order. The target may precede the current position.
      */
     public void seek(byte[] target) {
-        Leaf current = leaf;
+        LeafNode current = leaf;
         if (current == null || !isWithin(current, target)) {
             current = descend(clampToStart(target));
         }
@@ -128,7 +128,7 @@ public final class Cursor<V> {
     }
 
     /** Copies the next {@code n} entries of the leaf and leaves the cursor on the last one. */
-    private void copy(Leaf from, byte @Nullable [][] keys, Object[] values, int offset, int n) {
+    private void copy(LeafNode from, byte @Nullable [][] keys, Object[] values, int offset, int n) {
         if (descending) {
             for (int i = 0; i < n; i++) {
                 high--;
@@ -155,18 +155,18 @@ public final class Cursor<V> {
     void moveTo(long index) {
         long remaining = index;
         Node node = root;
-        while (node instanceof Inner inner) {
+        while (node instanceof InnerNode inner) {
             int slot = 0;
             while (slot < inner.size() - 1 && remaining >= inner.counts[slot]) {
                 remaining -= inner.counts[slot++];
             }
             node = push(inner, slot);
         }
-        setWindow((Leaf) node);
+        setWindow((LeafNode) node);
         low = (int) remaining;
     }
 
-    private Leaf leaf() {
+    private LeafNode leaf() {
         if (leaf == null) {
             throw TarnException.internal("cursor is not positioned on a leaf");
         }
@@ -174,7 +174,7 @@ public final class Cursor<V> {
     }
 
     /** Returns whether the key lies between the leaf's first and last keys, inclusive. */
-    private static boolean isWithin(Leaf leaf, byte[] key) {
+    private static boolean isWithin(LeafNode leaf, byte[] key) {
         int found = leaf.find(key);
         return found >= 0 || (~found > 0 && ~found < leaf.size());
     }
@@ -189,7 +189,7 @@ public final class Cursor<V> {
     }
 
     private boolean nextWindow() {
-        Leaf next = leaf == null ? descend(descending ? range.to() : range.from()) : nextLeaf();
+        LeafNode next = leaf == null ? descend(descending ? range.to() : range.from()) : nextLeaf();
         while (next != null) {
             setWindow(next);
             if (low < high) {
@@ -200,7 +200,7 @@ public final class Cursor<V> {
         return false;
     }
 
-    private void setWindow(Leaf leaf) {
+    private void setWindow(LeafNode leaf) {
         this.leaf = leaf;
         byte[] from = range.from();
         byte[] to = range.to();
@@ -210,39 +210,39 @@ public final class Cursor<V> {
     }
 
     /** Descends to the leaf for the target, or to the first leaf in scan order if the target is null. */
-    private Leaf descend(byte @Nullable [] target) {
+    private LeafNode descend(byte @Nullable [] target) {
         Node node = root;
-        while (node instanceof Inner inner) {
+        while (node instanceof InnerNode inner) {
             node = push(inner, target == null ? firstSlot(inner) : inner.childIndex(target));
         }
-        return (Leaf) node;
+        return (LeafNode) node;
     }
 
-    private @Nullable Leaf nextLeaf() {
+    private @Nullable LeafNode nextLeaf() {
         if (lastLeaf) {
             return null;
         }
         for (int level = 1; level < path.length; level++) {
-            Inner inner = path[level];
+            InnerNode inner = path[level];
             int slot = slots[level] + (descending ? -1 : 1);
             if (slot >= 0 && slot < inner.size()) {
                 Node node = push(inner, slot);
-                while (node instanceof Inner child) {
+                while (node instanceof InnerNode child) {
                     node = push(child, firstSlot(child));
                 }
-                return (Leaf) node;
+                return (LeafNode) node;
             }
         }
         return null;
     }
 
-    private Node push(Inner inner, int slot) {
+    private Node push(InnerNode inner, int slot) {
         path[inner.level()] = inner;
         slots[inner.level()] = slot;
         return inner.children[slot];
     }
 
-    private int firstSlot(Inner inner) {
+    private int firstSlot(InnerNode inner) {
         return descending ? inner.size() - 1 : 0;
     }
 }

@@ -104,14 +104,14 @@ public final class DiffCursor<V> {
         private static final int END = -2;
 
         private final KeyRange range;
-        private final Inner[] path;
+        private final InnerNode[] path;
         private final int[] slots;
         /** The number of inner nodes on the path. */
         private int depth;
 
         private int level;
         private @Nullable Node unopened;
-        private Leaf leaf = Leaf.EMPTY;
+        private LeafNode leaf = LeafNode.EMPTY;
         private int index;
         private int limit;
         /** Whether the traversal is still descending to the start of the range. */
@@ -121,7 +121,7 @@ public final class DiffCursor<V> {
 
         DiffSide(Node root, KeyRange range) {
             this.range = range;
-            path = new Inner[root.level()];
+            path = new InnerNode[root.level()];
             slots = new int[root.level()];
             seeking = range.from() != null;
             moveTo(root);
@@ -188,12 +188,12 @@ public final class DiffCursor<V> {
             nodesOpened++;
             Node node = unopened;
             byte[] start = seeking ? range.from() : null;
-            if (node instanceof Inner inner) {
+            if (node instanceof InnerNode inner) {
                 int slot = start == null ? 0 : inner.childIndex(start);
                 path[depth] = inner;
                 slots[depth++] = slot;
                 moveTo(inner.children[slot]);
-            } else if (node instanceof Leaf opened) {
+            } else if (node instanceof LeafNode opened) {
                 byte[] end = range.to();
                 leaf = opened;
                 index = start == null ? 0 : opened.countBelow(start, !range.fromInclusive());
@@ -210,7 +210,7 @@ public final class DiffCursor<V> {
             if (depth == 0) {
                 return false;
             }
-            Inner inner = path[depth - 1];
+            InnerNode inner = path[depth - 1];
             int slot = slots[depth - 1];
             return slot < inner.size() - 1 && Arrays.compareUnsigned(inner.keys[slot], end) <= 0;
         }
@@ -239,7 +239,7 @@ public final class DiffCursor<V> {
 
         private void nextNode() {
             while (depth > 0) {
-                Inner inner = path[depth - 1];
+                InnerNode inner = path[depth - 1];
                 int slot = ++slots[depth - 1];
                 if (slot < inner.size()) {
                     if (isPastRange(inner.keys[slot - 1])) {

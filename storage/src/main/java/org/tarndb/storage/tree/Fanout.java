@@ -21,12 +21,12 @@ record Fanout(int leaf, int inner) {
     }
 
     int max(Node node) {
-        return node instanceof Leaf ? leaf : inner;
+        return node instanceof LeafNode ? leaf : inner;
     }
 
     /** Returns the minimum number of entries or children. */
     int min(Node node, boolean onEdge) {
-        int edgeMinimum = node instanceof Leaf ? 1 : 2;
+        int edgeMinimum = node instanceof LeafNode ? 1 : 2;
         return onEdge ? edgeMinimum : Math.max(edgeMinimum, max(node) / 3);
     }
 }

@@ -23,12 +23,12 @@ final class HeapBytes {
     private static final int LEAF_BYTES = 56;
 
     private static final int INNER_NODE_BYTES = 56;
-    static final int PACKED_KEYS = 24;
+    static final int PACKED_KEYS_BYTES = 24;
 
     private HeapBytes() {}
 
     /** Returns the size of the nodes, keys and values reachable from {@code root} but not from {@code other}. */
-    static long notShared(Node root, Node other) {
+    static long unsharedBytes(Node root, Node other) {
         long bytes = 0;
         List<Node> nodes = List.of(root);
         List<Node> otherNodes = List.of(other);
@@ -59,7 +59,7 @@ final class HeapBytes {
     private static List<Node> children(List<Node> nodes) {
         List<Node> children = new ArrayList<>();
         for (Node node : nodes) {
-            if (node instanceof Inner inner) {
+            if (node instanceof InnerNode inner) {
                 children.addAll(Arrays.asList(inner.children).subList(0, inner.size()));
             }
         }
@@ -84,10 +84,10 @@ final class HeapBytes {
         for (Node node : nodes) {
             if (node.level() == level) {
                 contents.add(keyStorage(node));
-                if (node instanceof Leaf leaf) {
+                if (node instanceof LeafNode leaf) {
                     contents.addAll(Arrays.asList(leaf.keys).subList(0, unpackedKeyCount(leaf)));
                     contents.addAll(Arrays.asList(leaf.values()).subList(0, storedValueCount(leaf)));
-                    contents.add(leaf.common());
+                    contents.add(leaf.commonValue());
                 }
             }
         }
@@ -98,12 +98,12 @@ final class HeapBytes {
         return node.packed == null ? node.keys : node.packed;
     }
 
-    private static int unpackedKeyCount(Leaf leaf) {
+    private static int unpackedKeyCount(LeafNode leaf) {
         return leaf.packed == null ? leaf.keyCount : 0;
     }
 
-    private static int storedValueCount(Leaf leaf) {
-        return leaf.common() == null ? leaf.keyCount : 0;
+    private static int storedValueCount(LeafNode leaf) {
+        return leaf.commonValue() == null ? leaf.keyCount : 0;
     }
 
     private static long bytes(Node node, Set<Object> shared) {
@@ -113,19 +113,19 @@ final class HeapBytes {
             bytes += node.packed == null ? array(node.keys.length, REFERENCE_BYTES) : node.packed.heapBytes();
             bytes += array(node.prefixes.length, Long.BYTES);
         }
-        if (node instanceof Inner inner) {
+        if (node instanceof InnerNode inner) {
             return bytes
                     + INNER_NODE_BYTES
                     + array(inner.children.length, REFERENCE_BYTES)
                     + array(inner.counts.length, Long.BYTES);
         }
-        Leaf leaf = (Leaf) node;
+        LeafNode leaf = (LeafNode) node;
         bytes += LEAF_BYTES;
         for (int i = 0; i < unpackedKeyCount(leaf); i++) {
             bytes += unsharedSize(leaf.keys[i], shared);
         }
-        if (leaf.common() != null) {
-            return bytes + unsharedSize(leaf.common(), shared);
+        if (leaf.commonValue() != null) {
+            return bytes + unsharedSize(leaf.commonValue(), shared);
         }
         bytes += array(leaf.values().length, REFERENCE_BYTES);
         for (int i = 0; i < leaf.keyCount; i++) {

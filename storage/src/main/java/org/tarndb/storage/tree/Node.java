@@ -3,7 +3,7 @@ package org.tarndb.storage.tree;
 import org.jspecify.annotations.Nullable;
 
 /** A B+tree node. Only the editor that holds the node's {@link Owner} token may modify it. */
-abstract sealed class Node extends SortedKeys permits Leaf, Inner {
+abstract sealed class Node extends SortedKeys permits LeafNode, InnerNode {
     final @Nullable Owner owner;
 
     Node(@Nullable Owner owner, byte[][] keys, int keyCount) {

@@ -62,7 +62,7 @@ final class PackedKeys {
     }
 
     long heapBytes() {
-        return HeapBytes.PACKED_KEYS
+        return HeapBytes.PACKED_KEYS_BYTES
                 + HeapBytes.of(bytes)
                 + (offsets == null ? 0 : HeapBytes.array(offsets.length, Character.BYTES));
     }
@@ -131,7 +131,7 @@ final class PackedKeys {
     }
 
     /** Copies each key into its own array and returns them in an array of length {@code capacity}. */
-    byte[][] loose(int count, int capacity) {
+    byte[][] unpack(int count, int capacity) {
         byte[][] keys = new byte[capacity][];
         for (int i = 0; i < count; i++) {
             keys[i] = key(i);

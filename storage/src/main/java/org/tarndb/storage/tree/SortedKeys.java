@@ -235,7 +235,7 @@ abstract class SortedKeys {
     /** Replaces the packed keys. A null argument switches to the unpacked representation. */
     private void setPacked(@Nullable PackedKeys changed) {
         if (packed != null && changed == null) {
-            keys = packed.loose(keyCount, prefixes.length);
+            keys = packed.unpack(keyCount, prefixes.length);
         }
         packed = changed;
     }

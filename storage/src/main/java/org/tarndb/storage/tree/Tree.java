@@ -11,7 +11,7 @@ import org.tarndb.storage.error.TarnException;
  * modified after insertion.
  */
 public final class Tree<V> {
-    private static final Tree<?> EMPTY = new Tree<>(Leaf.EMPTY, 0, Fanout.DEFAULT);
+    private static final Tree<?> EMPTY = new Tree<>(LeafNode.EMPTY, 0, Fanout.DEFAULT);
 
     private final Node root;
     private final long size;
@@ -29,7 +29,7 @@ public final class Tree<V> {
     }
 
     static <V> Tree<V> empty(Fanout fanout) {
-        return new Tree<>(Leaf.EMPTY, 0, fanout);
+        return new Tree<>(LeafNode.EMPTY, 0, fanout);
     }
 
     /** Returns a builder that bulk-loads entries in key order. */
@@ -66,10 +66,10 @@ public final class Tree<V> {
 
     static @Nullable Object get(Node root, byte[] key) {
         Node node = root;
-        while (node instanceof Inner inner) {
+        while (node instanceof InnerNode inner) {
             node = inner.children[inner.childIndex(key)];
         }
-        return ((Leaf) node).get(key);
+        return ((LeafNode) node).get(key);
     }
 
     /** Returns a tree that maps the key to the value, or this tree if the key already maps to the same object. */
@@ -107,7 +107,7 @@ public final class Tree<V> {
     private long rank(byte[] key, boolean orEqual) {
         long rank = 0;
         Node node = root;
-        while (node instanceof Inner inner) {
+        while (node instanceof InnerNode inner) {
             int child = inner.childIndex(key);
             rank += inner.countBefore(child);
             node = inner.children[child];
@@ -142,7 +142,7 @@ public final class Tree<V> {
      * compressed references and takes time proportional to the unshared part.
      */
     public long bytesNotIn(Tree<?> other) {
-        return root == other.root ? 0 : HeapBytes.notShared(root, other.root);
+        return root == other.root ? 0 : HeapBytes.unsharedBytes(root, other.root);
     }
 
     Node root() {

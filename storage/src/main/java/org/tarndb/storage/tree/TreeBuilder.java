@@ -73,7 +73,7 @@ public final class TreeBuilder<V> {
         int offset = offsets[leafSize];
         int length = end - start;
         if (unpackedKeys == null && length > buffer.length - offset) {
-            unpackedKeys = new PackedKeys(buffer, offsets, -1).loose(leafSize, fanout.leaf());
+            unpackedKeys = new PackedKeys(buffer, offsets, -1).unpack(leafSize, fanout.leaf());
         }
         if (unpackedKeys != null) {
             unpackedKeys[leafSize] = Arrays.copyOfRange(bytes, start, end);
@@ -121,10 +121,10 @@ public final class TreeBuilder<V> {
         Object[] leafValues = Arrays.copyOf(values, leafSize);
         if (unpackedKeys == null) {
             PackedKeys keys = PackedKeys.of(buffer, offsets, leafSize);
-            leaves.add(new Leaf(keys, leafValues, leafSize));
+            leaves.add(new LeafNode(keys, leafValues, leafSize));
             lowest.add(keys.key(0));
         } else {
-            leaves.add(new Leaf(Arrays.copyOf(unpackedKeys, leafSize), leafValues, leafSize));
+            leaves.add(new LeafNode(Arrays.copyOf(unpackedKeys, leafSize), leafValues, leafSize));
             lowest.add(unpackedKeys[0]);
             unpackedKeys = null;
         }
@@ -142,12 +142,12 @@ public final class TreeBuilder<V> {
         return from + Math.min(remaining, fanout.inner());
     }
 
-    private static Inner parent(int level, List<Node> children, List<byte[]> lowest) {
+    private static InnerNode parent(int level, List<Node> children, List<byte[]> lowest) {
         byte[][] separators = lowest.subList(1, lowest.size()).toArray(new byte[0][]);
         long[] counts = new long[children.size()];
         for (int i = 0; i < counts.length; i++) {
             counts[i] = children.get(i).entryCount();
         }
-        return new Inner(null, level, separators, children.toArray(new Node[0]), counts);
+        return new InnerNode(null, level, separators, children.toArray(new Node[0]), counts);
     }
 }

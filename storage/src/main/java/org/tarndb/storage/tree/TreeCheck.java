@@ -31,13 +31,13 @@ public final class TreeCheck {
             Node node, byte @Nullable [] low, byte @Nullable [] high, boolean onLeftEdge, boolean onRightEdge) {
         verifyKeys(node, low, high);
         boolean isRoot = onLeftEdge && onRightEdge;
-        int minSize = isRoot && node instanceof Leaf ? 0 : fanout.min(node, onLeftEdge || onRightEdge);
+        int minSize = isRoot && node instanceof LeafNode ? 0 : fanout.min(node, onLeftEdge || onRightEdge);
         require(node.size() >= minSize, node, "has " + node.size() + " elements, fewer than " + minSize);
         require(node.size() <= fanout.max(node), node, "has " + node.size() + " elements, more than the fanout");
-        if (node instanceof Inner inner) {
+        if (node instanceof InnerNode inner) {
             return verifyChildren(inner, low, high, onLeftEdge, onRightEdge);
         }
-        Leaf leaf = (Leaf) node;
+        LeafNode leaf = (LeafNode) node;
         for (int i = 0; i < leaf.size(); i++) {
             require(hasValue(leaf, i), leaf, "has no value at " + i);
         }
@@ -45,7 +45,7 @@ public final class TreeCheck {
     }
 
     private long verifyChildren(
-            Inner inner, byte @Nullable [] low, byte @Nullable [] high, boolean onLeftEdge, boolean onRightEdge) {
+            InnerNode inner, byte @Nullable [] low, byte @Nullable [] high, boolean onLeftEdge, boolean onRightEdge) {
         int last = inner.size() - 1;
         long sum = 0;
         for (int i = 0; i <= last; i++) {
@@ -64,7 +64,7 @@ public final class TreeCheck {
     }
 
     /** Checks for null despite the non-null type, because the tree may be corrupted. */
-    private static boolean hasValue(Leaf leaf, int index) {
+    private static boolean hasValue(LeafNode leaf, int index) {
         @Nullable Object value = leaf.value(index);
         return value != null;
     }
@@ -94,7 +94,7 @@ public final class TreeCheck {
 
     private static void require(boolean condition, Node node, String problem) {
         if (!condition) {
-            String kind = node instanceof Leaf ? "leaf" : "inner node at level " + node.level();
+            String kind = node instanceof LeafNode ? "leaf" : "inner node at level " + node.level();
             String from = node.keyCount == 0 ? "" : " with first key " + Arrays.toString(node.key(0));
             throw new InvalidTreeException(kind + from + " " + problem);
         }

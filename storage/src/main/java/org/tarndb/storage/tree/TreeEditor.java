@@ -41,7 +41,7 @@ public final class TreeEditor<V> {
      */
     @SuppressWarnings("unchecked")
     public @Nullable V put(byte[] key, V value) {
-        Leaf target = path.descend(root, key);
+        LeafNode target = path.descend(root, key);
         int found = target.find(key);
         if (found < 0) {
             makePathEditable();
@@ -64,7 +64,7 @@ public final class TreeEditor<V> {
      */
     @SuppressWarnings("unchecked")
     public @Nullable V remove(byte[] key) {
-        Leaf target = path.descend(root, key);
+        LeafNode target = path.descend(root, key);
         int found = target.findExact(key);
         if (found < 0) {
             return null;
@@ -113,7 +113,7 @@ public final class TreeEditor<V> {
         if (split != null) {
             Node[] children = {root, split.right()};
             long[] counts = {root.entryCount(), split.right().entryCount()};
-            root = new Inner(owner, root.level() + 1, new byte[][] {split.separator()}, children, counts);
+            root = new InnerNode(owner, root.level() + 1, new byte[][] {split.separator()}, children, counts);
         }
     }
 
@@ -122,7 +122,7 @@ public final class TreeEditor<V> {
      * so that sequential inserts produce full leaves.
      */
     private @Nullable Split insertIntoLeaf(int index, byte[] key, Object value) {
-        Leaf leaf = path.leaf();
+        LeafNode leaf = path.leaf();
         int size = leaf.size();
         if (size < fanout.leaf()) {
             leaf.insert(index, key, value, grownCapacity(leaf));
@@ -134,7 +134,7 @@ public final class TreeEditor<V> {
         } else if (index == 0 && path.onLeftEdge(path.depth())) {
             splitIndex = 0;
         }
-        Leaf right = leaf.splitOff(splitIndex);
+        LeafNode right = leaf.splitOff(splitIndex);
         if (index > splitIndex || splitIndex == size) {
             right.insert(index - splitIndex, key, value, grownCapacity(right));
         } else {
@@ -145,7 +145,7 @@ public final class TreeEditor<V> {
 
     /** Updates an inner node after an insert into its child. Returns the node's own split, if any. */
     private @Nullable Split propagateInsert(int depth, @Nullable Split childSplit) {
-        Inner inner = path.inner(depth);
+        InnerNode inner = path.inner(depth);
         int slot = path.slot(depth);
         if (childSplit == null) {
             inner.counts[slot]++;
@@ -165,8 +165,8 @@ public final class TreeEditor<V> {
             splitIndex = 1;
         }
         byte[] separator = inner.separator(splitIndex);
-        Inner right = inner.splitOff(splitIndex);
-        Inner half = index > splitIndex ? right : inner;
+        InnerNode right = inner.splitOff(splitIndex);
+        InnerNode half = index > splitIndex ? right : inner;
         half.insertChild(
                 index > splitIndex ? index - splitIndex : index,
                 childSplit.separator(),
@@ -189,13 +189,13 @@ public final class TreeEditor<V> {
             }
             mergeOrRedistribute(path.inner(depth - 1), Math.max(0, path.slot(depth - 1) - 1));
         }
-        while (root instanceof Inner inner && inner.size() == 1) {
+        while (root instanceof InnerNode inner && inner.size() == 1) {
             root = inner.children[0];
         }
     }
 
     /** Merges a child with its right sibling, or redistributes their contents evenly if one node cannot hold them. */
-    private void mergeOrRedistribute(Inner parent, int child) {
+    private void mergeOrRedistribute(InnerNode parent, int child) {
         Node left = parent.children[child];
         Node right = parent.children[child + 1];
         if (left.size() == 0) {
@@ -227,7 +227,7 @@ public final class TreeEditor<V> {
         private int[] slots = new int[0];
         private int depth;
 
-        Leaf descend(Node root, byte[] key) {
+        LeafNode descend(Node root, byte[] key) {
             depth = root.level();
             if (nodes.length <= depth) {
                 nodes = new Node[depth + 1];
@@ -235,13 +235,13 @@ public final class TreeEditor<V> {
             }
             Node node = root;
             for (int i = 0; i < depth; i++) {
-                Inner inner = (Inner) node;
+                InnerNode inner = (InnerNode) node;
                 nodes[i] = inner;
                 slots[i] = inner.childIndex(key);
                 node = inner.children[slots[i]];
             }
             nodes[depth] = node;
-            return (Leaf) node;
+            return (LeafNode) node;
         }
 
         /** Returns the depth of the leaf. */
@@ -257,12 +257,12 @@ public final class TreeEditor<V> {
             nodes[depth] = node;
         }
 
-        Inner inner(int depth) {
-            return (Inner) nodes[depth];
+        InnerNode inner(int depth) {
+            return (InnerNode) nodes[depth];
         }
 
-        Leaf leaf() {
-            return (Leaf) nodes[depth];
+        LeafNode leaf() {
+            return (LeafNode) nodes[depth];
         }
 
         int slot(int depth) {

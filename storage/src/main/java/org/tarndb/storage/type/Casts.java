@@ -84,7 +84,7 @@ public final class Casts {
             case TIMESTAMP_WITH_TIME_ZONE -> DateTimes.toTimestampWithZone(value, from, to, zone);
             case UUID -> toUuid(value, from, to);
             case INTERVAL_YEAR_MONTH, INTERVAL_DAY_TIME -> toInterval(value, from, to);
-            case NULL -> throw mismatch(from, to);
+            case NULL -> throw cannotCast(from, to);
         };
     }
 
@@ -99,12 +99,12 @@ public final class Casts {
             return decimal.signum() != 0;
         }
         if (!from.kind().isCharacter()) {
-            throw mismatch(from, to);
+            throw cannotCast(from, to);
         }
         return switch (value.toString().strip().toLowerCase(Locale.ROOT)) {
             case "true", "t", "yes", "y", "on", "1" -> true;
             case "false", "f", "no", "n", "off", "0" -> false;
-            default -> throw badText(value, to);
+            default -> throw invalidInput(value, to);
         };
     }
 
@@ -119,7 +119,7 @@ public final class Casts {
         if (value instanceof Boolean bool) {
             return bool ? 1L : 0L;
         }
-        throw mismatch(from, to);
+        throw cannotCast(from, to);
     }
 
     private static String toText(Object value, SqlType from, SqlType to, Truncation truncation) {
@@ -141,12 +141,12 @@ public final class Casts {
                     .array();
         }
         if (!from.kind().isCharacter()) {
-            throw mismatch(from, to);
+            throw cannotCast(from, to);
         }
         try {
             return HexFormat.of().parseHex(value.toString().strip());
         } catch (IllegalArgumentException e) {
-            throw badText(value, to);
+            throw invalidInput(value, to);
         }
     }
 
@@ -159,17 +159,17 @@ public final class Casts {
             return new UUID(buffer.getLong(), buffer.getLong());
         }
         if (!from.kind().isCharacter()) {
-            throw mismatch(from, to);
+            throw cannotCast(from, to);
         }
         String text = value.toString().strip();
         if (text.length() == 36) {
             try {
                 return UUID.fromString(text);
             } catch (IllegalArgumentException e) {
-                throw badText(value, to);
+                throw invalidInput(value, to);
             }
         }
-        throw badText(value, to);
+        throw invalidInput(value, to);
     }
 
     private static Object toInterval(Object value, SqlType from, SqlType to) {
@@ -177,7 +177,7 @@ public final class Casts {
             return value;
         }
         if (!from.kind().isCharacter()) {
-            throw mismatch(from, to);
+            throw cannotCast(from, to);
         }
         return to.kind() == TypeKind.INTERVAL_YEAR_MONTH
                 ? Intervals.parseMonths((String) value, to)
@@ -185,11 +185,11 @@ public final class Casts {
     }
 
     /** Returns the local date and time in the session time zone. */
-    static LocalDateTime local(OffsetDateTime dateTime, ZoneId zone) {
+    static LocalDateTime toLocal(OffsetDateTime dateTime, ZoneId zone) {
         return dateTime.atZoneSameInstant(zone).toLocalDateTime();
     }
 
-    static TarnException badText(Object value, SqlType to) {
+    static TarnException invalidInput(Object value, SqlType to) {
         return new TarnException(ErrorCode.INVALID_CAST, invalidSyntax(value.toString(), to));
     }
 
@@ -197,7 +197,7 @@ public final class Casts {
         return "invalid input syntax for type " + type + ": \"" + abbreviate(text) + "\"";
     }
 
-    static TarnException mismatch(SqlType from, SqlType to) {
+    static TarnException cannotCast(SqlType from, SqlType to) {
         return new TarnException(ErrorCode.DATATYPE_MISMATCH, "cannot cast type " + from + " to " + to);
     }
 

@@ -38,7 +38,7 @@ public final class DateTimes {
     }
 
     /** Truncates a TIME (nanoseconds) or TIMESTAMP (microseconds) to the precision of its type. */
-    public static long cut(long value, SqlType type) {
+    public static long truncate(long value, SqlType type) {
         int digits = type.kind() == TypeKind.TIME ? SqlType.MAX_TIME_PRECISION : SqlType.MAX_TIMESTAMP_PRECISION;
         if (type.precision() == SqlType.UNSPECIFIED || type.precision() >= digits) {
             return value;
@@ -55,64 +55,66 @@ public final class DateTimes {
             case DATE -> (Long) value;
             case TIMESTAMP -> Math.floorDiv((Long) value, MICROS_PER_DAY);
             case TIMESTAMP_WITH_TIME_ZONE ->
-                Casts.local((OffsetDateTime) value, zone).toLocalDate().toEpochDay();
+                Casts.toLocal((OffsetDateTime) value, zone).toLocalDate().toEpochDay();
             case CHAR, VARCHAR ->
-                checkDay(DateTimeText.parse((String) value, to).day());
-            default -> throw Casts.mismatch(from, to);
+                checkDay(ParsedDateTime.parse((String) value, to).day());
+            default -> throw Casts.cannotCast(from, to);
         };
     }
 
     static long toTime(Object value, SqlType from, SqlType to, ZoneId zone) {
-        return cut(
+        return truncate(
                 switch (from.kind()) {
                     case TIME -> (Long) value;
                     case TIMESTAMP -> Math.floorMod((Long) value, MICROS_PER_DAY) * 1000;
                     case TIMESTAMP_WITH_TIME_ZONE ->
-                        Casts.local((OffsetDateTime) value, zone).toLocalTime().toNanoOfDay();
+                        Casts.toLocal((OffsetDateTime) value, zone)
+                                .toLocalTime()
+                                .toNanoOfDay();
                     case CHAR, VARCHAR ->
-                        DateTimeText.parse((String) value, to).time().toNanoOfDay();
-                    default -> throw Casts.mismatch(from, to);
+                        ParsedDateTime.parse((String) value, to).time().toNanoOfDay();
+                    default -> throw Casts.cannotCast(from, to);
                 },
                 to);
     }
 
     static long toTimestamp(Object value, SqlType from, SqlType to, ZoneId zone) {
-        return cut(
+        return truncate(
                 switch (from.kind()) {
                     case TIMESTAMP -> (Long) value;
                     case DATE -> (Long) value * MICROS_PER_DAY;
-                    case TIMESTAMP_WITH_TIME_ZONE -> micros(Casts.local((OffsetDateTime) value, zone));
+                    case TIMESTAMP_WITH_TIME_ZONE -> micros(Casts.toLocal((OffsetDateTime) value, zone));
                     case CHAR, VARCHAR ->
-                        micros(DateTimeText.parse((String) value, to).local());
-                    default -> throw Casts.mismatch(from, to);
+                        micros(ParsedDateTime.parse((String) value, to).local());
+                    default -> throw Casts.cannotCast(from, to);
                 },
                 to);
     }
 
     static OffsetDateTime toTimestampWithZone(Object value, SqlType from, SqlType to, ZoneId zone) {
         return switch (from.kind()) {
-            case TIMESTAMP_WITH_TIME_ZONE -> cut((OffsetDateTime) value, to);
+            case TIMESTAMP_WITH_TIME_ZONE -> truncate((OffsetDateTime) value, to);
             case DATE -> LocalDate.ofEpochDay((Long) value).atStartOfDay(zone).toOffsetDateTime();
             case TIMESTAMP ->
-                cut(Values.toLocalDateTime((Long) value).atZone(zone).toOffsetDateTime(), to);
+                truncate(Values.toLocalDateTime((Long) value).atZone(zone).toOffsetDateTime(), to);
             case CHAR, VARCHAR -> {
-                DateTimeText text = DateTimeText.parse((String) value, to);
+                ParsedDateTime text = ParsedDateTime.parse((String) value, to);
                 ZoneId explicitZone = text.zone();
                 micros(text.local());
-                yield cut(
+                yield truncate(
                         text.local()
                                 .atZone(explicitZone == null ? zone : explicitZone)
                                 .toOffsetDateTime(),
                         to);
             }
-            default -> throw Casts.mismatch(from, to);
+            default -> throw Casts.cannotCast(from, to);
         };
     }
 
     /** Truncates a TIMESTAMP WITH TIME ZONE to the precision of its type. */
-    public static OffsetDateTime cut(OffsetDateTime dateTime, SqlType type) {
+    public static OffsetDateTime truncate(OffsetDateTime dateTime, SqlType type) {
         long micros = dateTime.getNano() / 1000;
-        long nanos = cut(micros, type) * 1000;
+        long nanos = truncate(micros, type) * 1000;
         return nanos == dateTime.getNano() ? dateTime : dateTime.withNano((int) nanos);
     }
 

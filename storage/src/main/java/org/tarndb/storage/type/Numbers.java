@@ -76,7 +76,7 @@ public final class Numbers {
     }
 
     /** Converts a floating-point value through its string form. Throws NUMERIC_OUT_OF_RANGE for NaN and infinities. */
-    public static BigDecimal exact(double value, SqlType from) {
+    public static BigDecimal toExact(double value, SqlType from) {
         if (Double.isNaN(value) || Double.isInfinite(value)) {
             throw outOfRange(value, SqlType.decimal(SqlType.DEFAULT_DECIMAL_PRECISION, 0));
         }
@@ -90,7 +90,7 @@ public final class Numbers {
         if (number instanceof Double value && (Double.isNaN(value) || Double.isInfinite(value))) {
             throw outOfRange(value, to);
         }
-        BigDecimal value = number instanceof Double approximate ? exact(approximate, from) : (BigDecimal) number;
+        BigDecimal value = number instanceof Double approximate ? toExact(approximate, from) : (BigDecimal) number;
         long integerDigits = (long) value.precision() - value.scale();
         if (integerDigits > MAX_LONG_DIGITS) {
             if (value.signum() == 0) {
@@ -113,7 +113,7 @@ public final class Numbers {
         if (number instanceof Long value) {
             return round(BigDecimal.valueOf(value), to);
         }
-        return round(number instanceof Double value ? exact(value, from) : (BigDecimal) number, to);
+        return round(number instanceof Double value ? toExact(value, from) : (BigDecimal) number, to);
     }
 
     static double toDouble(Object number, SqlType from, SqlType to) {
@@ -142,7 +142,7 @@ public final class Numbers {
             }
         }
         if (!NUMBER.matcher(number).matches()) {
-            throw Casts.badText(text, to);
+            throw Casts.invalidInput(text, to);
         }
         return new BigDecimal(number);
     }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** The progress of an online index build: the row key up to which the index is complete. Immutable. */
 public final class BuildCursor {
     /** The position before the first row. The index is registered but has no entries. */
-    public static final BuildCursor NOTHING = new BuildCursor(null);
+    public static final BuildCursor START = new BuildCursor(null);
     /** The position after all present and future rows. The index is complete. */
     public static final BuildCursor END = new BuildCursor(null);
 
@@ -26,7 +26,7 @@ public final class BuildCursor {
         return this == END || (key != null && Arrays.compareUnsigned(rowKey, key) <= 0);
     }
 
-    /** Returns the last covered key, or null for {@link #NOTHING} and {@link #END}. */
+    /** Returns the last covered key, or null for {@link #START} and {@link #END}. */
     public byte @Nullable [] key() {
         return key;
     }

@@ -16,8 +16,8 @@ public record IndexVersion(long indexId, Tree<byte[]> entries, BuildCursor curso
     }
 
     /** Returns an index whose online build has not yet processed any rows. */
-    public static IndexVersion registered(long indexId) {
-        return new IndexVersion(indexId, Tree.empty(), BuildCursor.NOTHING);
+    public static IndexVersion startBuild(long indexId) {
+        return new IndexVersion(indexId, Tree.empty(), BuildCursor.START);
     }
 
     public boolean isComplete() {

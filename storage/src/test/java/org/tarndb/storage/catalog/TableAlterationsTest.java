@@ -126,7 +126,7 @@ class TableAlterationsTest {
             if (random.nextInt(5) == 0) {
                 List<ModelRow> before = rows;
                 TableDef from = table;
-                table = TableAlterations.rewritten(table, table.columns(), List.of(), "T_PKEY");
+                table = TableAlterations.afterRewrite(table, table.columns(), List.of(), "T_PKEY");
                 rows = new ArrayList<>();
                 for (ModelRow row : before) {
                     byte[] bytes = table.layout().encode(from.layout().decode(row.bytes));
@@ -216,15 +216,15 @@ class TableAlterationsTest {
         byte[] first = schemas.layout().encode(new Object[] {7L});
         Set<Integer> ids = new HashSet<>(Set.of(65_000));
         for (int i = 0; i < 1_024; i++) {
-            schemas = i % 2 == 0 ? schemas.with(SqlType.INTEGER, 1L) : schemas.without(1);
+            schemas = i % 2 == 0 ? schemas.withColumn(SqlType.INTEGER, 1L) : schemas.withoutColumn(1);
             assertTrue(ids.add(schemas.schemaId()), "schema ID must not be reused");
         }
         assertTrue(ids.contains(65_535) && ids.contains(0));
         assertArrayEquals(new Object[] {7L}, schemas.layout().decode(first));
         RowSchemas full = schemas;
-        TarnException error = assertThrows(TarnException.class, () -> full.with(SqlType.INTEGER, 1L));
+        TarnException error = assertThrows(TarnException.class, () -> full.withColumn(SqlType.INTEGER, 1L));
         assertEquals(ErrorCode.LIMIT_EXCEEDED, error.code());
-        assertEquals(List.of(), full.rewritten(List.of(SqlType.INTEGER)).earlier());
+        assertEquals(List.of(), full.afterRewrite(List.of(SqlType.INTEGER)).oldSchemas());
     }
 
     /** Table snapshots match columns by ID, so an ID must always denote the same column. */
@@ -237,10 +237,10 @@ class TableAlterationsTest {
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         columns.set(0, columns.get(0).withName("RENAMED").withType(SqlType.BIGINT));
         columns.set(1, columns.get(1).withType(SqlType.VARCHAR));
-        TableDef rewritten = TableAlterations.rewritten(table, columns, List.of(0), "T_PKEY");
+        TableDef rewritten = TableAlterations.afterRewrite(table, columns, List.of(0), "T_PKEY");
         assertEquals(List.of(0, 4, 3), ids(rewritten), "an incompatible type change assigns a new ID");
-        assertEquals(5L, table.absentValue(2));
-        assertEquals(null, rewritten.absentValue(2), "rewritten rows store every column");
+        assertEquals(5L, table.missingValue(2));
+        assertEquals(null, rewritten.missingValue(2), "rewritten rows store every column");
         assertEquals(4, rewritten.lastColumnId());
     }
 

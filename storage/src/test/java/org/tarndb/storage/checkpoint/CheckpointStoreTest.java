@@ -19,13 +19,13 @@ import org.tarndb.storage.run.MapEntries;
 class CheckpointStoreTest {
     @Test
     void readsLatestCheckpointAndDeletesOlderOnes() {
-        SimulatedFileSystem files = CheckpointRig.newFiles();
-        CheckpointStore store = CheckpointRig.open(files);
-        assertEquals(0, CheckpointRig.checkedNewest(store, "empty"));
+        SimulatedFileSystem files = CheckpointFixture.newFiles();
+        CheckpointStore store = CheckpointFixture.open(files);
+        assertEquals(0, CheckpointFixture.verifyLatest(store, "empty"));
         for (int number = 1; number <= 4; number++) {
-            CheckpointRig.write(store, number);
-            assertEquals(number, CheckpointRig.checkedNewest(store, "written"));
-            assertEquals(number, CheckpointRig.checkedNewest(CheckpointRig.open(files), "opened"));
+            CheckpointFixture.write(store, number);
+            assertEquals(number, CheckpointFixture.verifyLatest(store, "written"));
+            assertEquals(number, CheckpointFixture.verifyLatest(CheckpointFixture.open(files), "opened"));
             assertEquals(4, files.allFiles().size(), "three runs and a manifest");
         }
         assertEquals(0, files.openHandles());
@@ -33,19 +33,19 @@ class CheckpointStoreTest {
 
     @Test
     void abortedCheckpointLeavesNoFiles() {
-        SimulatedFileSystem files = CheckpointRig.newFiles();
-        CheckpointStore store = CheckpointRig.open(files);
-        CheckpointRig.write(store, 1);
+        SimulatedFileSystem files = CheckpointFixture.newFiles();
+        CheckpointStore store = CheckpointFixture.open(files);
+        CheckpointFixture.write(store, 1);
         List<Path> before = files.allFiles();
         CheckpointWriter writer = store.begin(20, new byte[1], new byte[1]);
-        writer.tree(CheckpointRig.ROWS, MapEntries.of(MapEntries.newMap()));
+        writer.writeTree(CheckpointFixture.ROWS, MapEntries.of(MapEntries.newMap()));
         assertThrows(TarnException.class, () -> store.begin(30, new byte[1], new byte[1]));
         writer.close();
         assertEquals(before, files.allFiles());
         assertThrows(TarnException.class, writer::commit);
         assertThrows(TarnException.class, () -> store.begin(9, new byte[1], new byte[1]));
-        CheckpointRig.write(store, 2);
-        assertEquals(2, CheckpointRig.checkedNewest(store, "after"));
+        CheckpointFixture.write(store, 2);
+        assertEquals(2, CheckpointFixture.verifyLatest(store, "after"));
     }
 
     /** Crashes at each file operation of the second checkpoint, then recovers, checkpoints and crashes again. */
@@ -55,9 +55,9 @@ class CheckpointStoreTest {
         for (long crashPoint = 0; !finished; crashPoint++) {
             for (long seed = 0; seed < 25; seed++) {
                 String context = "cut " + crashPoint + ", seed " + seed;
-                SimulatedFileSystem files = CheckpointRig.newFiles();
-                CheckpointStore store = CheckpointRig.open(files);
-                CheckpointRig.write(store, 1);
+                SimulatedFileSystem files = CheckpointFixture.newFiles();
+                CheckpointStore store = CheckpointFixture.open(files);
+                CheckpointFixture.write(store, 1);
                 long cutAt = files.changes() + crashPoint;
                 files.cutPowerAt(cutAt);
                 int committed = tryWrite(store, 2, 1);
@@ -70,7 +70,7 @@ class CheckpointStoreTest {
 
     private static int tryWrite(CheckpointStore store, int number, int before) {
         try {
-            CheckpointRig.write(store, number);
+            CheckpointFixture.write(store, number);
             return number;
         } catch (TarnException e) {
             return before;
@@ -79,15 +79,16 @@ class CheckpointStoreTest {
 
     /** Recovers after a crash and checks that checkpoint {@code committed} or a later one survives further crashes. */
     private static void recover(SimulatedFileSystem files, int committed, String context) {
-        CheckpointStore store = CheckpointRig.open(files);
-        int recovered = CheckpointRig.checkedNewest(store, context);
+        CheckpointStore store = CheckpointFixture.open(files);
+        int recovered = CheckpointFixture.verifyLatest(store, context);
         assertTrue(
                 recovered == committed || recovered == 2, () -> context + ": found " + recovered + " of " + committed);
         for (long seed = 0; seed < 3; seed++) {
             SimulatedFileSystem afterCrash = files.crash(seed);
             assertEquals(
                     recovered,
-                    CheckpointRig.checkedNewest(CheckpointRig.open(afterCrash), context + ", crash after recovery"));
+                    CheckpointFixture.verifyLatest(
+                            CheckpointFixture.open(afterCrash), context + ", crash after recovery"));
         }
         store.removeLeftovers();
         assertEquals(4, files.allFiles().size(), context);
@@ -95,10 +96,11 @@ class CheckpointStoreTest {
             SimulatedFileSystem afterCrash = files.crash(seed);
             assertEquals(
                     recovered,
-                    CheckpointRig.checkedNewest(CheckpointRig.open(afterCrash), context + ", crash after cleanup"));
+                    CheckpointFixture.verifyLatest(
+                            CheckpointFixture.open(afterCrash), context + ", crash after cleanup"));
         }
-        CheckpointRig.write(store, 3);
-        assertEquals(3, CheckpointRig.checkedNewest(CheckpointRig.open(files.crash(1)), context));
+        CheckpointFixture.write(store, 3);
+        assertEquals(3, CheckpointFixture.verifyLatest(CheckpointFixture.open(files.crash(1)), context));
         assertEquals(0, files.openHandles(), context);
     }
 
@@ -109,19 +111,21 @@ class CheckpointStoreTest {
             for (int skipCount = 0; skipCount < 14; skipCount++) {
                 for (Fault fault : Fault.values()) {
                     String context = fault + " of " + operation + " after " + skipCount;
-                    SimulatedFileSystem files = CheckpointRig.newFiles();
-                    CheckpointStore store = CheckpointRig.open(files);
-                    CheckpointRig.write(store, 1);
+                    SimulatedFileSystem files = CheckpointFixture.newFiles();
+                    CheckpointStore store = CheckpointFixture.open(files);
+                    CheckpointFixture.write(store, 1);
                     files.fail(operation, "**", skipCount, 1, fault);
                     int committed = tryWrite(store, 2, 1);
                     for (long seed = 0; seed < 4; seed++) {
-                        int recovered = CheckpointRig.checkedNewest(CheckpointRig.open(files.crash(seed)), context);
+                        int recovered =
+                                CheckpointFixture.verifyLatest(CheckpointFixture.open(files.crash(seed)), context);
                         assertTrue(recovered == committed || recovered == 2, context);
                     }
-                    files.heal();
-                    CheckpointRig.write(store, 3);
+                    files.clearFaults();
+                    CheckpointFixture.write(store, 3);
                     for (long seed = 0; seed < 4; seed++) {
-                        assertEquals(3, CheckpointRig.checkedNewest(CheckpointRig.open(files.crash(seed)), context));
+                        assertEquals(
+                                3, CheckpointFixture.verifyLatest(CheckpointFixture.open(files.crash(seed)), context));
                     }
                     assertEquals(4, files.allFiles().size(), context);
                     assertEquals(0, files.openHandles(), context);
@@ -138,9 +142,9 @@ class CheckpointStoreTest {
         boolean finished = false;
         for (long crashPoint = 0; !finished; crashPoint++) {
             for (long seed = 0; seed < 25; seed++) {
-                SimulatedFileSystem files = CheckpointRig.newFiles();
-                CheckpointStore store = CheckpointRig.open(files);
-                CheckpointRig.write(store, 1);
+                SimulatedFileSystem files = CheckpointFixture.newFiles();
+                CheckpointStore store = CheckpointFixture.open(files);
+                CheckpointFixture.write(store, 1);
                 files.fail(Operation.SYNC_DIRECTORY, "**", 1, 1, Fault.IO_ERROR);
                 assertEquals(1, tryWrite(store, 2, 1));
                 long cutAt = files.changes() + crashPoint;
@@ -148,7 +152,7 @@ class CheckpointStoreTest {
                 int committed = tryWrite(store, 3, 1);
                 finished = files.changes() <= cutAt;
                 String context = "cut " + crashPoint + ", seed " + seed;
-                int recovered = CheckpointRig.checkedNewest(CheckpointRig.open(files.crash(seed)), context);
+                int recovered = CheckpointFixture.verifyLatest(CheckpointFixture.open(files.crash(seed)), context);
                 assertTrue(recovered >= committed, context);
             }
         }
@@ -156,9 +160,9 @@ class CheckpointStoreTest {
 
     @Test
     void detectsCorruptionAtEveryByte() {
-        SimulatedFileSystem files = CheckpointRig.newFiles();
-        CheckpointRig.write(CheckpointRig.open(files), 1);
-        CheckpointRig.write(CheckpointRig.open(files), 2);
+        SimulatedFileSystem files = CheckpointFixture.newFiles();
+        CheckpointFixture.write(CheckpointFixture.open(files), 1);
+        CheckpointFixture.write(CheckpointFixture.open(files), 2);
         for (Path path : files.allFiles()) {
             byte[] original = files.contents(path);
             for (int offset = 0; offset < original.length; offset++) {
@@ -171,13 +175,13 @@ class CheckpointStoreTest {
             }
             files.setContents(path, original);
         }
-        assertEquals(2, CheckpointRig.checkedNewest(CheckpointRig.open(files), "restored"));
+        assertEquals(2, CheckpointFixture.verifyLatest(CheckpointFixture.open(files), "restored"));
     }
 
     @Test
     void detectsMissingOrSwappedRun() {
-        SimulatedFileSystem files = CheckpointRig.newFiles();
-        CheckpointRig.write(CheckpointRig.open(files), 1);
+        SimulatedFileSystem files = CheckpointFixture.newFiles();
+        CheckpointFixture.write(CheckpointFixture.open(files), 1);
         List<Path> all = files.allFiles();
         Path run = all.get(0);
         byte[] original = files.contents(run);
@@ -190,13 +194,14 @@ class CheckpointStoreTest {
 
     @Test
     void rejectsManifestWithWrongDatabaseOrSequence() {
-        SimulatedFileSystem files = CheckpointRig.newFiles();
-        CheckpointRig.write(CheckpointRig.open(files), 1);
+        SimulatedFileSystem files = CheckpointFixture.newFiles();
+        CheckpointFixture.write(CheckpointFixture.open(files), 1);
         TarnException e = assertThrows(
-                TarnException.class, () -> CheckpointStore.open(files.env(1), CheckpointRig.DIRECTORY, new UUID(9, 9)));
+                TarnException.class,
+                () -> CheckpointStore.open(files.env(1), CheckpointFixture.DIRECTORY, new UUID(9, 9)));
         assertEquals(ErrorCode.FILE_CORRUPTED, e.code());
-        Path manifest = CheckpointRig.DIRECTORY.resolve(CheckpointNames.manifest(1));
-        Path renamed = CheckpointRig.DIRECTORY.resolve(CheckpointNames.manifest(12));
+        Path manifest = CheckpointFixture.DIRECTORY.resolve(CheckpointNames.manifest(1));
+        Path renamed = CheckpointFixture.DIRECTORY.resolve(CheckpointNames.manifest(12));
         files.rename(manifest, renamed);
         assertCorrupted(files, renamed);
     }
@@ -205,7 +210,7 @@ class CheckpointStoreTest {
         long changes = files.changes();
         List<Path> before = files.allFiles();
         TarnException e = assertThrows(
-                TarnException.class, () -> CheckpointRig.checkedNewest(CheckpointRig.open(files), "damaged"));
+                TarnException.class, () -> CheckpointFixture.verifyLatest(CheckpointFixture.open(files), "damaged"));
         assertEquals(ErrorCode.FILE_CORRUPTED, e.code());
         assertTrue(e.toString().contains(path.toString()), e::toString);
         assertTrue(files.changes() - changes <= 1, "at most a sync of the directory");

@@ -23,8 +23,8 @@ import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Crc32c;
-import org.tarndb.storage.format.FileKind;
-import org.tarndb.storage.format.Sealed;
+import org.tarndb.storage.format.FileSection;
+import org.tarndb.storage.format.SectionType;
 
 @Timeout(60)
 class DatabaseFilesTest {
@@ -188,8 +188,8 @@ class DatabaseFilesTest {
     void rejectsOlderFormatVersionWithoutModifyingFiles() throws IOException {
         Path path = temporary.resolve("db");
         DatabaseFiles.open(Env.system(), path).close();
-        FileKind version1 = new FileKind(DatabaseIdentity.KIND.magic(), 1, "database identity");
-        Files.write(path.resolve(DatabaseIdentity.FILE_NAME), Sealed.seal(version1, new byte[16]));
+        SectionType version1 = new SectionType(DatabaseIdentity.SECTION_TYPE.magic(), 1, "database identity");
+        Files.write(path.resolve(DatabaseIdentity.FILE_NAME), FileSection.encode(version1, new byte[16]));
         Files.writeString(path.resolve("tarn.lock"), "previous owner");
         Map<Path, String> before = readDirectory(path);
 

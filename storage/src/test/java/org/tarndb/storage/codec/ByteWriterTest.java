@@ -57,7 +57,7 @@ class ByteWriterTest {
             }
             case 1 -> {
                 long value = random.nextLong() >>> random.nextInt(64);
-                writer.putUnsigned(value);
+                writer.putVarint(value);
                 expected.writeBytes(leb128(value));
                 return value;
             }
@@ -75,7 +75,7 @@ class ByteWriterTest {
             if (value instanceof byte[] bytes) {
                 assertArrayEquals(bytes, reader.getBytes());
             } else if (value instanceof Long number) {
-                assertEquals(number, reader.getUnsigned());
+                assertEquals(number, reader.getVarint());
             } else {
                 assertEquals(value, reader.getBoolean());
             }

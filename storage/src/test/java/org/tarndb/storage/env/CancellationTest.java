@@ -36,8 +36,8 @@ class CancellationTest {
     @Test
     void propagatesFromParentToChildOnly() {
         Cancellation parent = new Cancellation();
-        Cancellation child = parent.nested();
-        Cancellation sibling = parent.nested();
+        Cancellation child = parent.newChild();
+        Cancellation sibling = parent.newChild();
         child.cancel(canceled);
         assertFalse(parent.isCancelled());
         assertFalse(sibling.isCancelled());
@@ -50,9 +50,9 @@ class CancellationTest {
     @Test
     void runsListenersOnCancelOrImmediatelyIfCanceled() {
         Cancellation parent = new Cancellation();
-        Cancellation first = parent.nested();
+        Cancellation first = parent.newChild();
         first.onCancel(() -> notified.add("first"));
-        Cancellation second = parent.nested();
+        Cancellation second = parent.newChild();
         second.onCancel(() -> notified.add("second"));
         first.cancel(canceled);
         assertEquals(List.of("first"), notified);
@@ -62,14 +62,14 @@ class CancellationTest {
         notified.clear();
         parent.cancel(canceled);
         assertTrue(notified.contains("second"), notified.toString());
-        parent.nested().onCancel(() -> notified.add("latest"));
+        parent.newChild().onCancel(() -> notified.add("latest"));
         assertTrue(notified.contains("latest"), notified.toString());
     }
 
     @Test
     void closedRegistrationIsNotNotified() {
         Cancellation parent = new Cancellation();
-        Cancellation child = parent.nested();
+        Cancellation child = parent.newChild();
         child.onCancel(() -> notified.add("closed")).close();
         child.cancel(canceled);
         parent.cancel(canceled);

@@ -72,7 +72,7 @@ class EnvInterleavingTest {
     void notifiesListenerRegisteredDuringCancel() {
         explore(() -> {
             Cancellation parent = new Cancellation();
-            Cancellation child = parent.nested();
+            Cancellation child = parent.newChild();
             Signal notified = new Signal();
             inParallel(() -> parent.cancel(reason("outer")), () -> {
                 try (Cancellation.Registration registration = child.onCancel(notified::set)) {

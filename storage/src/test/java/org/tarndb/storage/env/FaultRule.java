@@ -25,7 +25,7 @@ final class FaultRule {
         this.fault = fault;
     }
 
-    boolean strikes(SimulatedFileSystem.Operation attempted, Path path) {
+    boolean shouldFail(SimulatedFileSystem.Operation attempted, Path path) {
         if (attempted != operation || !paths.matches(path) || failCount == 0) {
             return false;
         }

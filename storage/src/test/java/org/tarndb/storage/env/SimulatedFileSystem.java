@@ -50,7 +50,7 @@ public final class SimulatedFileSystem implements FileSystem {
         SYNC_DIRECTORY,
         CREATE_DIRECTORY;
 
-        boolean changes() {
+        boolean isModifying() {
             return compareTo(CREATE) >= 0;
         }
     }
@@ -110,11 +110,11 @@ public final class SimulatedFileSystem implements FileSystem {
     }
 
     /** Removes all faults injected with {@link #fail}. */
-    public synchronized void heal() {
+    public synchronized void clearFaults() {
         faults.clear();
     }
 
-    /** Schedules power loss at the modifying operation with this zero-based number. See {@link #changes}. */
+    /** Schedules power loss at the modifying operation with this zero-based number. See {@link #isModifying}. */
     public synchronized void cutPowerAt(long change) {
         powerCutAt = change;
     }
@@ -303,7 +303,7 @@ public final class SimulatedFileSystem implements FileSystem {
      * Allows open files to be deleted, as POSIX does. Use this for files that other processes read; a database must
      * never delete its own files while they are open.
      */
-    public synchronized SimulatedFileSystem deletingOpenFiles() {
+    public synchronized SimulatedFileSystem allowDeletingOpenFiles() {
         deletesOpenFiles = true;
         return this;
     }
@@ -373,16 +373,16 @@ public final class SimulatedFileSystem implements FileSystem {
             throw failure(Fault.IO_ERROR, operation, path, "the power is off");
         }
         long change = changes;
-        if (operation.changes()) {
+        if (operation.isModifying()) {
             changes++;
         }
         for (FaultRule rule : faults) {
-            if (rule.strikes(operation, path)) {
+            if (rule.shouldFail(operation, path)) {
                 onFault.run();
                 throw failure(rule.fault, operation, path, "injected fault");
             }
         }
-        boolean powerFails = operation.changes() && change == powerCutAt;
+        boolean powerFails = operation.isModifying() && change == powerCutAt;
         boolean makesDurable = operation == Operation.FORCE || operation == Operation.SYNC_DIRECTORY;
         if (!(powerFails && makesDurable)) {
             action.run();
@@ -396,7 +396,7 @@ public final class SimulatedFileSystem implements FileSystem {
     @GuardedBy("this")
     private void failClose(Path path) {
         for (FaultRule rule : faults) {
-            if (rule.strikes(Operation.CLOSE, path)) {
+            if (rule.shouldFail(Operation.CLOSE, path)) {
                 throw failure(rule.fault, Operation.CLOSE, path, "injected fault");
             }
         }

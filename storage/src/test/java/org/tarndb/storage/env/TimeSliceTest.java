@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.storage.testkit.DeterministicScheduler;
-import org.tarndb.storage.testkit.SetProcessors;
+import org.tarndb.storage.testkit.StubProcessors;
 
 /** Tests when {@link TimeSlice} sleeps. Virtual time advances only through simulated work and sleeps. */
 class TimeSliceTest {
     private static final long STEP_NANOS = 50_000;
 
     private final DeterministicScheduler scheduler = new DeterministicScheduler(1);
-    private final SetProcessors processors = new SetProcessors();
+    private final StubProcessors processors = new StubProcessors();
     private long foregroundActivity;
     private final TimeSlice slice = new TimeSlice(
             new Env(FileSystem.local(), scheduler, scheduler, scheduler, Entropy.system(), processors),
@@ -38,26 +38,26 @@ class TimeSliceTest {
                 foregroundActivity++;
                 next += activityIntervalNanos;
             }
-            slice.pass();
+            slice.yieldIfDue();
         }
         return 1 - (double) worked / (scheduler.nanoTime() - start);
     }
 
     @Test
     void sleepsOneThirdOfTimeWhileForegroundIsActive() {
-        assertEquals(1.0 / 3, measureSleepFraction(TimeSlice.RECENT_NANOS / 2), 0.001);
+        assertEquals(1.0 / 3, measureSleepFraction(TimeSlice.ACTIVITY_WINDOW_NANOS / 2), 0.001);
     }
 
     @Test
     void doesNotSleepWhileForegroundIsIdle() {
         measureSleepFraction(1_000_000);
-        scheduler.advance(TimeSlice.RECENT_NANOS);
+        scheduler.advance(TimeSlice.ACTIVITY_WINDOW_NANOS);
         assertEquals(0, measureSleepFraction(Long.MAX_VALUE / 2), 0.05);
     }
 
     @Test
     void stopsSleepingSoonAfterForegroundStops() {
-        double fraction = measureSleepFraction(TimeSlice.RECENT_NANOS * 5);
+        double fraction = measureSleepFraction(TimeSlice.ACTIVITY_WINDOW_NANOS * 5);
         assertTrue(fraction > 0.04 && fraction < 0.1, "two bursts in a second: " + fraction);
     }
 
@@ -82,11 +82,11 @@ class TimeSliceTest {
         foregroundActivity++;
         scheduler.advance(TimeSlice.WORK_NANOS - 1);
         long before = scheduler.nanoTime();
-        slice.pass();
+        slice.yieldIfDue();
         assertEquals(before, scheduler.nanoTime());
         scheduler.advance(1);
-        slice.pass();
-        assertEquals(before + 1 + TimeSlice.REST_NANOS, scheduler.nanoTime());
+        slice.yieldIfDue();
+        assertEquals(before + 1 + TimeSlice.SLEEP_NANOS, scheduler.nanoTime());
     }
 
     @Test
@@ -94,7 +94,7 @@ class TimeSliceTest {
         foregroundActivity++;
         Thread.currentThread().interrupt();
         scheduler.advance(TimeSlice.WORK_NANOS);
-        slice.pass();
+        slice.yieldIfDue();
         assertTrue(Thread.interrupted());
     }
 }

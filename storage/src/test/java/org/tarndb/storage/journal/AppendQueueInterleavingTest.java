@@ -59,9 +59,9 @@ class AppendQueueInterleavingTest {
     private void takeAll(AppendQueue queue, List<Long> taken) throws InterruptedException {
         boolean closing = false;
         while (!closing) {
-            AppendQueue.Work batch = queue.await(waits, Waits.NO_DEADLINE);
+            AppendQueue.Batch batch = queue.await(waits, Waits.NO_DEADLINE);
             batch.entries().forEach(entry -> taken.add(entry.csn()));
-            queue.done(batch.bytes());
+            queue.markProcessed(batch.bytes());
             closing = batch.closing();
         }
     }
@@ -79,7 +79,7 @@ class AppendQueueInterleavingTest {
                         queue.close();
                     },
                     () -> {
-                        for (AppendQueue.Work batch = AppendQueue.NO_WORK; !batch.closing(); ) {
+                        for (AppendQueue.Batch batch = AppendQueue.EMPTY_BATCH; !batch.closing(); ) {
                             batch = queue.await(waits, Waits.NO_DEADLINE);
                             batch.entries().forEach(entry -> taken.set());
                         }
@@ -124,11 +124,11 @@ class AppendQueueInterleavingTest {
                         }
                     },
                     () -> {
-                        for (long first; (first = queue.dropOrEnd(cause)) < Long.MAX_VALUE; ) {
+                        for (long first; (first = queue.discardOrTerminate(cause)) < Long.MAX_VALUE; ) {
                             firstDropped.add(first);
                         }
                     });
-            assertEquals(Long.MAX_VALUE, queue.drop(), "no record may remain queued");
+            assertEquals(Long.MAX_VALUE, queue.discard(), "no record may remain queued");
             assertTrue(accepted.containsAll(firstDropped));
             assertEquals(accepted.isEmpty(), firstDropped.isEmpty());
             assertEquals(accepted.isEmpty() ? Set.of() : Set.of(1L), first(firstDropped));

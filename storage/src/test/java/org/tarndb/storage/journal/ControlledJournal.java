@@ -37,11 +37,11 @@ public final class ControlledJournal implements Journal {
     @GuardedBy("this")
     private boolean closed;
 
-    private volatile LongConsumer atAppend = csn -> {};
+    private volatile LongConsumer onAppend = csn -> {};
 
     /** Sets a callback that receives each appended CSN. It runs in the appending thread, which may hold latches. */
-    public void atAppend(LongConsumer observer) {
-        atAppend = observer;
+    public void onAppend(LongConsumer observer) {
+        onAppend = observer;
     }
 
     /** Makes every record up to this CSN durable. */
@@ -89,7 +89,7 @@ public final class ControlledJournal implements Journal {
     }
 
     /** Rejects records appended after {@link #fail}, as the thread of a {@link FileJournal} would. */
-    public void refusePending() {
+    public void rejectPending() {
         TarnException cause;
         List<Long> csns = pendingCsns();
         synchronized (this) {
@@ -156,7 +156,7 @@ public final class ControlledJournal implements Journal {
 
     @Override
     public void append(long csn, JournalRecord record, Durability durability) {
-        atAppend.accept(csn);
+        onAppend.accept(csn);
         add(csn, record, durability);
     }
 

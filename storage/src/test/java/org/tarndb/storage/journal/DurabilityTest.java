@@ -22,14 +22,14 @@ class DurabilityTest {
 
     private final ManualClock clock = new ManualClock();
 
-    private JournalRig open(SimulatedFileSystem files, SyncPolicy policy, long seed) {
+    private JournalFixture open(SimulatedFileSystem files, SyncPolicy policy, long seed) {
         Env env = new Env(files, clock, Waits.parking(clock), Threads.daemon(), new Random(seed)::nextLong);
-        return JournalRig.open(files, 0, JournalOptions.of(policy), env);
+        return JournalFixture.open(files, 0, JournalOptions.of(policy), env);
     }
 
-    private static void append(JournalRig fixture, long csn, Durability durability) throws InterruptedException {
+    private static void append(JournalFixture fixture, long csn, Durability durability) throws InterruptedException {
         fixture.journal.append(csn, JournalRecord.of(new byte[50]), durability);
-        assertTrue(fixture.fate.awaitDurable(csn));
+        assertTrue(fixture.listener.awaitDurable(csn));
     }
 
     /**
@@ -43,7 +43,7 @@ class DurabilityTest {
             SyncPolicy policy = List.of(SyncPolicy.SYNC, SyncPolicy.OFF, SyncPolicy.interval(INTERVAL_NANOS))
                     .get(random.nextInt(3));
             policy = new SyncPolicy(policy.durability(), INTERVAL_NANOS);
-            JournalRig fixture = open(JournalRig.newFiles(), policy, seed);
+            JournalFixture fixture = open(JournalFixture.newFiles(), policy, seed);
             long safeCsn = 0;
             boolean forcePending = false;
             long csn = 0;
@@ -67,19 +67,19 @@ class DurabilityTest {
             SimulatedFileSystem disk = fixture.files.crash(random.nextLong());
             SimulatedFileSystem killed = fixture.files.kill();
             fixture.journal.close();
-            long recoveredCsn = JournalRig.read(disk, 0).end().lastCsn();
+            long recoveredCsn = JournalFixture.read(disk, 0).end().lastCsn();
             assertTrue(
                     recoveredCsn >= safeCsn,
                     "seed " + seed + ": found up to " + recoveredCsn + ", safe up to " + safeCsn);
             assertTrue(recoveredCsn <= csn, "seed " + seed);
-            assertEquals(csn, JournalRig.read(killed, 0).end().lastCsn(), "a killed process loses nothing");
+            assertEquals(csn, JournalFixture.read(killed, 0).end().lastCsn(), "a killed process loses nothing");
         }
     }
 
     @Test
     void syncRecordForcesEarlierRecords() throws InterruptedException {
         for (long seed = 0; seed < 20; seed++) {
-            JournalRig fixture = open(JournalRig.newFiles(), SyncPolicy.OFF, seed);
+            JournalFixture fixture = open(JournalFixture.newFiles(), SyncPolicy.OFF, seed);
             for (long csn = 1; csn <= 5; csn++) {
                 append(fixture, csn, Durability.DEFAULT);
             }
@@ -89,14 +89,14 @@ class DurabilityTest {
             append(fixture, 7, Durability.DEFAULT);
             SimulatedFileSystem disk = fixture.files.crash(seed);
             fixture.journal.close();
-            assertTrue(JournalRig.read(disk, 0).end().lastCsn() >= 6);
+            assertTrue(JournalFixture.read(disk, 0).end().lastCsn() >= 6);
         }
     }
 
     /** The interval starts at the first unforced INTERVAL record. */
     @Test
     void intervalRecordsShareOneForce() throws InterruptedException {
-        JournalRig fixture = open(JournalRig.newFiles(), new SyncPolicy(Durability.OFF, INTERVAL_NANOS), 1);
+        JournalFixture fixture = open(JournalFixture.newFiles(), new SyncPolicy(Durability.OFF, INTERVAL_NANOS), 1);
         append(fixture, 1, Durability.OFF);
         clock.advanceNanos(INTERVAL_NANOS);
         append(fixture, 2, Durability.INTERVAL);
@@ -113,7 +113,7 @@ class DurabilityTest {
 
     @Test
     void statisticsCountWrites() throws InterruptedException {
-        JournalRig fixture = open(JournalRig.newFiles(), SyncPolicy.SYNC, 1);
+        JournalFixture fixture = open(JournalFixture.newFiles(), SyncPolicy.SYNC, 1);
         assertEquals(JournalStatistics.NONE, fixture.journal.statistics());
         for (long csn = 1; csn <= 10; csn++) {
             append(fixture, csn, csn % 2 == 0 ? Durability.DEFAULT : Durability.OFF);

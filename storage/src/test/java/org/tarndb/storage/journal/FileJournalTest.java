@@ -38,24 +38,24 @@ class FileJournalTest {
         Random random = new Random(3);
         int mib = 1 << 20;
         int[] sizes = {0, 1, 7, 8, 9, 1000, mib - 1, mib, mib + 1, 2 * mib, 5 * mib + 3, 0, 12};
-        JournalRig fixture = JournalRig.open(new JournalOptions(SyncPolicy.SYNC, 2 << 20));
+        JournalFixture fixture = JournalFixture.open(new JournalOptions(SyncPolicy.SYNC, 2 << 20));
         Map<Long, byte[]> expected = new TreeMap<>();
         long csn = 5;
         for (int size : sizes) {
-            expected.put(csn, JournalRig.bytes(random, size));
+            expected.put(csn, JournalFixture.bytes(random, size));
             assertTrue(fixture.append(csn, expected.get(csn).clone()));
             csn += 1 + random.nextInt(3);
         }
         fixture.journal.close();
-        assertRecords(expected, JournalRig.read(fixture.files, 0));
-        assertRecords(expected, JournalRig.read(fixture.files, 4));
+        assertRecords(expected, JournalFixture.read(fixture.files, 0));
+        assertRecords(expected, JournalFixture.read(fixture.files, 4));
         assertEquals(0, fixture.files.openHandles());
         assertEquals(0, fixture.journal.queuedBytes());
     }
 
     @Test
     void startsReadingAfterAnyCsn() throws InterruptedException {
-        JournalRig fixture = JournalRig.open(JournalRig.SMALL_SEGMENTS);
+        JournalFixture fixture = JournalFixture.open(JournalFixture.SMALL_SEGMENTS);
         TreeMap<Long, byte[]> expected = new TreeMap<>();
         for (long csn = 2; csn <= 60; csn += 2) {
             expected.put(csn, new byte[] {(byte) csn});
@@ -64,18 +64,18 @@ class FileJournalTest {
         fixture.journal.close();
         assertTrue(fixture.files.allFiles().size() > 3, "several segments");
         for (long after = 0; after <= 61; after++) {
-            assertRecords(expected.tailMap(after, false), JournalRig.read(fixture.files, after));
+            assertRecords(expected.tailMap(after, false), JournalFixture.read(fixture.files, after));
         }
     }
 
     @Test
     void resumesAfterReopen() throws InterruptedException {
-        SimulatedFileSystem files = JournalRig.newFiles();
+        SimulatedFileSystem files = JournalFixture.newFiles();
         TreeMap<Long, byte[]> expected = new TreeMap<>();
         for (long csn = 1; csn <= 20; csn++) {
-            JournalRig fixture = JournalRig.open(files, 0, JournalRig.SMALL_SEGMENTS, csn);
-            assertRecords(expected, fixture.found);
-            assertEquals(csn - 1, fixture.found.end().lastCsn());
+            JournalFixture fixture = JournalFixture.open(files, 0, JournalFixture.SMALL_SEGMENTS, csn);
+            assertRecords(expected, fixture.recovered);
+            assertEquals(csn - 1, fixture.recovered.end().lastCsn());
             if (csn % 3 != 0) {
                 expected.put(csn, new byte[] {(byte) csn, 1});
                 fixture.append(csn, expected.get(csn));
@@ -91,7 +91,7 @@ class FileJournalTest {
 
     @Test
     void queuedRecordsShareOneForce() throws InterruptedException {
-        JournalRig fixture = JournalRig.open(JournalRig.ONE_SEGMENT);
+        JournalFixture fixture = JournalFixture.open(JournalFixture.ONE_SEGMENT);
         fixture.append(1, new byte[10]);
         long before = fixture.files.changes();
         // Holding the file system's monitor blocks the journal thread while the records queue up.
@@ -100,7 +100,7 @@ class FileJournalTest {
                 fixture.enqueue(csn, new byte[100]);
             }
         }
-        fixture.fate.awaitDurable(500);
+        fixture.listener.awaitDurable(500);
         long changes = fixture.files.changes() - before;
         assertTrue(changes <= 4, "at most two writes and two forces, not " + changes);
         fixture.journal.close();
@@ -108,29 +108,29 @@ class FileJournalTest {
 
     @Test
     void offPolicyAcknowledgesOnWriteAndForcesOnClose() throws InterruptedException {
-        JournalRig fixture = JournalRig.open(JournalOptions.of(SyncPolicy.OFF));
+        JournalFixture fixture = JournalFixture.open(JournalOptions.of(SyncPolicy.OFF));
         fixture.append(1, new byte[10]);
         fixture.files.fail(Operation.FORCE, "**", 0, SimulatedFileSystem.ALWAYS, Fault.IO_ERROR);
         assertTrue(fixture.append(2, new byte[10]));
-        assertEquals(2, JournalRig.read(fixture.files.kill(), 0).records().size());
-        fixture.files.heal();
+        assertEquals(2, JournalFixture.read(fixture.files.kill(), 0).records().size());
+        fixture.files.clearFaults();
         fixture.journal.close();
-        assertEquals(2, JournalRig.read(fixture.files.crash(1), 0).records().size());
+        assertEquals(2, JournalFixture.read(fixture.files.crash(1), 0).records().size());
     }
 
     @Test
     void intervalPolicyForcesAtDeadline() throws InterruptedException {
-        SimulatedFileSystem files = JournalRig.newFiles();
+        SimulatedFileSystem files = JournalFixture.newFiles();
         ManualClock clock = new ManualClock();
         Env env = new Env(files, clock, Waits.parking(clock), Threads.daemon(), new Random(1)::nextLong);
-        JournalRig fixture = JournalRig.open(files, 0, JournalOptions.of(SyncPolicy.interval(1_000_000)), env);
+        JournalFixture fixture = JournalFixture.open(files, 0, JournalOptions.of(SyncPolicy.interval(1_000_000)), env);
         files.fail(Operation.FORCE, "**.journal", 0, 1, Fault.IO_ERROR);
         assertTrue(fixture.append(1, new byte[10]));
         clock.advanceNanos(999_999);
         assertTrue(fixture.append(2, new byte[10]));
-        assertEquals(List.of(), fixture.fate.failures(), "not forced yet");
+        assertEquals(List.of(), fixture.listener.failures(), "not forced yet");
         clock.advanceNanos(1);
-        Fate.Failure failure = fixture.fate.awaitFailure(0);
+        RecordingListener.Failure failure = fixture.listener.awaitFailure(0);
         assertEquals(Long.MAX_VALUE, failure.fromCsn(), "no record was waiting");
         assertEquals(ErrorCode.IO_ERROR, failure.cause().code());
         fixture.journal.close();
@@ -138,7 +138,7 @@ class FileJournalTest {
 
     @Test
     void deletesReleasedSegments() throws InterruptedException {
-        JournalRig fixture = JournalRig.open(JournalRig.SMALL_SEGMENTS);
+        JournalFixture fixture = JournalFixture.open(JournalFixture.SMALL_SEGMENTS);
         for (long csn = 1; csn <= 50; csn++) {
             fixture.append(csn, new byte[50]);
         }
@@ -150,21 +150,21 @@ class FileJournalTest {
         fixture.append(52, new byte[50]);
         assertTrue(fixture.files.allFiles().size() < before);
         assertTrue(fixture.journal.sizeBytes() < sizeBefore * 2 / 3);
-        assertEquals(27, JournalRig.read(fixture.files, 25).records().size());
-        TarnException e = assertThrows(TarnException.class, () -> JournalRig.read(fixture.files, 3));
+        assertEquals(27, JournalFixture.read(fixture.files, 25).records().size());
+        TarnException e = assertThrows(TarnException.class, () -> JournalFixture.read(fixture.files, 3));
         assertEquals(ErrorCode.FILE_CORRUPTED, e.code());
         fixture.journal.releaseUpTo(52);
         fixture.journal.close();
         assertEquals(0, fixture.journal.sizeBytes());
         assertEquals(1, fixture.files.allFiles().size());
-        assertEquals(0, JournalRig.read(fixture.files, 52).records().size());
+        assertEquals(0, JournalFixture.read(fixture.files, 52).records().size());
     }
 
     /** Even if a checkpoint misses the last record, the remaining journal must not trigger another checkpoint. */
     @Test
     void releaseShrinksJournalWellBelowCheckpointThreshold() throws InterruptedException {
         for (long checkpointBytes : new long[] {1 << 20, 3 << 20, 8 << 20}) {
-            JournalRig fixture = JournalRig.open(JournalOptions.of(SyncPolicy.OFF, checkpointBytes));
+            JournalFixture fixture = JournalFixture.open(JournalOptions.of(SyncPolicy.OFF, checkpointBytes));
             long csn = 0;
             while (fixture.journal.sizeBytes() <= checkpointBytes) {
                 fixture.append(++csn, new byte[20_000]);
@@ -182,37 +182,38 @@ class FileJournalTest {
 
     @Test
     void toleratesFailedSegmentDeletion() throws InterruptedException {
-        JournalRig fixture = JournalRig.open(JournalRig.SMALL_SEGMENTS);
+        JournalFixture fixture = JournalFixture.open(JournalFixture.SMALL_SEGMENTS);
         for (long csn = 1; csn <= 30; csn++) {
             fixture.append(csn, new byte[50]);
         }
         fixture.files.fail(Operation.DELETE, "**", 1, 3, Fault.IO_ERROR);
         fixture.journal.releaseUpTo(20);
         assertTrue(fixture.append(31, new byte[50]));
-        fixture.files.heal();
+        fixture.files.clearFaults();
         fixture.journal.releaseUpTo(30);
         assertTrue(fixture.append(32, new byte[50]));
         fixture.journal.close();
-        assertEquals(2, JournalRig.read(fixture.files, 30).records().size());
+        assertEquals(2, JournalFixture.read(fixture.files, 30).records().size());
         assertTrue(fixture.files.allFiles().size() <= 2);
     }
 
     @Test
     void closeCompletesDespiteInterrupt() throws InterruptedException {
-        JournalRig fixture = JournalRig.open(JournalRig.ONE_SEGMENT);
+        JournalFixture fixture = JournalFixture.open(JournalFixture.ONE_SEGMENT);
         for (long csn = 1; csn <= 100; csn++) {
             fixture.enqueue(csn, new byte[2000]);
         }
         Thread.currentThread().interrupt();
         fixture.journal.close();
         assertTrue(Thread.interrupted());
-        assertEquals(100, fixture.fate.durableCsn());
-        assertEquals(100, JournalRig.read(fixture.files.crash(1), 0).records().size());
+        assertEquals(100, fixture.listener.durableCsn());
+        assertEquals(
+                100, JournalFixture.read(fixture.files.crash(1), 0).records().size());
     }
 
     @Test
     void rejectsAppendAfterClose() {
-        JournalRig fixture = JournalRig.open(JournalRig.ONE_SEGMENT);
+        JournalFixture fixture = JournalFixture.open(JournalFixture.ONE_SEGMENT);
         fixture.journal.close();
         TarnException e = assertThrows(TarnException.class, () -> fixture.enqueue(1, new byte[1]));
         assertEquals(ErrorCode.DATABASE_CLOSED, e.code());
@@ -230,15 +231,15 @@ class FileJournalTest {
             try (JournalReader reader = JournalReader.open(FileSystem.local(), temporary, database, 0)) {
                 while (reader.next()) {
                     csns.add(reader.csn());
-                    assertArrayEquals(new byte[] {(byte) reader.csn()}, JournalRig.bytes(reader.record()));
+                    assertArrayEquals(new byte[] {(byte) reader.csn()}, JournalFixture.bytes(reader.record()));
                 }
                 end = reader.end();
             }
-            FileJournal journal = FileJournal.open(env, temporary, database, JournalRig.ONE_SEGMENT, end);
-            Fate fate = new Fate();
+            FileJournal journal = FileJournal.open(env, temporary, database, JournalFixture.ONE_SEGMENT, end);
+            RecordingListener fate = new RecordingListener();
             journal.start(fate);
             for (long csn = 1 + round * 10; csn <= 10 + round * 10; csn++) {
-                JournalRig.enqueue(journal, csn, new byte[] {(byte) csn});
+                JournalFixture.enqueue(journal, csn, new byte[] {(byte) csn});
             }
             journal.close();
             assertTrue(Thread.interrupted());
@@ -248,7 +249,7 @@ class FileJournalTest {
         }
     }
 
-    private static void assertRecords(Map<Long, byte[]> expected, JournalRig.Found found) {
+    private static void assertRecords(Map<Long, byte[]> expected, JournalFixture.ReadResult found) {
         assertEquals(List.copyOf(expected.keySet()), List.copyOf(found.records().keySet()));
         expected.forEach(
                 (csn, record) -> assertArrayEquals(record, found.records().get(csn)));

@@ -25,15 +25,15 @@ class JournalCrashTest {
         final TreeMap<Long, byte[]> appended = new TreeMap<>();
         long durableCsn;
         long releasedCsn;
-        long refusedFrom = Long.MAX_VALUE;
+        long rejectedFrom = Long.MAX_VALUE;
 
-        void recordOutcomes(Fate fate) {
+        void recordOutcomes(RecordingListener fate) {
             durableCsn = Math.max(durableCsn, fate.durableCsn());
-            refusedFrom = fate.refusedFrom();
+            rejectedFrom = fate.rejectedFrom();
         }
 
         /** Verifies the recovered records, then removes the lost records from the model. */
-        void check(JournalRig.Found found, String context) {
+        void check(JournalFixture.ReadResult found, String context) {
             List<Long> csns = List.copyOf(found.records().keySet());
             List<Long> expected =
                     List.copyOf(appended.tailMap(releasedCsn, false).keySet());
@@ -42,7 +42,8 @@ class JournalCrashTest {
             found.records().forEach((csn, record) -> assertArrayEquals(appended.get(csn), record, context));
             long last = found.end().lastCsn();
             assertTrue(last >= durableCsn, () -> context + ": durable up to " + durableCsn + ", found up to " + last);
-            assertTrue(last < refusedFrom, () -> context + ": rejected from " + refusedFrom + ", found up to " + last);
+            assertTrue(
+                    last < rejectedFrom, () -> context + ": rejected from " + rejectedFrom + ", found up to " + last);
             appended.tailMap(last, false).clear();
             durableCsn = last;
         }
@@ -51,11 +52,11 @@ class JournalCrashTest {
     /** Cuts the power at each file operation of a fixed workload and tries several crash outcomes for each. */
     @Test
     void recoversFromCrashAtEveryOperation() throws InterruptedException {
-        long changes = runWorkload(JournalRig.newFiles(), new Model());
+        long changes = runWorkload(JournalFixture.newFiles(), new Model());
         assertTrue(changes > 60, "the schedule makes " + changes + " changes");
         for (long crashPoint = 0; crashPoint < changes; crashPoint++) {
             for (long seed = 0; seed < 8L * BUDGET; seed++) {
-                SimulatedFileSystem files = JournalRig.newFiles();
+                SimulatedFileSystem files = JournalFixture.newFiles();
                 files.cutPowerAt(crashPoint + files.changes());
                 Model model = new Model();
                 runWorkload(files, model);
@@ -70,15 +71,16 @@ class JournalCrashTest {
         long csn = 1;
         try {
             for (int restart = 0; restart < 3; restart++) {
-                JournalRig fixture = JournalRig.open(files, model.releasedCsn, JournalRig.SMALL_SEGMENTS, restart);
-                model.check(fixture.found, "opening " + restart);
+                JournalFixture fixture =
+                        JournalFixture.open(files, model.releasedCsn, JournalFixture.SMALL_SEGMENTS, restart);
+                model.check(fixture.recovered, "opening " + restart);
                 try {
                     for (int i = 0; i < 4; i++, csn += 2) {
-                        byte[] record = JournalRig.bytes(new Random(csn), 20 + 60 * i);
+                        byte[] record = JournalFixture.bytes(new Random(csn), 20 + 60 * i);
                         model.appended.put(csn, record);
-                        fixture.journal.append(csn, JournalRig.divided(record, 1 + i % 3), Durability.DEFAULT);
-                        fixture.fate.awaitDurable(csn);
-                        model.recordOutcomes(fixture.fate);
+                        fixture.journal.append(csn, JournalFixture.split(record, 1 + i % 3), Durability.DEFAULT);
+                        fixture.listener.awaitDurable(csn);
+                        model.recordOutcomes(fixture.listener);
                     }
                     if (restart == 1) {
                         model.releasedCsn = Math.min(model.durableCsn, csn - 5);
@@ -86,7 +88,7 @@ class JournalCrashTest {
                     }
                 } finally {
                     fixture.journal.close();
-                    model.recordOutcomes(fixture.fate);
+                    model.recordOutcomes(fixture.listener);
                 }
             }
         } catch (TarnException e) {
@@ -100,25 +102,25 @@ class JournalCrashTest {
         SimulatedFileSystem disk = files.crash(seed);
         for (int round = 0; round < 2; round++) {
             String roundContext = context + ", recovery " + round;
-            model.refusedFrom = round == 0 ? model.refusedFrom : Long.MAX_VALUE;
-            JournalRig fixture = open(disk, model, JournalRig.SMALL_SEGMENTS, seed + round, roundContext);
-            long csn = fixture.found.end().lastCsn() + 1;
+            model.rejectedFrom = round == 0 ? model.rejectedFrom : Long.MAX_VALUE;
+            JournalFixture fixture = open(disk, model, JournalFixture.SMALL_SEGMENTS, seed + round, roundContext);
+            long csn = fixture.recovered.end().lastCsn() + 1;
             model.appended.put(csn, new byte[] {(byte) seed, (byte) round});
             assertTrue(fixture.append(csn, model.appended.get(csn)), roundContext);
-            model.recordOutcomes(fixture.fate);
+            model.recordOutcomes(fixture.listener);
             SimulatedFileSystem next = disk.crash(seed + 1);
             fixture.journal.close();
             assertEquals(0, disk.openHandles(), roundContext);
             disk = next;
         }
-        model.check(JournalRig.read(disk, model.releasedCsn), context + ", final check");
+        model.check(JournalFixture.read(disk, model.releasedCsn), context + ", final check");
     }
 
-    private static JournalRig open(
+    private static JournalFixture open(
             SimulatedFileSystem files, Model model, JournalOptions options, long seed, String context) {
         try {
-            JournalRig fixture = JournalRig.open(files, model.releasedCsn, options, seed);
-            model.check(fixture.found, context);
+            JournalFixture fixture = JournalFixture.open(files, model.releasedCsn, options, seed);
+            model.check(fixture.recovered, context);
             return fixture;
         } catch (TarnException e) {
             throw new AssertionError(context + ": " + e.getMessage() + files.allFiles(), e);
@@ -130,22 +132,22 @@ class JournalCrashTest {
     void recoversFromRandomCrashes() throws InterruptedException {
         for (long seed = 0; seed < 150L * BUDGET; seed++) {
             Random random = new Random(seed);
-            SimulatedFileSystem files = JournalRig.newFiles();
+            SimulatedFileSystem files = JournalFixture.newFiles();
             Model model = new Model();
             for (int round = 0; round < 6; round++) {
                 String context = "seed " + seed + ", round " + round;
                 SyncPolicy policy = random.nextInt(4) == 0 ? SyncPolicy.OFF : SyncPolicy.SYNC;
                 JournalOptions options = new JournalOptions(policy, 200 + random.nextInt(5000));
-                JournalRig fixture = open(files, model, options, random.nextLong(), context);
-                model.refusedFrom = Long.MAX_VALUE;
+                JournalFixture fixture = open(files, model, options, random.nextLong(), context);
+                model.rejectedFrom = Long.MAX_VALUE;
                 long reported = model.durableCsn;
                 appendAtRandom(fixture, model, random);
-                model.recordOutcomes(fixture.fate);
+                model.recordOutcomes(fixture.listener);
                 int shutdownMode = random.nextInt(3);
                 SimulatedFileSystem after = files;
                 if (shutdownMode == 0) {
                     fixture.journal.close();
-                    model.recordOutcomes(fixture.fate);
+                    model.recordOutcomes(fixture.listener);
                 } else if (shutdownMode == 1) {
                     after = files.kill();
                 } else {
@@ -159,19 +161,19 @@ class JournalCrashTest {
         }
     }
 
-    private static void appendAtRandom(JournalRig fixture, Model model, Random random) throws InterruptedException {
-        long csn = fixture.found.end().lastCsn() + 1;
+    private static void appendAtRandom(JournalFixture fixture, Model model, Random random) throws InterruptedException {
+        long csn = fixture.recovered.end().lastCsn() + 1;
         int batches = random.nextInt(5);
         for (int batch = 0; batch < batches; batch++) {
             int records = 1 + random.nextInt(8);
             for (int i = 0; i < records; i++) {
-                byte[] record = JournalRig.bytes(random, random.nextInt(random.nextInt(10) == 0 ? 9000 : 300));
+                byte[] record = JournalFixture.bytes(random, random.nextInt(random.nextInt(10) == 0 ? 9000 : 300));
                 model.appended.put(csn, record);
-                fixture.journal.append(csn, JournalRig.divided(record, 1 + random.nextInt(3)), Durability.DEFAULT);
+                fixture.journal.append(csn, JournalFixture.split(record, 1 + random.nextInt(3)), Durability.DEFAULT);
                 csn += 1 + random.nextInt(2);
             }
             if (random.nextBoolean()) {
-                fixture.fate.awaitDurable(model.appended.lastKey());
+                fixture.listener.awaitDurable(model.appended.lastKey());
                 if (random.nextInt(3) == 0) {
                     long released = model.appended.lastKey() - random.nextInt(3);
                     model.releasedCsn = Math.max(model.releasedCsn, released);

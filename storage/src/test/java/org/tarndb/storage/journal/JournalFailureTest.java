@@ -28,12 +28,12 @@ class JournalFailureTest {
             names = {"WRITE", "FORCE"})
     void rejectsFromFirstUnacknowledgedRecord(Operation operation) throws InterruptedException {
         for (Fault fault : Fault.values()) {
-            JournalRig fixture = JournalRig.open(JournalRig.ONE_SEGMENT);
+            JournalFixture fixture = JournalFixture.open(JournalFixture.ONE_SEGMENT);
             fixture.append(1, new byte[1000]);
             fixture.append(3, new byte[1000]);
             fixture.files.fail(operation, SEGMENTS, 0, 1, fault);
             assertFalse(fixture.append(7, new byte[1000]));
-            Fate.Failure failure = fixture.fate.awaitFailure(0);
+            RecordingListener.Failure failure = fixture.listener.awaitFailure(0);
             assertEquals(7, failure.fromCsn());
             assertTrue(failure.permanent());
             assertEquals(
@@ -42,20 +42,20 @@ class JournalFailureTest {
 
             long changes = fixture.files.changes();
             fixture.enqueue(8, new byte[10]);
-            assertEquals(8, fixture.fate.awaitFailure(1).fromCsn());
+            assertEquals(8, fixture.listener.awaitFailure(1).fromCsn());
             fixture.journal.close();
             assertEquals(changes, fixture.files.changes(), "nothing is written after a failure");
             for (SimulatedFileSystem after :
                     List.of(fixture.files.kill(), fixture.files.crash(1), fixture.files.crash(2))) {
                 assertEquals(
                         List.of(1L, 3L),
-                        List.copyOf(JournalRig.read(after, 0).records().keySet()));
-                JournalRig reopened = JournalRig.open(after, 0, JournalRig.ONE_SEGMENT, 9);
+                        List.copyOf(JournalFixture.read(after, 0).records().keySet()));
+                JournalFixture reopened = JournalFixture.open(after, 0, JournalFixture.ONE_SEGMENT, 9);
                 assertTrue(reopened.append(4, new byte[3]));
                 reopened.journal.close();
                 assertEquals(
                         List.of(1L, 3L, 4L),
-                        List.copyOf(JournalRig.read(after, 0).records().keySet()));
+                        List.copyOf(JournalFixture.read(after, 0).records().keySet()));
             }
             assertEquals(0, fixture.files.openHandles());
         }
@@ -63,41 +63,43 @@ class JournalFailureTest {
 
     @Test
     void reportsUnknownOutcomeWhenTruncationFails() throws InterruptedException {
-        JournalRig fixture = JournalRig.open(JournalRig.ONE_SEGMENT);
+        JournalFixture fixture = JournalFixture.open(JournalFixture.ONE_SEGMENT);
         fixture.append(1, new byte[1000]);
         fixture.files.fail(Operation.FORCE, SEGMENTS, 0, SimulatedFileSystem.ALWAYS, Fault.IO_ERROR);
         assertFalse(fixture.append(2, new byte[1000]));
         assertEquals(
-                ErrorCode.OUTCOME_UNKNOWN, fixture.fate.awaitFailure(0).cause().code());
+                ErrorCode.OUTCOME_UNKNOWN,
+                fixture.listener.awaitFailure(0).cause().code());
         fixture.journal.close();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"CREATE", "WRITE", "FORCE", "RENAME", "SYNC_DIRECTORY"})
     void failsWhenSegmentCreationFails(String operation) throws InterruptedException {
-        JournalRig fixture = JournalRig.open(JournalRig.SMALL_SEGMENTS);
+        JournalFixture fixture = JournalFixture.open(JournalFixture.SMALL_SEGMENTS);
         fixture.append(1, new byte[500]);
         Operation failing = Operation.valueOf(operation);
         fixture.files.fail(
                 failing, failing == Operation.SYNC_DIRECTORY ? "**/journal" : "**.tmp", 0, 1, Fault.IO_ERROR);
         assertFalse(fixture.append(2, new byte[500]));
-        assertEquals(2, fixture.fate.awaitFailure(0).fromCsn());
-        assertEquals(ErrorCode.IO_ERROR, fixture.fate.awaitFailure(0).cause().code());
+        assertEquals(2, fixture.listener.awaitFailure(0).fromCsn());
+        assertEquals(
+                ErrorCode.IO_ERROR, fixture.listener.awaitFailure(0).cause().code());
         fixture.journal.close();
         for (long seed = 0; seed < 20; seed++) {
             SimulatedFileSystem after = fixture.files.crash(seed);
-            JournalRig reopened = JournalRig.open(after, 0, JournalRig.SMALL_SEGMENTS, 9);
-            assertEquals(List.of(1L), List.copyOf(reopened.found.records().keySet()));
+            JournalFixture reopened = JournalFixture.open(after, 0, JournalFixture.SMALL_SEGMENTS, 9);
+            assertEquals(List.of(1L), List.copyOf(reopened.recovered.records().keySet()));
             assertTrue(reopened.append(2, new byte[3]));
             reopened.journal.close();
-            assertEquals(2, JournalRig.read(after, 0).records().size());
+            assertEquals(2, JournalFixture.read(after, 0).records().size());
         }
     }
 
     /** A segment is forced before it is closed, so a failed close loses nothing. */
     @Test
     void toleratesFailedSegmentClose() throws InterruptedException {
-        JournalRig fixture = JournalRig.open(JournalRig.SMALL_SEGMENTS);
+        JournalFixture fixture = JournalFixture.open(JournalFixture.SMALL_SEGMENTS);
         fixture.files.fail(Operation.CLOSE, "**.journal", 0, SimulatedFileSystem.ALWAYS, Fault.IO_ERROR);
         for (long csn = 1; csn <= 20; csn++) {
             assertTrue(fixture.append(csn, new byte[150]));
@@ -106,18 +108,19 @@ class JournalFailureTest {
         fixture.journal.releaseUpTo(20);
         assertTrue(fixture.append(21, new byte[150]));
         fixture.journal.close();
-        assertEquals(List.of(), fixture.fate.failures());
-        assertEquals(1, JournalRig.read(fixture.files.crash(1), 20).records().size());
+        assertEquals(List.of(), fixture.listener.failures());
+        assertEquals(
+                1, JournalFixture.read(fixture.files.crash(1), 20).records().size());
     }
 
     @Test
     void closeFailsWhenFinalForceFails() throws InterruptedException {
-        JournalRig fixture = JournalRig.open(JournalOptions.of(SyncPolicy.OFF));
+        JournalFixture fixture = JournalFixture.open(JournalOptions.of(SyncPolicy.OFF));
         fixture.append(1, new byte[100]);
         fixture.files.fail(Operation.FORCE, SEGMENTS, 0, 1, Fault.IO_ERROR);
         TarnException e = assertThrows(TarnException.class, fixture.journal::close);
         assertEquals(ErrorCode.IO_ERROR, e.code());
-        assertEquals(Long.MAX_VALUE, fixture.fate.awaitFailure(0).fromCsn(), "no record was waiting");
+        assertEquals(Long.MAX_VALUE, fixture.listener.awaitFailure(0).fromCsn(), "no record was waiting");
         assertEquals(0, fixture.files.openHandles());
     }
 
@@ -126,17 +129,18 @@ class JournalFailureTest {
      */
     @Test
     void reopenRewritesRecordsAfterFailedForce() throws InterruptedException {
-        JournalRig fixture = JournalRig.open(JournalOptions.of(SyncPolicy.OFF));
+        JournalFixture fixture = JournalFixture.open(JournalOptions.of(SyncPolicy.OFF));
         for (long csn = 1; csn <= 50; csn++) {
             assertTrue(fixture.append(csn, new byte[100]));
         }
         fixture.files.fail(Operation.FORCE, SEGMENTS, 0, 1, Fault.IO_ERROR);
         assertThrows(TarnException.class, fixture.journal::close);
         SimulatedFileSystem killed = fixture.files.kill();
-        JournalRig reopened = JournalRig.open(killed, 0, JournalOptions.of(SyncPolicy.OFF), 9);
-        assertEquals(50, reopened.found.records().size());
+        JournalFixture reopened = JournalFixture.open(killed, 0, JournalOptions.of(SyncPolicy.OFF), 9);
+        assertEquals(50, reopened.recovered.records().size());
         for (long seed = 0; seed < 20; seed++) {
-            assertEquals(50, JournalRig.read(killed.crash(seed), 0).records().size());
+            assertEquals(
+                    50, JournalFixture.read(killed.crash(seed), 0).records().size());
         }
         reopened.journal.close();
     }
@@ -144,7 +148,7 @@ class JournalFailureTest {
     /** CSNs have gaps for commits that need no record. Those commits may be confirmed and must not be rejected. */
     @Test
     void reportsFirstRejectedCsnWhenBatchFailsMidway() throws InterruptedException {
-        JournalRig fixture = JournalRig.open(JournalRig.SMALL_SEGMENTS);
+        JournalFixture fixture = JournalFixture.open(JournalFixture.SMALL_SEGMENTS);
         fixture.append(10, new byte[300]);
         fixture.files.fail(Operation.CREATE, "**.tmp", 1, 1, Fault.IO_ERROR);
         // Holding the file system's monitor blocks the journal thread, so the records form a batch.
@@ -153,11 +157,11 @@ class JournalFailureTest {
                 fixture.enqueue(csn, new byte[150]);
             }
         }
-        Fate.Failure failure = fixture.fate.awaitFailure(0);
+        RecordingListener.Failure failure = fixture.listener.awaitFailure(0);
         assertTrue(failure.fromCsn() > 20 && failure.fromCsn() % 10 == 0, () -> "from " + failure.fromCsn());
-        assertEquals(failure.fromCsn() - 10, fixture.fate.durableCsn());
+        assertEquals(failure.fromCsn() - 10, fixture.listener.durableCsn());
         fixture.journal.close();
-        long last = JournalRig.read(fixture.files.crash(1), 0).end().lastCsn();
+        long last = JournalFixture.read(fixture.files.crash(1), 0).end().lastCsn();
         assertEquals(failure.fromCsn() - 10, last);
     }
 }

@@ -34,7 +34,7 @@ public final class MapEntries implements EntrySource {
     }
 
     /** Returns whether two maps have equal keys and values. */
-    public static boolean same(NavigableMap<byte[], byte[]> left, NavigableMap<byte[], byte[]> right) {
+    public static boolean contentEquals(NavigableMap<byte[], byte[]> left, NavigableMap<byte[], byte[]> right) {
         EntrySource a = of(left);
         EntrySource b = of(right);
         while (a.next()) {

@@ -42,7 +42,7 @@ class RunTest {
                 assertEquals(written, reader.summary(), context);
                 assertEquals(model.size(), reader.summary().entries(), context);
                 assertEquals(files.contents(FILE).length, reader.summary().sizeBytes(), context);
-                assertTrue(MapEntries.same(model, MapEntries.readAll(reader.cursor())), context);
+                assertTrue(MapEntries.contentEquals(model, MapEntries.readAll(reader.cursor())), context);
                 if (!model.isEmpty()) {
                     assertArrayEquals(model.firstKey(), reader.firstKey(), context);
                     assertArrayEquals(model.lastKey(), reader.lastKey(), context);
@@ -60,7 +60,7 @@ class RunTest {
             byte[] existing = model.ceilingKey(key);
             byte[] from = random.nextBoolean() || existing == null ? key : existing;
             NavigableMap<byte[], byte[]> tail = model.tailMap(from, true);
-            assertTrue(MapEntries.same(tail, MapEntries.readAll(reader.cursorFrom(from))), context);
+            assertTrue(MapEntries.contentEquals(tail, MapEntries.readAll(reader.cursorFrom(from))), context);
         }
     }
 

@@ -58,7 +58,7 @@ class SortFilesTest {
     }
 
     private static Path spill(SortFiles sortFiles) {
-        Path file = sortFiles.newName();
+        Path file = sortFiles.reservePath();
         try (FileHandle handle = sortFiles.create(file)) {
             handle.write(0, new byte[10], 0, 10);
         }
@@ -215,10 +215,10 @@ class SortFilesTest {
             return name;
         });
         files.fail(Operation.LOCK, "**", 0, SimulatedFileSystem.ALWAYS, Fault.IO_ERROR);
-        TarnException e = assertThrows(TarnException.class, sortFiles::newName);
+        TarnException e = assertThrows(TarnException.class, sortFiles::reservePath);
         assertEquals(ErrorCode.IO_ERROR, e.code());
         assertEquals(1, created.size());
-        files.heal();
+        files.clearFaults();
         sortFiles.delete(spill(sortFiles));
         assertEquals(
                 created.subList(0, 1),

@@ -131,7 +131,7 @@ public final class Actor {
 
     /** Interrupts the actor, which makes it runnable if it is waiting. */
     public void interrupt() {
-        keepInterrupt();
+        deferInterrupt();
     }
 
     private Call<?> lastCall() {
@@ -185,7 +185,7 @@ public final class Actor {
     }
 
     /** Records an interrupt for delivery on the actor's next turn. Thread-safe. */
-    void keepInterrupt() {
+    void deferInterrupt() {
         pendingInterrupt = true;
     }
 
@@ -260,7 +260,7 @@ public final class Actor {
 
     private void stopIfRequested() {
         if (stopRequested) {
-            throw new ActorStopped(name);
+            throw new ActorStoppedError(name);
         }
     }
 

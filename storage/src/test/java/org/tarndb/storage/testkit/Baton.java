@@ -34,7 +34,7 @@ final class Baton {
                 try {
                     monitor.wait();
                 } catch (InterruptedException e) {
-                    actor.keepInterrupt();
+                    actor.deferInterrupt();
                 }
             }
         }

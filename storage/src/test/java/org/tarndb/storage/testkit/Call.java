@@ -27,7 +27,7 @@ public final class Call<T extends @Nullable Object> {
     void run() {
         try {
             result = action.call();
-        } catch (ActorStopped e) {
+        } catch (ActorStoppedError e) {
             return;
         } catch (Throwable e) {
             failure = e;

@@ -29,7 +29,7 @@ class CursorTest {
     }
 
     private static NavigableMap<byte[], Object> randomMap(TestKeys keys, Random random, int range) {
-        NavigableMap<byte[], Object> map = Model.empty();
+        NavigableMap<byte[], Object> map = ReferenceModel.empty();
         for (int i = random.nextInt(range); i > 0; i--) {
             map.put(keys.key(random, range), i);
         }
@@ -64,10 +64,10 @@ class CursorTest {
         NavigableMap<byte[], Object> map = randomMap(keys, random, range);
         Tree<Object> tree = treeOf(map, random);
         for (int i = 0; i < RANGES; i++) {
-            KeyRange bounds = Model.randomRange(keys, random, range);
-            NavigableMap<byte[], Object> inRange = Model.part(map, bounds);
-            Model.assertSameEntries(inRange.entrySet(), tree.cursor(bounds));
-            Model.assertSameEntries(inRange.descendingMap().entrySet(), tree.cursor(bounds, true));
+            KeyRange bounds = ReferenceModel.randomRange(keys, random, range);
+            NavigableMap<byte[], Object> inRange = ReferenceModel.subMap(map, bounds);
+            ReferenceModel.assertSameEntries(inRange.entrySet(), tree.cursor(bounds));
+            ReferenceModel.assertSameEntries(inRange.descendingMap().entrySet(), tree.cursor(bounds, true));
             assertEquals(inRange.size(), tree.count(bounds));
             byte[] key = keys.key(random, range);
             assertEquals(map.headMap(key, false).size(), tree.rank(key));
@@ -82,9 +82,9 @@ class CursorTest {
         NavigableMap<byte[], Object> map = randomMap(keys, random, range);
         Tree<Object> tree = treeOf(map, random);
         for (int i = 0; i < RANGES; i++) {
-            KeyRange bounds = Model.randomRange(keys, random, range);
+            KeyRange bounds = ReferenceModel.randomRange(keys, random, range);
             boolean descending = random.nextBoolean();
-            NavigableMap<byte[], Object> inRange = Model.part(map, bounds);
+            NavigableMap<byte[], Object> inRange = ReferenceModel.subMap(map, bounds);
             walk(descending ? inRange.descendingMap() : inRange, tree.cursor(bounds, descending), keys, random, range);
         }
     }
@@ -106,7 +106,7 @@ class CursorTest {
                 remaining = dropFirst(remaining, cursor);
             }
         }
-        Model.assertSameEntries(remaining.entrySet(), cursor);
+        ReferenceModel.assertSameEntries(remaining.entrySet(), cursor);
     }
 
     private static NavigableMap<byte[], Object> dropFirst(
@@ -168,7 +168,7 @@ class CursorTest {
             assertEquals(i, tree.rank(remaining.firstKey()));
             Cursor<Object> cursor = tree.nth(i);
             if (i % 50 == 0) {
-                Model.assertSameEntries(remaining.entrySet(), cursor);
+                ReferenceModel.assertSameEntries(remaining.entrySet(), cursor);
             } else {
                 assertTrue(cursor.next());
                 assertSame(remaining.firstEntry().getValue(), cursor.value());

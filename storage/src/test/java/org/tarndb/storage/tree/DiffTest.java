@@ -35,11 +35,14 @@ class DiffTest {
         for (int i = 0; i < 40; i++) {
             int a = random.nextInt(trees.size());
             int b = random.nextInt(trees.size());
-            assertEquals(Model.diff(models.get(a), models.get(b)), Model.diff(Tree.diff(trees.get(a), trees.get(b))));
-            KeyRange bounds = Model.randomRange(keys, random, range);
             assertEquals(
-                    Model.diff(Model.part(models.get(a), bounds), Model.part(models.get(b), bounds)),
-                    Model.diff(Tree.diff(trees.get(a), trees.get(b), bounds)));
+                    ReferenceModel.diff(models.get(a), models.get(b)),
+                    ReferenceModel.diff(Tree.diff(trees.get(a), trees.get(b))));
+            KeyRange bounds = ReferenceModel.randomRange(keys, random, range);
+            assertEquals(
+                    ReferenceModel.diff(
+                            ReferenceModel.subMap(models.get(a), bounds), ReferenceModel.subMap(models.get(b), bounds)),
+                    ReferenceModel.diff(Tree.diff(trees.get(a), trees.get(b), bounds)));
         }
     }
 
@@ -52,7 +55,7 @@ class DiffTest {
             List<NavigableMap<byte[], Object>> models) {
         Fanout fanout = new Fanout(4 + random.nextInt(5), 4 + random.nextInt(5));
         Tree<Object> tree = Tree.empty(fanout);
-        NavigableMap<byte[], Object> model = Model.empty();
+        NavigableMap<byte[], Object> model = ReferenceModel.empty();
         for (int version = 0; version < 14; version++) {
             TreeEditor<Object> editor = tree.edit();
             int changes = 1 << random.nextInt(9);
@@ -73,7 +76,7 @@ class DiffTest {
                 model.forEach(builder::add);
                 tree = builder.build();
             }
-            NavigableMap<byte[], Object> copy = Model.empty();
+            NavigableMap<byte[], Object> copy = ReferenceModel.empty();
             copy.putAll(model);
             trees.add(tree);
             models.add(copy);
@@ -96,7 +99,7 @@ class DiffTest {
 
     private static long nodesOpened(Tree<Object> from, Tree<Object> to, KeyRange range, int differences) {
         DiffCursor<Object> cursor = Tree.diff(from, to, range);
-        assertEquals(differences, Model.diff(cursor).size());
+        assertEquals(differences, ReferenceModel.diff(cursor).size());
         return cursor.nodesOpened();
     }
 
@@ -128,7 +131,7 @@ class DiffTest {
             }
         }
         Tree<Object> changed = editor.build();
-        List<String> differences = Model.diff(Tree.diff(LARGE, changed));
+        List<String> differences = ReferenceModel.diff(Tree.diff(LARGE, changed));
         long opened = nodesOpened(LARGE, changed, KeyRange.all(), differences.size());
         assertTrue(opened <= 4L * changes * HEIGHT, "opened " + opened + " nodes for " + changes + " changes");
     }

@@ -62,14 +62,14 @@ class HeapBytesTest {
         } else {
             objects.add(node.packed);
         }
-        if (node instanceof Inner inner) {
+        if (node instanceof InnerNode inner) {
             objects.add(inner.children);
             objects.add(inner.counts);
             for (int i = 0; i < inner.size(); i++) {
                 collect(inner.children[i], objects);
             }
-        } else if (node instanceof Leaf leaf) {
-            if (leaf.common() == null) {
+        } else if (node instanceof LeafNode leaf) {
+            if (leaf.commonValue() == null) {
                 objects.add(leaf.values());
             }
             for (int i = 0; i < leaf.keyCount; i++) {

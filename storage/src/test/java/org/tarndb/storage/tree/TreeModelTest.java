@@ -43,7 +43,7 @@ class TreeModelTest {
         /** Whether all keys map to the same value, as in an index. */
         private final boolean sharedValue;
 
-        private final NavigableMap<byte[], Object> model = Model.empty();
+        private final NavigableMap<byte[], Object> model = ReferenceModel.empty();
         private final List<Tree<Object>> trees = new ArrayList<>();
         private final List<NavigableMap<byte[], Object>> models = new ArrayList<>();
         private Tree<Object> tree;
@@ -79,7 +79,7 @@ class TreeModelTest {
             }
             saveVersion();
             for (int i = 0; i < trees.size(); i++) {
-                Model.assertSameEntries(models.get(i), trees.get(i));
+                ReferenceModel.assertSameEntries(models.get(i), trees.get(i));
             }
         }
 
@@ -107,9 +107,9 @@ class TreeModelTest {
         private void saveVersion() {
             Tree<Object> built = editor.build();
             assertNull(TreeCheck.firstProblem(tree));
-            Model.assertSameEntries(model, built);
+            ReferenceModel.assertSameEntries(model, built);
             assertEquals(model.size(), editor.size());
-            NavigableMap<byte[], Object> copy = Model.empty();
+            NavigableMap<byte[], Object> copy = ReferenceModel.empty();
             copy.putAll(model);
             trees.add(built);
             models.add(copy);

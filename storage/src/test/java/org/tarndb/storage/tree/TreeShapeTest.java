@@ -31,7 +31,7 @@ class TreeShapeTest {
     }
 
     private static long countLeaves(Node node) {
-        if (node instanceof Inner inner) {
+        if (node instanceof InnerNode inner) {
             long sum = 0;
             for (int i = 0; i < inner.size(); i++) {
                 sum += countLeaves(inner.children[i]);
@@ -130,13 +130,13 @@ class TreeShapeTest {
 
     /** Replaces every node that is not on the path to one of the keys with a leaf that throws when searched. */
     private static void poisonAllBut(Node node, byte[]... keys) {
-        if (node instanceof Inner inner) {
+        if (node instanceof InnerNode inner) {
             for (int i = 0; i < inner.size(); i++) {
                 int child = i;
                 if (Arrays.stream(keys).anyMatch(key -> inner.childIndex(key) == child)) {
                     poisonAllBut(inner.children[i], keys);
                 } else {
-                    Leaf poison = new Leaf(new byte[0][], new Object[0], 0);
+                    LeafNode poison = new LeafNode(new byte[0][], new Object[0], 0);
                     poison.keyCount = 1;
                     inner.children[i] = poison;
                 }
@@ -180,20 +180,20 @@ class TreeShapeTest {
         assertDetects("prefix", tree -> someLeaf(tree).prefixes[4]++);
         assertDetects("count in its parent", tree -> someInner(tree).counts[1]++);
         assertDetects("fewer than", tree -> {
-            Leaf leaf = someLeaf(tree);
+            LeafNode leaf = someLeaf(tree);
             someInner(tree).counts[1] -= leaf.size() - 3;
             leaf.keyCount = 3;
         });
         assertDetects("value", tree -> SortedKeys.clear(someLeaf(tree).values(), 2, 3));
-        assertDetects("parent at level", tree -> ((Inner) tree.root()).children[1] = someLeaf(tree));
+        assertDetects("parent at level", tree -> ((InnerNode) tree.root()).children[1] = someLeaf(tree));
     }
 
-    private static Inner someInner(Tree<Object> tree) {
-        return (Inner) ((Inner) tree.root()).children[1];
+    private static InnerNode someInner(Tree<Object> tree) {
+        return (InnerNode) ((InnerNode) tree.root()).children[1];
     }
 
-    private static Leaf someLeaf(Tree<Object> tree) {
-        return (Leaf) someInner(tree).children[1];
+    private static LeafNode someLeaf(Tree<Object> tree) {
+        return (LeafNode) someInner(tree).children[1];
     }
 
     private static void assertDetects(String expectedMessage, Consumer<Tree<Object>> corruption) {

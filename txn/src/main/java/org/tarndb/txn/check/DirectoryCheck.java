@@ -14,7 +14,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.format.Damage;
+import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.journal.JournalEnd;
 import org.tarndb.storage.journal.JournalReader;
 import org.tarndb.storage.run.EntrySource;
@@ -69,19 +69,19 @@ public final class DirectoryCheck {
 
     private void checkFiles(DatabaseFiles files) {
         report.checked("identity: database " + files.databaseId());
-        attempt(() -> files.verifyOpenings(env.files()));
+        attempt(() -> files.verifyOpenCounter(env.files()));
         CheckpointStore[] found = new CheckpointStore[1];
         if (!attempt(() -> found[0] = CheckpointStore.open(env, files.checkpointDirectory(), files.databaseId()))) {
             return; // Without the checkpoint's CSN, the journal cannot be checked.
         }
         CheckpointStore checkpoints = found[0];
         checkpoints
-                .unneeded()
+                .obsoleteFiles()
                 .forEach(path -> report.note("obsolete file, deleted when the database is next opened: " + path));
-        if (checkCheckpoint(checkpoints.newest())) {
+        if (checkCheckpoint(checkpoints.latest())) {
             attempt(() -> checkRecovery(files, checkpoints));
         } else {
-            long csn = checkpoints.newest().map(Checkpoint::csn).orElse(0L);
+            long csn = checkpoints.latest().map(Checkpoint::csn).orElse(0L);
             attempt(() -> checkJournal(files, csn));
         }
     }
@@ -114,18 +114,18 @@ public final class DirectoryCheck {
             byte[] last = null;
             for (EntrySource entries = run.cursor(); entries.next(); count++) {
                 if (last != null && Arrays.compareUnsigned(last, entries.key()) >= 0) {
-                    throw Damage.at(path, 0, "key of entry " + count + " is out of order");
+                    throw FileErrors.corruptedAt(path, 0, "key of entry " + count + " is out of order");
                 }
                 last = entries.key();
             }
             if (count != run.summary().entries()) {
-                throw Damage.at(
+                throw FileErrors.corruptedAt(
                         path,
                         0,
                         "found " + count + " entries, expected " + run.summary().entries());
             }
             if (last != null && !Arrays.equals(last, run.lastKey())) {
-                throw Damage.at(path, 0, "last key does not match the block index");
+                throw FileErrors.corruptedAt(path, 0, "last key does not match the block index");
             }
         }
     }
@@ -143,7 +143,7 @@ public final class DirectoryCheck {
 
     private void reportJournalEnd(JournalEnd end, long records) {
         report.checked("journal: " + records + " records after the checkpoint, up to CSN " + end.lastCsn());
-        end.tornTail().ifPresent(tail -> report.note(tail.note()));
+        end.tornTail().ifPresent(tail -> report.note(tail.describe()));
     }
 
     private void checkRecovery(DatabaseFiles files, CheckpointStore checkpoints) {

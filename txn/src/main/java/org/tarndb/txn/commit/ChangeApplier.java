@@ -122,7 +122,7 @@ public final class ChangeApplier {
     private static IndexVersion newIndex(
             Catalog catalog, IndexDef index, TableVersion table, Changes changes, SortSpace sorts) {
         if (!index.isPublic()) {
-            return IndexVersion.registered(index.id());
+            return IndexVersion.startBuild(index.id());
         }
         Tree<byte[]> built = changes.builtIndexes().get(index.id());
         return new IndexVersion(

@@ -70,9 +70,9 @@ public final class CommitRecord {
             writer.putByte(COMMIT);
             write(writer, commit);
         } else if (entry instanceof JournalEntry.Confirm confirm) {
-            writer.putByte(CONFIRM).putUnsigned(confirm.upToCsn());
+            writer.putByte(CONFIRM).putVarint(confirm.upToCsn());
         } else if (entry instanceof JournalEntry.Rollback rollback) {
-            writer.putByte(ROLLBACK).putUnsigned(rollback.fromCsn()).putUnsigned(rollback.toCsn());
+            writer.putByte(ROLLBACK).putVarint(rollback.fromCsn()).putVarint(rollback.toCsn());
         }
         return JournalRecord.ofParts(writer.toParts());
     }
@@ -81,21 +81,20 @@ public final class CommitRecord {
         TransactionId id = commit.id();
         writer.putByte((id == null ? 0 : HAS_ID) | (commit.awaitsDecision() ? AWAITS_DECISION : 0));
         if (id != null) {
-            writer.putUnsigned(id.epoch()).putUnsigned(id.number());
+            writer.putVarint(id.epoch()).putVarint(id.number());
         }
         write(writer, commit.changes());
     }
 
     private static void write(ByteWriter writer, Changes changes) {
-        writer.putUnsigned(changes.catalogChanges().size());
+        writer.putVarint(changes.catalogChanges().size());
         for (CatalogChange change : changes.catalogChanges()) {
             write(writer, change);
         }
         WriteSet writeSet = changes.writeSet();
-        writer.putUnsigned(writeSet.tableCount());
+        writer.putVarint(writeSet.tableCount());
         for (int i = 0; i < writeSet.tableCount(); i++) {
-            writer.putUnsigned(writeSet.tableId(i))
-                    .putUnsigned(writeSet.changes(i).size());
+            writer.putVarint(writeSet.tableId(i)).putVarint(writeSet.changes(i).size());
             Cursor<byte[]> rows = writeSet.changes(i).cursor(KeyRange.all());
             while (rows.next()) {
                 boolean deleted = rows.value() == WriteSet.DELETED;
@@ -119,9 +118,9 @@ public final class CommitRecord {
         int kind = reader.getByte();
         JournalEntry entry = switch (kind) {
             case COMMIT -> readCommit(reader);
-            case CONFIRM -> new JournalEntry.Confirm(reader.getUnsigned());
-            case ROLLBACK -> new JournalEntry.Rollback(reader.getUnsigned(), reader.getUnsigned());
-            default -> throw reader.damaged("unknown record kind " + kind);
+            case CONFIRM -> new JournalEntry.Confirm(reader.getVarint());
+            case ROLLBACK -> new JournalEntry.Rollback(reader.getVarint(), reader.getVarint());
+            default -> throw reader.corruptionError("unknown record kind " + kind);
         };
         reader.requireEnd();
         return entry;
@@ -130,17 +129,17 @@ public final class CommitRecord {
     private static JournalEntry readCommit(ByteReader reader) {
         int flags = reader.getByte();
         if ((flags & ~(HAS_ID | AWAITS_DECISION)) != 0) {
-            throw reader.damaged("unknown commit flags " + flags);
+            throw reader.corruptionError("unknown commit flags " + flags);
         }
         TransactionId id = (flags & HAS_ID) == 0 ? null : readId(reader);
         return new JournalEntry.Commit(id, (flags & AWAITS_DECISION) != 0, readChanges(reader));
     }
 
     private static TransactionId readId(ByteReader reader) {
-        long epoch = reader.getUnsigned();
-        long number = reader.getUnsigned();
+        long epoch = reader.getVarint();
+        long number = reader.getVarint();
         if (epoch <= 0 || number <= 0) {
-            throw reader.damaged("invalid transaction ID " + epoch + "-" + number);
+            throw reader.corruptionError("invalid transaction ID " + epoch + "-" + number);
         }
         return new TransactionId(epoch, number);
     }
@@ -152,7 +151,7 @@ public final class CommitRecord {
         }
         WriteSet writeSet = WriteSet.EMPTY;
         for (int i = reader.getCount(); i > 0; i--) {
-            long tableId = reader.getUnsigned();
+            long tableId = reader.getVarint();
             writeSet = writeSet.with(tableId, readRows(reader));
         }
         return new Changes(catalogChanges, writeSet, Map.of());
@@ -164,7 +163,7 @@ public final class CommitRecord {
         for (int i = reader.getCount(); i > 0; i--) {
             byte[] key = reader.getBytes();
             if (last != null && Arrays.compareUnsigned(last, key) >= 0) {
-                throw reader.damaged("row keys are not in order");
+                throw reader.corruptionError("row keys are not in order");
             }
             last = key;
             rows.add(key, reader.getBoolean() ? WriteSet.DELETED : reader.getBytes());
@@ -180,7 +179,7 @@ public final class CommitRecord {
         } else if (change instanceof CatalogChange.CreateTable create) {
             CatalogCodec.writeTable(writer.putByte(CREATE_TABLE), create.table());
         } else if (change instanceof CatalogChange.DropTable drop) {
-            writer.putByte(DROP_TABLE).putUnsigned(drop.droppedId());
+            writer.putByte(DROP_TABLE).putVarint(drop.droppedId());
         } else if (change instanceof CatalogChange.CreateIndex create) {
             CatalogCodec.writeIndex(writer.putByte(CREATE_INDEX), create.index());
         } else if (change instanceof CatalogChange.ActivateIndex activate) {
@@ -188,7 +187,7 @@ public final class CommitRecord {
         } else if (change instanceof CatalogChange.DropIndex drop) {
             CatalogCodec.writeIndex(writer.putByte(DROP_INDEX), drop.index());
         } else if (change instanceof CatalogChange.AlterTable alter) {
-            TableChangeCodec.write(writer.putByte(ALTER_TABLE).putUnsigned(alter.alteredId()), alter.change());
+            TableChangeCodec.write(writer.putByte(ALTER_TABLE).putVarint(alter.alteredId()), alter.change());
         } else if (change instanceof CatalogChange.SetProperty set) {
             String value = set.value();
             writer.putByte(SET_PROPERTY).putString(set.name()).putBoolean(value != null);
@@ -196,10 +195,10 @@ public final class CommitRecord {
                 writer.putString(value);
             }
         } else if (change instanceof CatalogChange.SetTableOptions set) {
-            CatalogCodec.writeTexts(writer.putByte(SET_TABLE_OPTIONS).putUnsigned(set.changedId()), set.options());
+            CatalogCodec.writeStringMap(writer.putByte(SET_TABLE_OPTIONS).putVarint(set.changedId()), set.options());
         } else if (change instanceof CatalogChange.SetIndexOptions set) {
-            writer.putByte(SET_INDEX_OPTIONS).putUnsigned(set.changedId()).putUnsigned(set.indexId());
-            CatalogCodec.writeTexts(writer, set.options());
+            writer.putByte(SET_INDEX_OPTIONS).putVarint(set.changedId()).putVarint(set.indexId());
+            CatalogCodec.writeStringMap(writer, set.options());
         } else if (change instanceof CatalogChange.SetPublication set) {
             CatalogCodec.writePublication(writer.putByte(SET_PUBLICATION), set.publication());
         } else if (change instanceof CatalogChange.DropPublication drop) {
@@ -211,19 +210,17 @@ public final class CommitRecord {
 
     private static void writeConstraint(ByteWriter writer, CatalogChange change) {
         if (change instanceof CatalogChange.AddCheck add) {
-            CatalogCodec.writeCheck(writer.putByte(ADD_CHECK).putUnsigned(add.changedId()), add.check());
+            CatalogCodec.writeCheck(writer.putByte(ADD_CHECK).putVarint(add.changedId()), add.check());
         } else if (change instanceof CatalogChange.DropCheck drop) {
-            writer.putByte(DROP_CHECK).putUnsigned(drop.changedId()).putString(drop.name());
+            writer.putByte(DROP_CHECK).putVarint(drop.changedId()).putString(drop.name());
         } else if (change instanceof CatalogChange.AddForeignKey add) {
-            CatalogCodec.writeForeignKey(writer.putByte(ADD_FOREIGN_KEY).putUnsigned(add.changedId()), add.key());
+            CatalogCodec.writeForeignKey(writer.putByte(ADD_FOREIGN_KEY).putVarint(add.changedId()), add.key());
         } else if (change instanceof CatalogChange.ActivateForeignKey activate) {
-            writer.putByte(ACTIVATE_FOREIGN_KEY)
-                    .putUnsigned(activate.changedId())
-                    .putUnsigned(activate.keyId());
+            writer.putByte(ACTIVATE_FOREIGN_KEY).putVarint(activate.changedId()).putVarint(activate.keyId());
         } else if (change instanceof CatalogChange.Reindex reindex) {
-            writer.putByte(REINDEX).putUnsigned(reindex.changedId()).putUnsigned(reindex.indexId());
+            writer.putByte(REINDEX).putVarint(reindex.changedId()).putVarint(reindex.indexId());
         } else if (change instanceof CatalogChange.DropForeignKey drop) {
-            writer.putByte(DROP_FOREIGN_KEY).putUnsigned(drop.changedId()).putUnsigned(drop.keyId());
+            writer.putByte(DROP_FOREIGN_KEY).putVarint(drop.changedId()).putVarint(drop.keyId());
         }
     }
 
@@ -233,29 +230,28 @@ public final class CommitRecord {
             case CREATE_SCHEMA -> new CatalogChange.CreateSchema(reader.getString());
             case DROP_SCHEMA -> new CatalogChange.DropSchema(reader.getString());
             case CREATE_TABLE -> new CatalogChange.CreateTable(CatalogCodec.readTable(reader));
-            case DROP_TABLE -> new CatalogChange.DropTable(reader.getUnsigned());
+            case DROP_TABLE -> new CatalogChange.DropTable(reader.getVarint());
             case CREATE_INDEX -> new CatalogChange.CreateIndex(CatalogCodec.readIndex(reader));
             case ACTIVATE_INDEX -> new CatalogChange.ActivateIndex(CatalogCodec.readIndex(reader));
-            case ALTER_TABLE -> new CatalogChange.AlterTable(reader.getUnsigned(), TableChangeCodec.read(reader));
+            case ALTER_TABLE -> new CatalogChange.AlterTable(reader.getVarint(), TableChangeCodec.read(reader));
             case DROP_INDEX -> new CatalogChange.DropIndex(CatalogCodec.readIndex(reader));
             case SET_PROPERTY ->
                 new CatalogChange.SetProperty(reader.getString(), reader.getBoolean() ? reader.getString() : null);
             case SET_TABLE_OPTIONS ->
-                new CatalogChange.SetTableOptions(reader.getUnsigned(), CatalogCodec.readTexts(reader));
+                new CatalogChange.SetTableOptions(reader.getVarint(), CatalogCodec.readStringMap(reader));
             case SET_INDEX_OPTIONS ->
                 new CatalogChange.SetIndexOptions(
-                        reader.getUnsigned(), reader.getUnsigned(), CatalogCodec.readTexts(reader));
+                        reader.getVarint(), reader.getVarint(), CatalogCodec.readStringMap(reader));
             case SET_PUBLICATION -> new CatalogChange.SetPublication(CatalogCodec.readPublication(reader));
             case DROP_PUBLICATION -> new CatalogChange.DropPublication(reader.getString());
-            case ADD_CHECK -> new CatalogChange.AddCheck(reader.getUnsigned(), CatalogCodec.readCheck(reader));
-            case DROP_CHECK -> new CatalogChange.DropCheck(reader.getUnsigned(), reader.getString());
+            case ADD_CHECK -> new CatalogChange.AddCheck(reader.getVarint(), CatalogCodec.readCheck(reader));
+            case DROP_CHECK -> new CatalogChange.DropCheck(reader.getVarint(), reader.getString());
             case ADD_FOREIGN_KEY ->
-                new CatalogChange.AddForeignKey(reader.getUnsigned(), CatalogCodec.readForeignKey(reader));
-            case DROP_FOREIGN_KEY -> new CatalogChange.DropForeignKey(reader.getUnsigned(), reader.getUnsigned());
-            case ACTIVATE_FOREIGN_KEY ->
-                new CatalogChange.ActivateForeignKey(reader.getUnsigned(), reader.getUnsigned());
-            case REINDEX -> new CatalogChange.Reindex(reader.getUnsigned(), reader.getUnsigned());
-            default -> throw reader.damaged("unknown catalog change kind " + kind);
+                new CatalogChange.AddForeignKey(reader.getVarint(), CatalogCodec.readForeignKey(reader));
+            case DROP_FOREIGN_KEY -> new CatalogChange.DropForeignKey(reader.getVarint(), reader.getVarint());
+            case ACTIVATE_FOREIGN_KEY -> new CatalogChange.ActivateForeignKey(reader.getVarint(), reader.getVarint());
+            case REINDEX -> new CatalogChange.Reindex(reader.getVarint(), reader.getVarint());
+            default -> throw reader.corruptionError("unknown catalog change kind " + kind);
         };
     }
 }

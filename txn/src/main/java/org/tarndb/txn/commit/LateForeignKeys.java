@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
-import org.tarndb.storage.catalog.Reference;
+import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.view.WriteSet;
 
@@ -24,16 +24,16 @@ public final class LateForeignKeys {
                 continue;
             }
             for (ForeignKeyDef key : table.foreignKeys()) {
-                addIfLate(new Reference(table, key), before, late);
+                addIfLate(new ForeignKeyReference(table, key), before, late);
             }
-            for (Reference reference : now.referencesTo(table.id())) {
+            for (ForeignKeyReference reference : now.referencesTo(table.id())) {
                 addIfLate(reference, before, late);
             }
         }
         return late;
     }
 
-    private static void addIfLate(Reference reference, Catalog before, Set<Long> late) {
+    private static void addIfLate(ForeignKeyReference reference, Catalog before, Set<Long> late) {
         TableDef table = before.table(reference.table().id());
         ForeignKeyDef known =
                 table == null ? null : table.foreignKey(reference.key().id());

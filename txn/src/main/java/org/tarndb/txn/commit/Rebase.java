@@ -141,7 +141,7 @@ final class Rebase {
         DiffCursor<byte[]> diff = Tree.diff(from.entries(), to.entries());
         while (diff.next()) {
             byte[] entry = diff.key();
-            if (diff.after() != null && codec.isConstrained(entry)) {
+            if (diff.after() != null && codec.mustBeUnique(entry)) {
                 byte[] key = Arrays.copyOf(entry, codec.keyLength(entry));
                 if (DuplicateKeys.findDuplicate(entries, codec, key, codec.rowKey(entry)) != null) {
                     return true;
@@ -170,7 +170,7 @@ final class Rebase {
         while (others.next()) {
             byte[] row = others.after();
             byte[] key = row == null || version.cursor().covers(others.key()) ? null : index.keyIfComputable(row);
-            if (key != null && index.isConstrained(key)) {
+            if (key != null && index.mustBeUnique(key)) {
                 byte[] holder = DuplicateKeys.findDuplicate(ownEntries, index, key, others.key());
                 if (holder != null && own.get(others.key()) == null) {
                     throw DuplicateKeys.uniqueViolation(table, index, key, others.key());

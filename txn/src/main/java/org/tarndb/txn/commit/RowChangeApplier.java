@@ -157,7 +157,7 @@ final class RowChangeApplier {
     /** Checks the new keys against the index and, during a build, against prepared rows beyond the cursor. */
     private void checkUnique(IndexEntries index, IndexVersion version, Tree<byte[]> entries, byte[][] added) {
         for (int i = 0; i < keys.length; i++) {
-            if (added[i] == null || !index.isConstrained(added[i])) {
+            if (added[i] == null || !index.mustBeUnique(added[i])) {
                 continue;
             }
             byte[] holder = DuplicateKeys.findDuplicate(entries, index, added[i], keys[i]);

@@ -25,19 +25,19 @@ final class TableChangeCodec {
 
     static void write(ByteWriter writer, TableChange change) {
         if (change instanceof TableChange.AddColumn add) {
-            CatalogCodec.writeColumn(writer.putByte(ADD_COLUMN).putUnsigned(add.schemaId()), add.column());
+            CatalogCodec.writeColumn(writer.putByte(ADD_COLUMN).putVarint(add.schemaId()), add.column());
             CatalogCodec.writeValue(writer, add.column().type(), add.missingValue());
         } else if (change instanceof TableChange.DropColumn drop) {
-            writer.putByte(DROP_COLUMN).putUnsigned(drop.schemaId()).putUnsigned(drop.ordinal());
+            writer.putByte(DROP_COLUMN).putVarint(drop.schemaId()).putVarint(drop.ordinal());
         } else if (change instanceof TableChange.ChangeColumn changed) {
-            writer.putByte(CHANGE_COLUMN).putUnsigned(changed.schemaId()).putUnsigned(changed.ordinal());
+            writer.putByte(CHANGE_COLUMN).putVarint(changed.schemaId()).putVarint(changed.ordinal());
             CatalogCodec.writeColumn(writer, changed.column());
-            writer.putUnsigned(changed.shapes().size());
-            changed.shapes().forEach((indexId, shape) -> CatalogCodec.writeShape(writer.putUnsigned(indexId), shape));
+            writer.putVarint(changed.shapes().size());
+            changed.shapes().forEach((indexId, shape) -> CatalogCodec.writeShape(writer.putVarint(indexId), shape));
         } else if (change instanceof TableChange.Rename rename) {
             CatalogCodec.writeName(writer.putByte(RENAME), rename.name());
         } else if (change instanceof TableChange.RenameIndex rename) {
-            writer.putByte(RENAME_INDEX).putUnsigned(rename.indexId()).putString(rename.name());
+            writer.putByte(RENAME_INDEX).putVarint(rename.indexId()).putString(rename.name());
         } else if (change instanceof TableChange.RenameConstraint rename) {
             writer.putByte(RENAME_CONSTRAINT).putString(rename.oldName()).putString(rename.name());
         } else if (change instanceof TableChange.Rewrite rewrite) {
@@ -46,10 +46,10 @@ final class TableChangeCodec {
     }
 
     private static void writeRewrite(ByteWriter writer, TableChange.Rewrite rewrite) {
-        writer.putUnsigned(rewrite.schemaId()).putUnsigned(rewrite.columns().size());
+        writer.putVarint(rewrite.schemaId()).putVarint(rewrite.columns().size());
         rewrite.columns().forEach(column -> CatalogCodec.writeColumn(writer, column));
-        writer.putUnsigned(rewrite.primaryKey().size());
-        rewrite.primaryKey().forEach(writer::putUnsigned);
+        writer.putVarint(rewrite.primaryKey().size());
+        rewrite.primaryKey().forEach(writer::putVarint);
         writer.putString(rewrite.primaryKeyName());
     }
 
@@ -61,9 +61,9 @@ final class TableChangeCodec {
             case CHANGE_COLUMN -> readChangeColumn(reader);
             case RENAME -> new TableChange.Rename(CatalogCodec.readName(reader));
             case REWRITE -> readRewrite(reader);
-            case RENAME_INDEX -> new TableChange.RenameIndex(reader.getUnsigned(), reader.getString());
+            case RENAME_INDEX -> new TableChange.RenameIndex(reader.getVarint(), reader.getString());
             case RENAME_CONSTRAINT -> new TableChange.RenameConstraint(reader.getString(), reader.getString());
-            default -> throw reader.damaged("unknown table change kind " + kind);
+            default -> throw reader.corruptionError("unknown table change kind " + kind);
         };
     }
 
@@ -79,7 +79,7 @@ final class TableChangeCodec {
         ColumnDef column = CatalogCodec.readColumn(reader);
         SortedMap<Long, IndexShape> shapes = new TreeMap<>();
         for (int i = reader.getCount(); i > 0; i--) {
-            shapes.put(reader.getUnsigned(), CatalogCodec.readShape(reader));
+            shapes.put(reader.getVarint(), CatalogCodec.readShape(reader));
         }
         return new TableChange.ChangeColumn(schemaId, ordinal, column, shapes);
     }

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
-import org.tarndb.storage.catalog.Reference;
+import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -118,7 +118,7 @@ public final class ForeignKeyEnforcer {
             if (!foreignKey.isEnforced()) {
                 continue;
             }
-            ForeignKeyMapping mapping = mapping(new Reference(table, foreignKey));
+            ForeignKeyMapping mapping = mapping(new ForeignKeyReference(table, foreignKey));
             byte[] key = mapping.referencedBy(newRow);
             if (key != null && (oldRow == null || !Arrays.equals(key, mapping.referencedBy(oldRow)))) {
                 addedReferences.put(new Key(foreignKey.id(), mapping.lockKey(key)), mapping);
@@ -128,7 +128,7 @@ public final class ForeignKeyEnforcer {
 
     private void trackKeyRemoval(
             TableDef table, byte[] rowKey, byte[] oldRow, byte @Nullable [] newRow, boolean withActions) {
-        for (Reference reference : statement.catalog().referencesTo(table.id())) {
+        for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
             if (!reference.key().isEnforced()) {
                 continue;
             }
@@ -156,7 +156,7 @@ public final class ForeignKeyEnforcer {
         }
     }
 
-    private ForeignKeyMapping mapping(Reference reference) {
+    private ForeignKeyMapping mapping(ForeignKeyReference reference) {
         return mappings.computeIfAbsent(
                 reference.key().id(), id -> ForeignKeyMapping.of(statement.catalog(), reference));
     }
@@ -240,17 +240,17 @@ public final class ForeignKeyEnforcer {
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
-    public static void checkTable(RunningStatement statement, Reference reference) {
+    public static void checkTable(RunningStatement statement, ForeignKeyReference reference) {
         new ReferenceChecks(statement).requireAllKeysExist(ForeignKeyMapping.of(statement.catalog(), reference));
     }
 
     private void collect(Catalog catalog, TableDef table, WriteSet writeSet, Predicate<ForeignKeyDef> filter) {
         for (ForeignKeyDef foreignKey : table.foreignKeys()) {
             if (filter.test(foreignKey)) {
-                collectAddedReferences(mapping(new Reference(table, foreignKey)), writeSet);
+                collectAddedReferences(mapping(new ForeignKeyReference(table, foreignKey)), writeSet);
             }
         }
-        for (Reference reference : catalog.referencesTo(table.id())) {
+        for (ForeignKeyReference reference : catalog.referencesTo(table.id())) {
             if (filter.test(reference.key())) {
                 collectRemovedKeys(mapping(reference), writeSet);
             }
@@ -317,7 +317,7 @@ public final class ForeignKeyEnforcer {
     }
 
     private static @Nullable ForeignKeyMapping mappingIn(Catalog catalog, long foreignKeyId, long referencedId) {
-        for (Reference reference : catalog.referencesTo(referencedId)) {
+        for (ForeignKeyReference reference : catalog.referencesTo(referencedId)) {
             if (reference.key().id() == foreignKeyId) {
                 return ForeignKeyMapping.of(catalog, reference);
             }

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
-import org.tarndb.storage.catalog.Reference;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
@@ -49,7 +49,7 @@ final class ForeignKeyMapping {
         this.supportingCodec = supportingIndex == null ? referencing.keyCodec() : supportingIndex.codec();
     }
 
-    static ForeignKeyMapping of(Catalog catalog, Reference reference) {
+    static ForeignKeyMapping of(Catalog catalog, ForeignKeyReference reference) {
         TableDef referenced = catalog.table(reference.key().referencedTableId());
         if (referenced == null) {
             throw TarnException.internal("foreign key " + reference.key().name() + " references a missing table");

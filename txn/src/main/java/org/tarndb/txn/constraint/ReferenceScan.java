@@ -3,7 +3,7 @@ package org.tarndb.txn.constraint;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
-import org.tarndb.storage.catalog.Reference;
+import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.Cursor;
@@ -46,7 +46,7 @@ public final class ReferenceScan {
     private static @Nullable ForeignKeyMapping mappingIn(Catalog catalog, long tableId, long keyId) {
         TableDef table = catalog.table(tableId);
         ForeignKeyDef key = table == null ? null : table.foreignKey(keyId);
-        return table == null || key == null ? null : ForeignKeyMapping.of(catalog, new Reference(table, key));
+        return table == null || key == null ? null : ForeignKeyMapping.of(catalog, new ForeignKeyReference(table, key));
     }
 
     /** Advances to the next row, or returns false at the end. */

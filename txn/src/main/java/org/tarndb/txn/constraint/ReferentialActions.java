@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
-import org.tarndb.storage.catalog.Reference;
+import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.Casts;
@@ -81,7 +81,7 @@ final class ReferentialActions {
         }
         ForeignKeyMapping mapping = table == removal.mapping.referencing()
                 ? removal.mapping
-                : ForeignKeyMapping.of(statement.catalog(), new Reference(table, key));
+                : ForeignKeyMapping.of(statement.catalog(), new ForeignKeyReference(table, key));
         RowLookup rows = mapping.rowsReferringTo(removal.key);
         if (rows == null) {
             return;

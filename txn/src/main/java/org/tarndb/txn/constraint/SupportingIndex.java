@@ -23,7 +23,7 @@ public final class SupportingIndex {
         for (IndexDef index : table.indexes()) {
             List<Integer> ordinals =
                     index.columns().stream().map(IndexColumn::ordinal).toList();
-            if (index.findsAllRows() && !isOwnedByForeignKey(index) && startsWith(ordinals, columns)) {
+            if (index.coversAllRows() && !isOwnedByForeignKey(index) && startsWith(ordinals, columns)) {
                 return OptionalLong.of(index.id());
             }
         }

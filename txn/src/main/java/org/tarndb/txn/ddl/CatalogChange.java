@@ -138,7 +138,7 @@ public sealed interface CatalogChange {
             if (current == null) {
                 throw new TarnException(ErrorCode.SCHEMA_CHANGED, "index \"" + index.name() + "\" has been dropped");
             }
-            return catalog.withPublished(current);
+            return catalog.withActivatedIndex(current);
         }
 
         @Override

@@ -3,9 +3,9 @@ package org.tarndb.txn.ddl;
 import java.util.List;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
-import org.tarndb.storage.catalog.Reference;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -19,7 +19,7 @@ final class ForeignKeyConflicts {
 
     /** Throws SCHEMA_CHANGED if a foreign key depends on the index. */
     static void requireUnused(Catalog catalog, IndexDef index) {
-        for (Reference reference : catalog.referencesTo(index.tableId())) {
+        for (ForeignKeyReference reference : catalog.referencesTo(index.tableId())) {
             if (reference.key().referencedIndexId() == index.id()) {
                 throw conflict(reference, "dropping index \"" + index.name() + "\"");
             }
@@ -30,14 +30,14 @@ final class ForeignKeyConflicts {
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (key.supportingIndexId() == index.id()) {
-                throw conflict(new Reference(table, key), "dropping index \"" + index.name() + "\"");
+                throw conflict(new ForeignKeyReference(table, key), "dropping index \"" + index.name() + "\"");
             }
         }
     }
 
     /** Throws SCHEMA_CHANGED if a foreign key references the dropped table. */
     static void requireUnreferenced(Catalog catalog, long droppedId) {
-        for (Reference reference : catalog.referencesTo(droppedId)) {
+        for (ForeignKeyReference reference : catalog.referencesTo(droppedId)) {
             throw conflict(reference, "dropping the referenced table");
         }
     }
@@ -48,10 +48,10 @@ final class ForeignKeyConflicts {
         for (ForeignKeyDef key : before.foreignKeys()) {
             boolean needsKey = key.supportingIndexId() == ForeignKeyDef.PRIMARY_KEY;
             if (!key.isPublic() || (needsKey && !isSameKey) || !haveSameTypes(before, after, key.columns())) {
-                throw conflict(new Reference(before, key), "rewriting the table");
+                throw conflict(new ForeignKeyReference(before, key), "rewriting the table");
             }
         }
-        for (Reference reference : catalog.referencesTo(before.id())) {
+        for (ForeignKeyReference reference : catalog.referencesTo(before.id())) {
             if ((reference.key().referencesPrimaryKey() && !isSameKey)
                     || !haveSameTypes(before, after, referencedColumns(before, reference.key()))) {
                 throw conflict(reference, "rewriting the referenced table");
@@ -74,7 +74,7 @@ final class ForeignKeyConflicts {
                         .equals(after.columns().get(ordinal).type()));
     }
 
-    private static TarnException conflict(Reference reference, String operation) {
+    private static TarnException conflict(ForeignKeyReference reference, String operation) {
         return new TarnException(
                         ErrorCode.SCHEMA_CHANGED,
                         "foreign key \"" + reference.key().name() + "\" was added to table \""

@@ -60,7 +60,7 @@ public sealed interface TableChange {
         public TableDef applyTo(TableDef table) {
             requireSchema(table, schemaId);
             for (IndexDef index : table.indexes()) {
-                if (table.entries(index).uses(ordinal)) {
+                if (table.entries(index).usesColumn(ordinal)) {
                     throw conflict(table, "New index \"" + index.name() + "\" uses the dropped column.");
                 }
             }
@@ -89,7 +89,7 @@ public sealed interface TableChange {
             requireSchema(table, schemaId);
             if (!table.columns().get(ordinal).name().equals(column.name())) {
                 for (IndexDef index : table.indexes()) {
-                    if (table.entries(index).computesFrom(ordinal) && !shapes.containsKey(index.id())) {
+                    if (table.entries(index).usesInExpression(ordinal) && !shapes.containsKey(index.id())) {
                         throw conflict(table, "New index \"" + index.name() + "\" uses the renamed column.");
                     }
                 }
@@ -158,7 +158,7 @@ public sealed interface TableChange {
                     throw conflict(table, "New index \"" + index.name() + "\" is being built.");
                 }
             }
-            return TableAlterations.rewritten(table, columns, primaryKey, primaryKeyName);
+            return TableAlterations.afterRewrite(table, columns, primaryKey, primaryKeyName);
         }
     }
 }

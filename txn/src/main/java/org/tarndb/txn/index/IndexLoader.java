@@ -150,7 +150,7 @@ public final class IndexLoader implements AutoCloseable {
         try {
             return index.write(writer, row.value(), row.key());
         } catch (TarnException e) {
-            if (!index.isUncomputable(e)) {
+            if (!index.isEvaluationError(e)) {
                 throw e;
             }
             byte[] key = row.key();
@@ -251,7 +251,7 @@ public final class IndexLoader implements AutoCloseable {
     private void findDuplicate(Tree<byte[]> tree, byte[] entry) {
         byte[] key = Arrays.copyOf(entry, index.keyLength(entry));
         byte[] holder =
-                index.isConstrained(entry) ? DuplicateKeys.findDuplicate(tree, index, key, index.rowKey(entry)) : null;
+                index.mustBeUnique(entry) ? DuplicateKeys.findDuplicate(tree, index, key, index.rowKey(entry)) : null;
         if (holder != null) {
             byte[] other = IndexEntries.join(key, holder);
             boolean isNext = Arrays.compareUnsigned(entry, other) < 0;
@@ -342,6 +342,6 @@ public final class IndexLoader implements AutoCloseable {
             return true;
         }
         int keyLength = index.keyLength(a);
-        return mismatch >= keyLength && index.keyLength(b) == keyLength && index.isConstrained(a);
+        return mismatch >= keyLength && index.keyLength(b) == keyLength && index.mustBeUnique(a);
     }
 }

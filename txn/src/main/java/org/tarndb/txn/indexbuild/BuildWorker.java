@@ -44,7 +44,7 @@ final class BuildWorker implements Runnable {
         this.build = build;
         this.progress = build.progress();
         this.shutdown = shutdown;
-        this.stop = shutdown.nested();
+        this.stop = shutdown.newChild();
         ProcessorShare processors = new ProcessorShare(env, pipeline, stop);
         BuildPacer pacer = new BuildPacer(
                 env.clock(), stop, build.limit(), build::isPaused, build::sortMemoryBytes, processors, progress);

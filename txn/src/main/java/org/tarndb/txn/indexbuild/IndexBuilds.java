@@ -137,7 +137,7 @@ public final class IndexBuilds implements AutoCloseable {
                 spec.constraint(),
                 IndexState.BUILDING,
                 spec.options(),
-                IndexDef.NOTHING);
+                IndexDef.NO_INDEX);
         return start(Registration.ofIndex(table, index), cancellation);
     }
 
@@ -273,7 +273,7 @@ public final class IndexBuilds implements AutoCloseable {
     }
 
     private void awaitDecided(IndexBuild build, PendingCommit registration, Cancellation cancellation) {
-        Cancellation stop = cancellation.nested();
+        Cancellation stop = cancellation.newChild();
         build.progress().startWait(BuildWait.Reason.REGISTRATION, registration.csn());
         try (Cancellation.Registration canceling = stop.follow(build.cancellation())) {
             registration.awaitDecided(env.waits(), Waits.NO_DEADLINE, stop);

@@ -82,7 +82,7 @@ final class StepTree {
             try {
                 added = after == null ? null : index.entry(writer, after, diff.key());
             } catch (TarnException e) {
-                if (!index.isUncomputable(e)) {
+                if (!index.isEvaluationError(e)) {
                     throw e;
                 }
                 return new Conflict.UncomputableKey(diff.key(), e);
@@ -94,7 +94,7 @@ final class StepTree {
             if (after != null && added != null) {
                 if (!sameKey) {
                     editor.put(added, index.value(after));
-                    if (index.isConstrained(added)) {
+                    if (index.mustBeUnique(added)) {
                         written.add(added);
                     }
                 } else if (before != null && !index.haveSameValue(before, after)) {

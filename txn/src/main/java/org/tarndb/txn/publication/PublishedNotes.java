@@ -10,8 +10,8 @@ import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.format.FileKind;
-import org.tarndb.storage.format.Sealed;
+import org.tarndb.storage.format.FileSection;
+import org.tarndb.storage.format.SectionType;
 
 /**
  * The file that says what was published last. It lies in the database's directory, so that a copy of the directory, or an earlier
@@ -25,7 +25,7 @@ public final class PublishedNotes {
      */
     record Note(String location, long tableId, long csn, long snapshotId) {}
 
-    private static final FileKind KIND = new FileKind("TARN-PUB", 1, "notes of what was published");
+    private static final SectionType KIND = new SectionType("TARN-PUB", 1, "notes of what was published");
     private static final String NAME = "tarn.published";
 
     private final FileSystem files;
@@ -69,12 +69,11 @@ public final class PublishedNotes {
     private void read(List<Note> notes) {
         try (FileHandle file = files.open(path, OpenMode.READ)) {
             int length = (int) Math.min(file.size(), Integer.MAX_VALUE - 8);
-            byte[] body = new byte[Math.max(0, length - Sealed.OVERHEAD_BYTES)];
-            Sealed.body(Sealed.read(KIND, path, file, 0, length)).get(body);
+            byte[] body = new byte[Math.max(0, length - FileSection.OVERHEAD_BYTES)];
+            FileSection.body(FileSection.read(KIND, path, file, 0, length)).get(body);
             ByteReader reader = new ByteReader(body, path.toString());
             for (int i = reader.getCount(); i > 0; i--) {
-                notes.add(
-                        new Note(reader.getString(), reader.getUnsigned(), reader.getUnsigned(), reader.getUnsigned()));
+                notes.add(new Note(reader.getString(), reader.getVarint(), reader.getVarint(), reader.getVarint()));
             }
             reader.requireEnd();
         }
@@ -86,14 +85,14 @@ public final class PublishedNotes {
      */
     void write(List<Note> notes) {
         ByteWriter writer = new ByteWriter();
-        writer.putUnsigned(notes.size());
+        writer.putVarint(notes.size());
         for (Note note : notes) {
             writer.putString(note.location())
-                    .putUnsigned(note.tableId())
-                    .putUnsigned(note.csn())
-                    .putUnsigned(note.snapshotId());
+                    .putVarint(note.tableId())
+                    .putVarint(note.csn())
+                    .putVarint(note.snapshotId());
         }
-        byte[] section = Sealed.seal(KIND, writer.toBytes());
+        byte[] section = FileSection.encode(KIND, writer.toBytes());
         Path temporary = directory.resolve(NAME + ".tmp");
         try (FileHandle file = files.open(temporary, OpenMode.CREATE)) {
             file.write(0, section, 0, section.length);

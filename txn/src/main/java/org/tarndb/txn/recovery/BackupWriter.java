@@ -29,13 +29,13 @@ public final class BackupWriter {
     public static BackupResult write(Env env, ConfirmedState state, Path target, Cancellation cancellation) {
         DatabaseVersion version = state.version();
         long[] sizeBytes = new long[1];
-        Path directory = DatabaseFiles.createWith(env, target, version.csn(), files -> {
+        Path directory = DatabaseFiles.createBackup(env, target, version.csn(), files -> {
             CheckpointStore store = CheckpointStore.open(env, files.checkpointDirectory(), files.databaseId());
             byte[] properties = CheckpointProperties.of(state).encode();
             try (CheckpointWriter writer =
                     store.begin(version.csn(), CatalogCodec.encode(version.catalog()), properties)) {
                 VersionTrees.forEach(
-                        version, (ref, tree) -> writer.tree(ref, VersionTrees.entries(tree, cancellation)));
+                        version, (ref, tree) -> writer.writeTree(ref, VersionTrees.entries(tree, cancellation)));
                 Checkpoint checkpoint = writer.commit();
                 sizeBytes[0] = checkpoint.sizeBytes();
             }

@@ -34,8 +34,8 @@ record CheckpointProperties(TransactionOutcomes outcomes, Map<Long, Long> rowsCs
         ByteWriter writer = new ByteWriter();
         writer.putByte(VERSION);
         outcomes.write(writer);
-        writer.putUnsigned(rowsCsns.size());
-        rowsCsns.forEach((tableId, csn) -> writer.putUnsigned(tableId).putUnsigned(csn));
+        writer.putVarint(rowsCsns.size());
+        rowsCsns.forEach((tableId, csn) -> writer.putVarint(tableId).putVarint(csn));
         return writer.toBytes();
     }
 
@@ -51,7 +51,7 @@ record CheckpointProperties(TransactionOutcomes outcomes, Map<Long, Long> rowsCs
         TransactionOutcomes outcomes = TransactionOutcomes.read(reader);
         Map<Long, Long> rowsCsns = new TreeMap<>();
         for (int i = reader.getCount(); i > 0; i--) {
-            rowsCsns.put(reader.getUnsigned(), reader.getUnsigned());
+            rowsCsns.put(reader.getVarint(), reader.getVarint());
         }
         reader.requireEnd();
         return new CheckpointProperties(outcomes, rowsCsns);

@@ -66,7 +66,7 @@ public final class Checkpointer implements AutoCloseable {
         this.store = store;
         this.journal = journal;
         this.trigger = new CheckpointTrigger(
-                journalBytes, store.newest().map(Checkpoint::sizeBytes).orElse(0L));
+                journalBytes, store.latest().map(Checkpoint::sizeBytes).orElse(0L));
         journal.expectCheckpointAt(trigger.dueAtBytes());
         this.thread = env.threads().start("tarn-checkpoint", this::run);
     }
@@ -109,7 +109,7 @@ public final class Checkpointer implements AutoCloseable {
      * only logged, because the journal still has the commits.
      */
     public void checkpointBeforeClose() {
-        long csn = store.newest().map(Checkpoint::csn).orElse(0L);
+        long csn = store.latest().map(Checkpoint::csn).orElse(0L);
         if (pipeline.confirmedState().version().csn() <= csn) {
             return;
         }
@@ -197,9 +197,9 @@ public final class Checkpointer implements AutoCloseable {
     private void write(CheckpointWriter writer, TreeRef ref, Tree<byte[]> tree, Map<TreeRef, Tree<byte[]>> trees) {
         WeakReference<Tree<byte[]>> before = written.get(ref);
         if (before != null && before.refersTo(tree)) {
-            writer.reuse(ref);
+            writer.reuseTree(ref);
         } else {
-            writer.tree(ref, VersionTrees.entries(tree, Cancellation.never()));
+            writer.writeTree(ref, VersionTrees.entries(tree, Cancellation.never()));
         }
         trees.put(ref, tree);
     }

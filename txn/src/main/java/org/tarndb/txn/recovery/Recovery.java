@@ -54,7 +54,7 @@ public final class Recovery {
      * @throws TarnException FILE_CORRUPTED, with the file and offset
      */
     public static RecoveredState run(Env env, DatabaseFiles files, CheckpointStore checkpoints, SortFiles sorts) {
-        Optional<Checkpoint> newest = checkpoints.newest();
+        Optional<Checkpoint> newest = checkpoints.latest();
         CheckpointProperties properties = newest.map(Recovery::properties).orElseGet(CheckpointProperties::none);
         DatabaseVersion version =
                 newest.isPresent() ? load(newest.get(), properties.rowsCsns()) : DatabaseVersion.empty();
@@ -101,7 +101,7 @@ public final class Recovery {
                                     index.id(),
                                     readEntries(checkpoint, TreeRef.index(table.id(), index.id())),
                                     BuildCursor.END)
-                            : IndexVersion.registered(index.id()));
+                            : IndexVersion.startBuild(index.id()));
         }
         return version;
     }

@@ -126,7 +126,8 @@ final class AlterTableExecutor {
     /** Detects an index created since planning, whose expressions still use the old column name. */
     private void requireNoNewIndex(TableDef table, int ordinal, Map<Long, IndexShape> shapes) {
         for (IndexEntries index : table.entries()) {
-            if (index.computesFrom(ordinal) && !shapes.containsKey(index.index().id())) {
+            if (index.usesInExpression(ordinal)
+                    && !shapes.containsKey(index.index().id())) {
                 throw statement.concurrentAlteration(table);
             }
         }

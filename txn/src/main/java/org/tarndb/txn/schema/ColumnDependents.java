@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexDef;
-import org.tarndb.storage.catalog.Reference;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
@@ -38,7 +38,7 @@ final class ColumnDependents {
             dependents.add("primary key \"" + table.primaryKeyName() + "\"");
         }
         for (IndexDef index : table.indexes()) {
-            if (table.entries(index).uses(ordinal) && !index.isReplacement()) {
+            if (table.entries(index).usesColumn(ordinal) && !index.isReplacement()) {
                 dependents.add((index.isUniqueConstraint() ? "constraint " : "index ") + "\"" + index.name() + "\"");
             }
         }
@@ -80,7 +80,7 @@ final class ColumnDependents {
     }
 
     /** Returns the foreign keys that reference a key containing the column. */
-    private List<Reference> references() {
+    private List<ForeignKeyReference> references() {
         return statement.catalog().referencesTo(table.id()).stream()
                 .filter(reference -> isReferenced(reference.key()))
                 .toList();
@@ -91,7 +91,7 @@ final class ColumnDependents {
             return isInPrimaryKey();
         }
         IndexDef index = table.index(key.referencedIndexId());
-        return index != null && table.entries(index).uses(ordinal);
+        return index != null && table.entries(index).usesColumn(ordinal);
     }
 
     /**
@@ -108,7 +108,7 @@ final class ColumnDependents {
         references().forEach(schema::dropReference);
         TableDef current = statement.currentTable(table);
         for (IndexDef index : current.indexes()) {
-            if (table.entries(index).uses(ordinal) && !index.isReplacement()) {
+            if (table.entries(index).usesColumn(ordinal) && !index.isReplacement()) {
                 requireNoSupport(current, index.id(), "index \"" + index.name() + "\"");
                 statement.lock(
                         CatalogLocks.ofIndex(new TableName(table.name().schema(), index.name())), LockMode.EXCLUSIVE);
@@ -122,7 +122,7 @@ final class ColumnDependents {
 
     /** Throws DEPENDENT_OBJECTS if a foreign key depends on the primary key. */
     static void requireUnreferenced(Catalog catalog, TableDef table) {
-        for (Reference reference : catalog.referencesTo(table.id())) {
+        for (ForeignKeyReference reference : catalog.referencesTo(table.id())) {
             if (reference.key().referencesPrimaryKey()) {
                 throw dependencyError(
                         table, "primary key \"" + table.primaryKeyName() + "\"", reference.table(), reference.key());

@@ -14,12 +14,12 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexOption;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.PublicationDef;
-import org.tarndb.storage.catalog.Reference;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.TableOption;
@@ -110,7 +110,7 @@ public final class SchemaEditor {
     public void setProperty(DatabaseProperty property, @Nullable String value) {
         statement.lock(CatalogLocks.ofProperty(property.name()), LockMode.EXCLUSIVE);
         statement.changeCatalog(
-                new CatalogChange.SetProperty(property.name(), value == null ? null : property.check(value)));
+                new CatalogChange.SetProperty(property.name(), value == null ? null : property.validate(value)));
     }
 
     /** Creates a table with its constraints. Throws DUPLICATE_TABLE, DUPLICATE_OBJECT or UNDEFINED_SCHEMA. */
@@ -180,7 +180,7 @@ public final class SchemaEditor {
             ids.add(table.id());
         }
         for (TableDef table : tables) {
-            for (Reference reference : statement.catalog().referencesTo(table.id())) {
+            for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
                 if (!ids.contains(reference.table().id())) {
                     if (!cascade) {
                         throw dependencyError("table \"" + table.name() + "\"", reference);
@@ -221,7 +221,7 @@ public final class SchemaEditor {
             if (value == null) {
                 options.remove(option.name());
             } else {
-                options.put(option.name(), option.check(value));
+                options.put(option.name(), option.validate(value));
             }
         });
         statement.changeCatalog(new CatalogChange.SetTableOptions(table.id(), options));
@@ -338,7 +338,7 @@ public final class SchemaEditor {
     private void requireUnused(IndexDef index) {
         Catalog catalog = statement.catalog();
         TableDef table = catalog.table(index.tableId());
-        Reference dependent = table == null ? null : findDependentKey(catalog, table, index);
+        ForeignKeyReference dependent = table == null ? null : findDependentKey(catalog, table, index);
         if (dependent != null) {
             throw new TarnException(
                             ErrorCode.OBJECT_NOT_IN_STATE,
@@ -349,15 +349,15 @@ public final class SchemaEditor {
     }
 
     /** Returns a foreign key that references the index or uses it as its supporting index, or null. */
-    private static @Nullable Reference findDependentKey(Catalog catalog, TableDef table, IndexDef index) {
-        for (Reference reference : catalog.referencesTo(table.id())) {
+    private static @Nullable ForeignKeyReference findDependentKey(Catalog catalog, TableDef table, IndexDef index) {
+        for (ForeignKeyReference reference : catalog.referencesTo(table.id())) {
             if (reference.key().referencedIndexId() == index.id()) {
                 return reference;
             }
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (key.supportingIndexId() == index.id()) {
-                return new Reference(table, key);
+                return new ForeignKeyReference(table, key);
             }
         }
         return null;
@@ -436,7 +436,7 @@ public final class SchemaEditor {
                 spec.initiallyDeferred(),
                 supportingIndex);
         statement.changeCatalog(new CatalogChange.AddForeignKey(table.id(), key));
-        ForeignKeyEnforcer.checkTable(statement, new Reference(statement.currentTable(table), key));
+        ForeignKeyEnforcer.checkTable(statement, new ForeignKeyReference(statement.currentTable(table), key));
     }
 
     /** Returns the ID of an index that starts with the columns, creating one if necessary. */
@@ -533,14 +533,14 @@ public final class SchemaEditor {
                     .filter(reference -> reference.key().referencedIndexId() == index.id())
                     .forEach(this::dropReference);
         }
-        Reference dependent = findDependentKey(statement.catalog(), table, index);
+        ForeignKeyReference dependent = findDependentKey(statement.catalog(), table, index);
         if (dependent != null) {
             throw dependencyError("constraint \"" + index.name() + "\" of table \"" + table.name() + "\"", dependent);
         }
         statement.changeCatalog(new CatalogChange.DropIndex(index));
     }
 
-    void dropReference(Reference reference) {
+    void dropReference(ForeignKeyReference reference) {
         statement.lock(LockKey.table(reference.table().id()), LockMode.EXCLUSIVE);
         TableDef table = statement.currentTable(reference.table());
         if (table.foreignKey(reference.key().id()) != null) {
@@ -601,7 +601,7 @@ public final class SchemaEditor {
         }
     }
 
-    private static TarnException dependencyError(String object, Reference reference) {
+    private static TarnException dependencyError(String object, ForeignKeyReference reference) {
         return new TarnException(
                         ErrorCode.DEPENDENT_OBJECTS, "cannot drop " + object + " because other objects depend on it")
                 .withDetail("Foreign key \"" + reference.key().name() + "\" of table \""

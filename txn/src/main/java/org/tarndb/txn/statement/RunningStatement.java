@@ -108,7 +108,7 @@ public final class RunningStatement {
     }
 
     private void waitFor(LockKey key, LockMode mode, long timeoutNanos) {
-        Cancellation combined = transaction.abortSignal().nested();
+        Cancellation combined = transaction.abortSignal().newChild();
         try (Cancellation.Registration registration = combined.follow(cancellation)) {
             transaction.context().locks.acquire(transaction.owner(), key, mode, timeoutNanos, combined);
         }
@@ -134,7 +134,7 @@ public final class RunningStatement {
     }
 
     private void await(PendingCommit pending, long deadlineNanos) {
-        Cancellation combined = transaction.abortSignal().nested();
+        Cancellation combined = transaction.abortSignal().newChild();
         transaction.owner().setAwaitedCsn(pending.csn());
         try (Cancellation.Registration registration = combined.follow(cancellation)) {
             if (!pending.awaitDecided(transaction.context().env.waits(), deadlineNanos, combined)) {

@@ -57,29 +57,29 @@ final class EpochOutcomes {
 
     /** Writes alternating run lengths of committed and uncommitted transactions, oldest first. */
     void write(ByteWriter writer) {
-        writer.putUnsigned(highest);
+        writer.putVarint(highest);
         boolean committed = true;
         long run = 0;
         for (long number = oldest(highest); number <= highest; number++) {
             if (isCommitted(number) != committed) {
-                writer.putUnsigned(run);
+                writer.putVarint(run);
                 run = 0;
                 committed = !committed;
             }
             run++;
         }
-        writer.putUnsigned(run);
+        writer.putVarint(run);
     }
 
     static EpochOutcomes read(ByteReader reader) {
-        long highest = reader.getUnsigned();
+        long highest = reader.getVarint();
         EpochOutcomes outcomes = new EpochOutcomes();
         long number = oldest(highest);
         boolean committed = true;
         do {
-            long run = reader.getUnsigned();
+            long run = reader.getVarint();
             if (run > highest - number + 1) {
-                throw reader.damaged("outcome run extends past the last transaction");
+                throw reader.corruptionError("outcome run extends past the last transaction");
             }
             for (long end = number + run; number < end; number++) {
                 if (committed) {
@@ -89,7 +89,7 @@ final class EpochOutcomes {
             committed = !committed;
         } while (number <= highest);
         if (outcomes.highest != highest) {
-            throw reader.damaged("last transaction of an epoch is not committed");
+            throw reader.corruptionError("last transaction of an epoch is not committed");
         }
         return outcomes;
     }

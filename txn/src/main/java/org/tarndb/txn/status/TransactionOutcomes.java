@@ -88,9 +88,9 @@ public final class TransactionOutcomes {
 
     /** Writes the outcomes in the format specified in docs/internals/file-format.md. */
     public void write(ByteWriter writer) {
-        writer.putUnsigned(epochs.size());
+        writer.putVarint(epochs.size());
         for (Map.Entry<Long, EpochOutcomes> epoch : epochs.entrySet()) {
-            writer.putUnsigned(epoch.getKey());
+            writer.putVarint(epoch.getKey());
             epoch.getValue().write(writer);
         }
     }
@@ -98,7 +98,7 @@ public final class TransactionOutcomes {
     public static TransactionOutcomes read(ByteReader reader) {
         TreeMap<Long, EpochOutcomes> epochs = new TreeMap<>();
         for (int i = reader.getCount(); i > 0; i--) {
-            epochs.put(reader.getUnsigned(), EpochOutcomes.read(reader));
+            epochs.put(reader.getVarint(), EpochOutcomes.read(reader));
         }
         return new TransactionOutcomes(epochs);
     }

@@ -91,7 +91,7 @@ public final class WriteSetIndexes {
             }
             return true;
         } catch (TarnException e) {
-            if (!index.isUncomputable(e)) {
+            if (!index.isEvaluationError(e)) {
                 throw e;
             }
             return false;

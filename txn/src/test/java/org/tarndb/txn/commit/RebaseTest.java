@@ -159,7 +159,7 @@ class RebaseTest {
     void givesUpWhenIndexTreeIsReplaced() {
         IndexDef replacement = new IndexDef(
                         9, "plain", 1, List.of(new IndexColumn(1, false, false)), false, false, IndexState.BUILDING)
-                .replacing(2);
+                .asReplacementFor(2);
         DatabaseVersion base = ChangeApplier.apply(
                 apply(empty(), put(WriteSet.EMPTY, 2, 5L)),
                 Changes.ofCatalog(new CatalogChange.CreateIndex(replacement)),

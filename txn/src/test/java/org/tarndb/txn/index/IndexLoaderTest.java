@@ -67,7 +67,7 @@ class IndexLoaderTest {
                 false,
                 IndexState.BUILDING,
                 new TreeMap<>(),
-                IndexDef.NOTHING);
+                IndexDef.NO_INDEX);
         Catalog catalog = new CatalogChange.CreateTable(TABLE)
                 .applyTo(DatabaseVersion.empty().catalog());
         TableDef table = new CatalogChange.CreateIndex(def).applyTo(catalog).table(TABLE.id());
@@ -97,7 +97,7 @@ class IndexLoaderTest {
         byte[] last = null;
         for (byte[] entry : entries) {
             byte[] key = Arrays.copyOf(entry, index.keyLength(entry));
-            if (last != null && Arrays.equals(last, key) && index.isConstrained(key)) {
+            if (last != null && Arrays.equals(last, key) && index.mustBeUnique(key)) {
                 return true;
             }
             last = key;

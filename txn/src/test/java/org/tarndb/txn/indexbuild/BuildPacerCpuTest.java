@@ -16,7 +16,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
-import org.tarndb.storage.testkit.SetProcessors;
+import org.tarndb.storage.testkit.StubProcessors;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 
@@ -27,7 +27,7 @@ class BuildPacerCpuTest {
     private final DeterministicScheduler scheduler = new DeterministicScheduler(1);
     private final Cancellation cancellation = new Cancellation();
     private final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, null);
-    private final SetProcessors processors = new SetProcessors();
+    private final StubProcessors processors = new StubProcessors();
     private final ProcessorShare pacer = new ProcessorShare(
             new Env(FileSystem.local(), scheduler, scheduler, scheduler, Entropy.system(), processors),
             pipeline,

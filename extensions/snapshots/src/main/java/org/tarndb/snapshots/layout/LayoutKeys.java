@@ -45,28 +45,28 @@ public final class LayoutKeys {
         for (SortColumn sort : sorts) {
             writeSort(sort, values[sort.place()]);
         }
-        writer.raw(rowKey);
+        writer.putRaw(rowKey);
         return writer.toBytes();
     }
 
     /** Other bytes for every other value; their order does not matter, so the length may stand first. */
     private void writePartition(Type type, @Nullable Object value) {
         if (value == null) {
-            writer.raw(NO_VALUE);
+            writer.putRaw(NO_VALUE);
             return;
         }
         ByteBuffer bytes = Conversions.toByteBuffer(type, value);
         byte[] lengthAndBytes = new byte[1 + Integer.BYTES + bytes.remaining()];
         ByteBuffer.wrap(lengthAndBytes).put((byte) 1).putInt(bytes.remaining()).put(bytes.duplicate());
-        writer.raw(lengthAndBytes);
+        writer.putRaw(lengthAndBytes);
     }
 
     /** Iceberg's order has -0.0 before 0.0; in keys they are one. */
     private void writeSort(SortColumn sort, @Nullable Object value) {
-        writer.value(sort.part(), value);
+        writer.putValue(sort.part(), value);
         if (value instanceof Double number) {
             boolean isNegativeZero = number.equals(-0.0);
-            writer.raw(isNegativeZero != sort.descending() ? NEGATIVE_ZERO : OTHER_NUMBER);
+            writer.putRaw(isNegativeZero != sort.descending() ? NEGATIVE_ZERO : OTHER_NUMBER);
         }
     }
 }

@@ -59,7 +59,7 @@ public final class FileRows {
 
     /** Whether a row of an earlier version of the table can be given to {@link #of}. */
     public boolean canRead(byte[] row) {
-        return layout.reads(row);
+        return layout.canRead(row);
     }
 
     private static @Nullable Object offset(@Nullable Object at) {

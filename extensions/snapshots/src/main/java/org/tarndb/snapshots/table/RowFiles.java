@@ -127,7 +127,7 @@ final class RowFiles implements AutoCloseable {
         Path path = options.temporaryDirectory()
                 .resolve("tarn-publish-" + publishing.env().entropy().nextUuid() + ".tmp");
         openPath = path;
-        open = ParquetTableWriter.create(files, path, columns, format, publishing.slice()::pass);
+        open = ParquetTableWriter.create(files, path, columns, format, publishing.slice()::yieldIfDue);
         return open;
     }
 

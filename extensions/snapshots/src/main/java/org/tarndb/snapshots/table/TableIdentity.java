@@ -145,7 +145,7 @@ final class TableIdentity {
         for (int ordinal = 0; ordinal < table.columns().size(); ordinal++) {
             int field = schema.valueFieldId(ordinal);
             if (!published.contains(field)
-                    && (table.absentValue(ordinal) != null || schema.hasOtherForm(ordinal, published))) {
+                    && (table.missingValue(ordinal) != null || schema.hasOtherForm(ordinal, published))) {
                 return "rows have a value of the added column "
                         + table.columns().get(ordinal).name();
             }

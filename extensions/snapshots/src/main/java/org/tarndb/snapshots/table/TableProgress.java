@@ -44,7 +44,7 @@ final class TableProgress {
 
     /** Goes to a phase without rows of its own: what was counted last stays shown. */
     void enter(PublishPhase next) {
-        slice.pass();
+        slice.yieldIfDue();
         phase = next;
         tell();
     }
@@ -67,7 +67,7 @@ final class TableProgress {
     void check() {
         if (++checks % ROWS_BETWEEN_CHECKS == 0) {
             cancellation.throwIfCancelled();
-            slice.pass();
+            slice.yieldIfDue();
         }
     }
 

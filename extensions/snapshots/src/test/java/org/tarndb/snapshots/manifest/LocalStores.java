@@ -30,6 +30,6 @@ final class LocalStores {
     }
 
     private static Env simulated() {
-        return Env.system().withFiles(new SimulatedFileSystem().deletingOpenFiles());
+        return Env.system().withFiles(new SimulatedFileSystem().allowDeletingOpenFiles());
     }
 }

@@ -117,12 +117,12 @@ public final class SampleTables {
             case BINARY -> List.of(new byte[4], new byte[] {-1, -1, -1, -1});
             case VARBINARY -> List.of(new byte[0], new byte[] {0}, new byte[] {-1, -1, -1});
             case DATE -> List.of(MIN_DAY, MAX_DAY, 0L, -1L);
-            case TIME -> List.of(0L, DateTimes.cut(DateTimes.NANOS_PER_DAY - 1, type));
+            case TIME -> List.of(0L, DateTimes.truncate(DateTimes.NANOS_PER_DAY - 1, type));
             case TIMESTAMP ->
                 List.of(
                         MIN_DAY * DateTimes.MICROS_PER_DAY,
-                        DateTimes.cut((MAX_DAY + 1) * DateTimes.MICROS_PER_DAY - 1, type),
-                        DateTimes.cut(-1L, type));
+                        DateTimes.truncate((MAX_DAY + 1) * DateTimes.MICROS_PER_DAY - 1, type),
+                        DateTimes.truncate(-1L, type));
             case TIMESTAMP_WITH_TIME_ZONE ->
                 List.of(
                         at(MIN_DAY * DateTimes.MICROS_PER_DAY, 0),
@@ -154,8 +154,8 @@ public final class SampleTables {
             case BINARY -> bytes(random, 4);
             case VARBINARY -> bytes(random, random.nextInt(40));
             case DATE -> MIN_DAY + random.nextInt((int) (MAX_DAY - MIN_DAY));
-            case TIME -> DateTimes.cut((long) (random.nextDouble() * DateTimes.NANOS_PER_DAY), type);
-            case TIMESTAMP -> DateTimes.cut(random.nextInt() * 1_000_001L, type);
+            case TIME -> DateTimes.truncate((long) (random.nextDouble() * DateTimes.NANOS_PER_DAY), type);
+            case TIMESTAMP -> DateTimes.truncate(random.nextInt() * 1_000_001L, type);
             case TIMESTAMP_WITH_TIME_ZONE -> at(random.nextInt() * 1_000_001L, (random.nextInt(97) - 48) * 900);
             case UUID -> new UUID(random.nextLong(), random.nextLong());
             case NULL -> throw new IllegalArgumentException("no column is " + type);

@@ -31,7 +31,7 @@ import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseProperty;
-import org.tarndb.storage.catalog.Reference;
+import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.TableOption;
@@ -163,7 +163,7 @@ public final class DdlPlanner {
      */
     private static void requireUnreferenced(List<TableDef> tables, Catalog catalog) {
         for (TableDef table : tables) {
-            for (Reference reference : catalog.referencesTo(table.id())) {
+            for (ForeignKeyReference reference : catalog.referencesTo(table.id())) {
                 if (reference.key().isEnforced()
                         && tables.stream()
                                 .noneMatch(truncated ->
@@ -239,7 +239,7 @@ public final class DdlPlanner {
     /** Sets a persistent database property as part of the transaction. */
     private static CommandPlan setDatabase(SetDatabase node) {
         return Command.of("SET DATABASE", session -> {
-            DatabaseProperty property = DatabaseProperty.named(node.name().text());
+            DatabaseProperty property = DatabaseProperty.forName(node.name().text());
             String value = SettingValues.of(node.name().text(), node.value());
             session.write(scope -> scope.schema().setProperty(property, value));
         });
@@ -378,7 +378,7 @@ public final class DdlPlanner {
     /** Drops the primary key. The table is rewritten with generated row IDs as keys. */
     private static void dropPrimaryKey(StatementScope scope, TableDef table, boolean cascade) {
         if (cascade) {
-            for (Reference reference : scope.view().catalog().referencesTo(table.id())) {
+            for (ForeignKeyReference reference : scope.view().catalog().referencesTo(table.id())) {
                 if (reference.key().referencesPrimaryKey()) {
                     scope.schema()
                             .dropConstraint(reference.table(), reference.key().name(), false);

@@ -67,7 +67,7 @@ final class IndexOptions {
 
     private static IndexOption option(Option node) {
         try {
-            return IndexOption.named(node.name().text());
+            return IndexOption.forName(node.name().text());
         } catch (TarnException e) {
             throw withPosition(node, e);
         }
@@ -77,7 +77,7 @@ final class IndexOptions {
     private static long value(IndexOption option, Option node) {
         try {
             String text = SettingValues.of(node.name().text(), node.value());
-            return text == null ? 0 : Long.parseLong(option.check(text));
+            return text == null ? 0 : Long.parseLong(option.validate(text));
         } catch (TarnException e) {
             throw withPosition(node, e);
         }

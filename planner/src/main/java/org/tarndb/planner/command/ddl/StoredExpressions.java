@@ -88,7 +88,7 @@ final class StoredExpressions {
         UnaryOperator<Identifier> names = name -> name.text().equals(column) ? newName : name;
         SortedMap<Long, IndexShape> shapes = new TreeMap<>();
         for (IndexEntries index : table.entries()) {
-            if (index.computesFrom(ordinal)) {
+            if (index.usesInExpression(ordinal)) {
                 shapes.put(
                         index.index().id(),
                         index.index()
@@ -110,7 +110,7 @@ final class StoredExpressions {
         TableDef changed =
                 TableDef.builder(table.id(), table.name()).columns(columns).build();
         for (IndexEntries index : table.entries()) {
-            if (index.computesFrom(ordinal)) {
+            if (index.usesInExpression(ordinal)) {
                 validateIndexes(changed, index.index(), columns.get(ordinal));
             }
         }

@@ -177,7 +177,7 @@ final class TableSpecBuilder {
     static Map<TableOption, @Nullable String> parseOptions(List<Option> nodes) {
         Map<TableOption, @Nullable String> options = new EnumMap<>(TableOption.class);
         for (Option node : nodes) {
-            TableOption option = TableOption.named(node.name().text());
+            TableOption option = TableOption.forName(node.name().text());
             if (options.containsKey(option)) {
                 throw errorAt(
                         node, ErrorCode.INVALID_DEFINITION, "option \"" + node.name() + "\" specified more than once");
@@ -192,7 +192,7 @@ final class TableSpecBuilder {
         SortedMap<String, String> options = new TreeMap<>();
         parseOptions(nodes).forEach((option, value) -> {
             if (value != null) {
-                options.put(option.name(), option.check(value));
+                options.put(option.name(), option.validate(value));
             }
         });
         return options;

@@ -34,7 +34,7 @@ final class DoubleSum extends SumState {
 
     @Override
     BigDecimal exactSum(int group) {
-        return Numbers.exact(sums[group], SqlType.DOUBLE);
+        return Numbers.toExact(sums[group], SqlType.DOUBLE);
     }
 
     @Override

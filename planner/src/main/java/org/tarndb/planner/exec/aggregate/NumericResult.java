@@ -31,7 +31,7 @@ final class NumericResult {
         }
         return value instanceof Long integer
                 ? BigDecimal.valueOf(integer)
-                : Numbers.exact(value.doubleValue(), SqlType.DOUBLE);
+                : Numbers.toExact(value.doubleValue(), SqlType.DOUBLE);
     }
 
     private static long toLong(BigDecimal value, SqlType type) {

@@ -36,7 +36,7 @@ public final class EntryColumns {
         if (included >= 0) {
             return new Source(Section.INCLUDED, included);
         }
-        if (!KeyReader.isExact(table.columns().get(column).type())) {
+        if (!KeyReader.isLossless(table.columns().get(column).type())) {
             return null;
         }
         for (int part = 0; part < index.columns().size(); part++) {

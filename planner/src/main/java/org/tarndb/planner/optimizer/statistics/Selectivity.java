@@ -97,7 +97,7 @@ final class Selectivity {
             return rangeSelectivity(def, null, sargable, rows);
         }
         for (IndexDef index : def.indexes()) {
-            if (sargable != null && index.findsAllRows() && terms.term(index, 0) == sargable.term()) {
+            if (sargable != null && index.coversAllRows() && terms.term(index, 0) == sargable.term()) {
                 return rangeSelectivity(def, index, sargable, rows);
             }
             if (index.isPublic() && terms.isPredicate(index, condition)) {

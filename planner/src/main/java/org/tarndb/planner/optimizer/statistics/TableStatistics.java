@@ -73,7 +73,7 @@ public final class TableStatistics {
 
     /** Returns the size of an index, or of the table if {@code index} is null. A partial index may be smaller. */
     public double entries(TableDef table, @Nullable IndexDef index) {
-        return index == null || index.findsAllRows() ? rows(table) : rows(table, index, KeyRange.all());
+        return index == null || index.coversAllRows() ? rows(table) : rows(table, index, KeyRange.all());
     }
 
     /**
@@ -84,7 +84,7 @@ public final class TableStatistics {
             return OptionalDouble.of(Math.max(1, rows(table) / rowsPerValue(table, null, 1)));
         }
         for (IndexDef index : table.indexes()) {
-            if (index.findsAllRows() && terms(table).term(index, 0) == term) {
+            if (index.coversAllRows() && terms(table).term(index, 0) == term) {
                 return OptionalDouble.of(Math.max(1, rows(table) / rowsPerValue(table, index, 1)));
             }
         }

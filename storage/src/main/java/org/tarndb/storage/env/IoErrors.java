@@ -8,8 +8,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** Translation of {@link IOException} into {@link TarnException}. */
-final class IoFailure {
-    private IoFailure() {}
+final class IoErrors {
+    private IoErrors() {}
 
     /** Creates a DISK_FULL or IO_ERROR error. {@code action} completes the phrase "could not ...". */
     static TarnException of(String action, Path path, IOException cause) {

@@ -5,8 +5,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** Factory methods for errors about corrupted, missing or incompatible files. */
-public final class Damage {
-    private Damage() {}
+public final class FileErrors {
+    private FileErrors() {}
 
     /**
      * Creates the FILE_CORRUPTED error for invalid data.
@@ -14,7 +14,7 @@ public final class Damage {
      * @param offset the start of the corrupted region
      * @param problem a lower-case phrase that describes the problem
      */
-    public static TarnException at(Path file, long offset, String problem) {
+    public static TarnException corruptedAt(Path file, long offset, String problem) {
         return corrupted("file \"" + file + "\" is corrupted at offset " + offset + ": " + problem);
     }
 
@@ -30,7 +30,7 @@ public final class Damage {
     }
 
     /** Creates the FILE_FORMAT_UNKNOWN error for the file or record that {@code source} describes. */
-    public static TarnException unknownVersion(String source, int version, int supportedVersion) {
+    public static TarnException unsupportedVersion(String source, int version, int supportedVersion) {
         return new TarnException(ErrorCode.FILE_FORMAT_UNKNOWN, source + " has unsupported format version " + version)
                 .withDetail("This release of Tarn supports format version " + supportedVersion + ".")
                 .withHint("Open the database with the release of Tarn that created it.");

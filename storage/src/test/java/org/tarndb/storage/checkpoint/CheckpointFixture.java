@@ -15,14 +15,14 @@ import org.tarndb.storage.run.MapEntries;
 import org.tarndb.storage.run.RunReader;
 
 /** Helpers that write and verify numbered checkpoints. A checkpoint's number determines its contents. */
-final class CheckpointRig {
+final class CheckpointFixture {
     static final Path DIRECTORY = Path.of("/db/checkpoint").toAbsolutePath();
     static final UUID DATABASE = new UUID(3, 4);
     static final TreeRef ROWS = TreeRef.rows(7);
     static final TreeRef INDEX = TreeRef.index(7, 9);
     static final TreeRef UNCHANGED = TreeRef.rows(8);
 
-    private CheckpointRig() {}
+    private CheckpointFixture() {}
 
     static SimulatedFileSystem newFiles() {
         SimulatedFileSystem files = new SimulatedFileSystem();
@@ -41,9 +41,9 @@ final class CheckpointRig {
             for (Map.Entry<TreeRef, NavigableMap<byte[], byte[]>> tree :
                     trees(number).entrySet()) {
                 if (tree.getKey().equals(UNCHANGED) && number > 1) {
-                    writer.reuse(UNCHANGED);
+                    writer.reuseTree(UNCHANGED);
                 } else {
-                    writer.tree(tree.getKey(), MapEntries.of(tree.getValue()));
+                    writer.writeTree(tree.getKey(), MapEntries.of(tree.getValue()));
                 }
             }
             return writer.commit();
@@ -70,11 +70,11 @@ final class CheckpointRig {
     }
 
     /** Verifies the contents of the latest checkpoint and returns its number, or 0 if there is none. */
-    static int checkedNewest(CheckpointStore store, String context) {
-        if (store.newest().isEmpty()) {
+    static int verifyLatest(CheckpointStore store, String context) {
+        if (store.latest().isEmpty()) {
             return 0;
         }
-        Checkpoint checkpoint = store.newest().get();
+        Checkpoint checkpoint = store.latest().get();
         int number = (int) (checkpoint.csn() / 10);
         assertArrayEquals(new byte[] {(byte) number}, checkpoint.catalog(), context);
         assertArrayEquals(new byte[] {1, (byte) number}, checkpoint.properties(), context);
@@ -83,7 +83,7 @@ final class CheckpointRig {
         expected.forEach((tree, entries) -> {
             assertEquals(entries.size(), checkpoint.entries(tree), context);
             try (RunReader run = checkpoint.open(tree)) {
-                assertTrue(MapEntries.same(entries, MapEntries.readAll(run.cursor())), context);
+                assertTrue(MapEntries.contentEquals(entries, MapEntries.readAll(run.cursor())), context);
             }
         });
         return number;

@@ -16,7 +16,7 @@ import org.tarndb.storage.error.TarnException;
  *
  * @param zone an offset or a region, or null if the string has none
  */
-record DateTimeText(
+record ParsedDateTime(
         @Nullable LocalDate date, LocalTime time, @Nullable ZoneId zone) {
     private static final Pattern DATE = Pattern.compile("(\\d{4,})-(\\d{1,2})-(\\d{1,2})");
     private static final Pattern TIME = Pattern.compile("(\\d{1,2}):(\\d{2})(?::(\\d{2})(?:\\.(\\d{0,9})\\d*)?)?");
@@ -30,14 +30,14 @@ record DateTimeText(
      * @param type the target type, which determines the required fields
      * @throws TarnException INVALID_DATETIME for invalid syntax; DATETIME_OVERFLOW if a field is out of range
      */
-    static DateTimeText parse(String text, SqlType type) {
+    static ParsedDateTime parse(String text, SqlType type) {
         Matcher matcher = DATE_TIME.matcher(text.strip());
         if (!matcher.matches() || !hasRequiredFields(matcher, type)) {
             throw new TarnException(ErrorCode.INVALID_DATETIME, Casts.invalidSyntax(text, type))
                     .withHint("Use the format " + example(type) + ".");
         }
         try {
-            return new DateTimeText(date(matcher), time(matcher), zone(matcher.group(ZONE_GROUP)));
+            return new ParsedDateTime(date(matcher), time(matcher), zone(matcher.group(ZONE_GROUP)));
         } catch (DateTimeException | NumberFormatException e) {
             throw new TarnException(
                     ErrorCode.DATETIME_OVERFLOW,

@@ -18,7 +18,7 @@ import org.tarndb.storage.env.FileHandle;
  * <p>The checksum covers all preceding bytes. It is verified before the version, so corruption is never reported as an
  * unsupported version. This framing must therefore stay the same in all versions.
  */
-public final class Sealed {
+public final class FileSection {
     private static final int VERSION_OFFSET = 8;
     private static final int LENGTH_OFFSET = 12;
     private static final int BODY_OFFSET = 16;
@@ -27,9 +27,9 @@ public final class Sealed {
     /** The size of a section excluding its body. */
     public static final int OVERHEAD_BYTES = BODY_OFFSET + CRC_BYTES;
 
-    private Sealed() {}
+    private FileSection() {}
 
-    public static byte[] seal(FileKind kind, byte[] body) {
+    public static byte[] encode(SectionType kind, byte[] body) {
         int length = Math.addExact(body.length, OVERHEAD_BYTES);
         ByteBuffer section = ByteBuffer.allocate(length);
         section.put(kind.magicBytes()).putInt(kind.version()).putInt(length).put(body);
@@ -48,11 +48,11 @@ public final class Sealed {
      * @return the entire section; use {@link #body} to extract the body
      * @throws org.tarndb.storage.error.TarnException FILE_CORRUPTED or FILE_FORMAT_UNKNOWN if verification fails
      */
-    public static byte[] read(FileKind kind, Path path, FileHandle file, long offset, int length) {
+    public static byte[] read(SectionType kind, Path path, FileHandle file, long offset, int length) {
         byte[] section = new byte[Math.max(length, 0)];
         int read = length < OVERHEAD_BYTES ? 0 : file.read(offset, section, 0, length);
         if (read < length || length < OVERHEAD_BYTES) {
-            throw Damage.at(path, offset + read, kind.description() + " is truncated");
+            throw FileErrors.corruptedAt(path, offset + read, kind.description() + " is truncated");
         }
         check(kind, path, offset, section);
         return section;
@@ -64,26 +64,27 @@ public final class Sealed {
                 .slice();
     }
 
-    private static void check(FileKind kind, Path path, long offset, byte[] section) {
+    private static void check(SectionType kind, Path path, long offset, byte[] section) {
         byte[] magic = kind.magicBytes();
         if (!Arrays.equals(section, 0, magic.length, magic, 0, magic.length)) {
-            throw Damage.at(path, offset, "invalid magic number in " + kind.description());
+            throw FileErrors.corruptedAt(path, offset, "invalid magic number in " + kind.description());
         }
         ByteBuffer fields = ByteBuffer.wrap(section);
         // Another version may have a different length, so locate the checksum by the stored length.
         int length = fields.getInt(LENGTH_OFFSET);
         if (length < OVERHEAD_BYTES || length > section.length) {
-            throw Damage.at(path, offset + LENGTH_OFFSET, "invalid length of " + kind.description());
+            throw FileErrors.corruptedAt(path, offset + LENGTH_OFFSET, "invalid length of " + kind.description());
         }
         if (Crc32c.of(section, 0, length - CRC_BYTES) != fields.getInt(length - CRC_BYTES)) {
-            throw Damage.at(path, offset, "checksum mismatch in " + kind.description());
+            throw FileErrors.corruptedAt(path, offset, "checksum mismatch in " + kind.description());
         }
         int version = fields.getInt(VERSION_OFFSET);
         if (version != kind.version()) {
-            throw Damage.unknownVersion(kind.description() + " in file \"" + path + "\"", version, kind.version());
+            throw FileErrors.unsupportedVersion(
+                    kind.description() + " in file \"" + path + "\"", version, kind.version());
         }
         if (length != section.length) {
-            throw Damage.at(path, offset + LENGTH_OFFSET, "invalid length of " + kind.description());
+            throw FileErrors.corruptedAt(path, offset + LENGTH_OFFSET, "invalid length of " + kind.description());
         }
     }
 }

@@ -1,4 +1,4 @@
 package org.tarndb.storage.catalog;
 
 /** A foreign key together with the referencing table that declares it. */
-public record Reference(TableDef table, ForeignKeyDef key) {}
+public record ForeignKeyReference(TableDef table, ForeignKeyDef key) {}

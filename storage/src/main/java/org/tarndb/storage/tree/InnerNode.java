@@ -7,28 +7,28 @@ import org.jspecify.annotations.Nullable;
  * An inner node. Adjacent children have a separator key: keys in the left child are less than the separator, and keys
  * in the right child are greater or equal.
  */
-final class Inner extends Node {
+final class InnerNode extends Node {
     private final int level;
     Node[] children;
     /** The number of entries in each child's subtree. */
     long[] counts;
 
     /** Takes ownership of the arrays. There must be one separator fewer than children. */
-    Inner(@Nullable Owner owner, int level, byte[][] separators, Node[] children, long[] counts) {
+    InnerNode(@Nullable Owner owner, int level, byte[][] separators, Node[] children, long[] counts) {
         super(owner, separators, separators.length);
         this.level = level;
         this.children = children;
         this.counts = counts;
     }
 
-    private Inner(Owner owner, Inner original) {
+    private InnerNode(Owner owner, InnerNode original) {
         super(owner, original);
         level = original.level;
         children = Arrays.copyOf(original.children, original.size());
         counts = Arrays.copyOf(original.counts, original.size());
     }
 
-    private Inner(Inner original, int from) {
+    private InnerNode(InnerNode original, int from) {
         super(original.owner, original, from);
         level = original.level;
         children = Arrays.copyOfRange(original.children, from, original.size());
@@ -66,8 +66,8 @@ final class Inner extends Node {
     }
 
     @Override
-    Inner copy(Owner owner) {
-        return new Inner(owner, this);
+    InnerNode copy(Owner owner) {
+        return new InnerNode(owner, this);
     }
 
     /**
@@ -110,8 +110,8 @@ final class Inner extends Node {
     }
 
     @Override
-    Inner splitOff(int from) {
-        Inner right = new Inner(this, from);
+    InnerNode splitOff(int from) {
+        InnerNode right = new InnerNode(this, from);
         truncateKeys(from - 1);
         children = Arrays.copyOf(children, from);
         counts = Arrays.copyOf(counts, from);
@@ -120,7 +120,7 @@ final class Inner extends Node {
 
     @Override
     void append(byte[] separator, Node right) {
-        Inner other = (Inner) right;
+        InnerNode other = (InnerNode) right;
         int size = size();
         int total = size + other.size();
         children = Arrays.copyOf(children, Math.max(children.length, total));

@@ -18,7 +18,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** Tests the translation of platform-specific I/O exceptions into error messages. */
-class IoFailureTest {
+class IoErrorsTest {
     static Stream<Arguments> exceptions() {
         return Stream.of(
                 Arguments.of(new FileNotFoundException("/db/f (Read-only file system)"), "read-only file system"),
@@ -32,7 +32,7 @@ class IoFailureTest {
     @ParameterizedTest
     @MethodSource("exceptions")
     void messageIncludesReason(IOException cause, String reason) {
-        TarnException e = IoFailure.of("lock", Path.of("/db/f"), cause);
+        TarnException e = IoErrors.of("lock", Path.of("/db/f"), cause);
         String message = String.valueOf(e.getMessage());
         assertEquals(ErrorCode.IO_ERROR, e.code());
         assertTrue(message.startsWith("could not lock \"/db/f\": ") && message.contains(reason), message);
@@ -51,6 +51,6 @@ class IoFailureTest {
     void recognizesFullDisk(IOException cause) {
         assertEquals(
                 ErrorCode.DISK_FULL,
-                IoFailure.of("write to", Path.of("/db/f"), cause).code());
+                IoErrors.of("write to", Path.of("/db/f"), cause).code());
     }
 }

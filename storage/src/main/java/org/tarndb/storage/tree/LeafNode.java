@@ -8,40 +8,40 @@ import org.tarndb.storage.error.TarnException;
  * A leaf node. Only the root can be empty. If all entries have the same value object, as in most indexes, the value is
  * stored once.
  */
-final class Leaf extends Node {
+final class LeafNode extends Node {
     private static final Object[] NONE = {};
 
-    static final Leaf EMPTY = new Leaf(new byte[0][], NONE, 0);
+    static final LeafNode EMPTY = new LeafNode(new byte[0][], NONE, 0);
 
     /** The value shared by all entries, or null if {@code values} is in use. */
-    private @Nullable Object common;
+    private @Nullable Object commonValue;
     /** One value per entry. Unused while there is a common value. */
     private Object[] values;
 
     /** Takes ownership of both arrays. */
-    Leaf(byte[][] keys, Object[] values, int size) {
+    LeafNode(byte[][] keys, Object[] values, int size) {
         super(null, keys, size);
         this.values = values;
         shareCommonValue();
     }
 
     /** Takes ownership of the value array. */
-    Leaf(PackedKeys keys, Object[] values, int size) {
+    LeafNode(PackedKeys keys, Object[] values, int size) {
         super(keys, size);
         this.values = values;
         shareCommonValue();
     }
 
-    private Leaf(Owner owner, Leaf original) {
+    private LeafNode(Owner owner, LeafNode original) {
         super(owner, original);
-        common = original.common;
-        values = common == null ? Arrays.copyOf(original.values, original.keyCount) : NONE;
+        commonValue = original.commonValue;
+        values = commonValue == null ? Arrays.copyOf(original.values, original.keyCount) : NONE;
     }
 
-    private Leaf(Leaf original, int from) {
+    private LeafNode(LeafNode original, int from) {
         super(original.owner, original, from);
-        common = original.common;
-        values = common == null ? Arrays.copyOfRange(original.values, from, original.keyCount) : NONE;
+        commonValue = original.commonValue;
+        values = commonValue == null ? Arrays.copyOfRange(original.values, from, original.keyCount) : NONE;
     }
 
     private void shareCommonValue() {
@@ -51,7 +51,7 @@ final class Leaf extends Node {
             }
         }
         if (keyCount > 0) {
-            common = values[0];
+            commonValue = values[0];
             values = NONE;
         }
     }
@@ -72,7 +72,7 @@ final class Leaf extends Node {
     }
 
     Object value(int index) {
-        Object shared = common;
+        Object shared = commonValue;
         return shared == null ? values[index] : shared;
     }
 
@@ -80,9 +80,9 @@ final class Leaf extends Node {
      * Returns the first index in {@code [from, to)} at which the values differ, or {@code to} if there is none. Both
      * leaves must have the same keys.
      */
-    int firstDifference(Leaf other, int from, int to) {
+    int firstDifference(LeafNode other, int from, int to) {
         int index = from;
-        if (common == null && other.common == null) {
+        if (commonValue == null && other.commonValue == null) {
             Object[] ownValues = values;
             Object[] otherValues = other.values;
             while (index < to && ownValues[index] == otherValues[index]) {
@@ -97,8 +97,8 @@ final class Leaf extends Node {
     }
 
     @Nullable
-    Object common() {
-        return common;
+    Object commonValue() {
+        return commonValue;
     }
 
     Object[] values() {
@@ -106,10 +106,10 @@ final class Leaf extends Node {
     }
 
     void copyValues(int from, Object[] target, int offset, int count) {
-        if (common == null) {
+        if (commonValue == null) {
             System.arraycopy(values, from, target, offset, count);
         } else {
-            Arrays.fill(target, offset, offset + count, common);
+            Arrays.fill(target, offset, offset + count, commonValue);
         }
     }
 
@@ -120,12 +120,12 @@ final class Leaf extends Node {
     }
 
     @Override
-    Leaf copy(Owner owner) {
-        return new Leaf(owner, this);
+    LeafNode copy(Owner owner) {
+        return new LeafNode(owner, this);
     }
 
     void setValue(int index, Object value) {
-        if (value != common) {
+        if (value != commonValue) {
             expandValues(keyCount);
             values[index] = value;
         }
@@ -134,9 +134,9 @@ final class Leaf extends Node {
     /** Inserts an entry, growing the arrays to {@code capacity} if they are full. */
     void insert(int index, byte[] key, Object value, int capacity) {
         if (keyCount == 0) {
-            common = value;
+            commonValue = value;
             values = NONE;
-        } else if (value != common) {
+        } else if (value != commonValue) {
             expandValues(capacity);
             if (values.length == keyCount) {
                 values = Arrays.copyOf(values, capacity);
@@ -149,19 +149,19 @@ final class Leaf extends Node {
 
     /** Replaces the common value with an array that has one value per entry. */
     private void expandValues(int capacity) {
-        if (common != null) {
+        if (commonValue != null) {
             values = new Object[capacity];
-            Arrays.fill(values, 0, keyCount, common);
-            common = null;
+            Arrays.fill(values, 0, keyCount, commonValue);
+            commonValue = null;
         }
     }
 
     void removeAt(int index) {
         removeKey(index);
         if (keyCount == 0) {
-            common = null;
+            commonValue = null;
             values = NONE;
-        } else if (common == null) {
+        } else if (commonValue == null) {
             System.arraycopy(values, index + 1, values, index, keyCount - index);
             clear(values, keyCount, keyCount + 1);
         }
@@ -173,20 +173,20 @@ final class Leaf extends Node {
     }
 
     @Override
-    Leaf splitOff(int from) {
-        Leaf right = new Leaf(this, from);
+    LeafNode splitOff(int from) {
+        LeafNode right = new LeafNode(this, from);
         truncateKeys(from);
-        values = common == null ? Arrays.copyOf(values, from) : NONE;
+        values = commonValue == null ? Arrays.copyOf(values, from) : NONE;
         return right;
     }
 
     @Override
     void append(byte[] separator, Node right) {
-        Leaf other = (Leaf) right;
+        LeafNode other = (LeafNode) right;
         if (keyCount == 0 || other.keyCount == 0) {
             throw TarnException.internal("cannot merge an empty leaf");
         }
-        if (common == null || common != other.common) {
+        if (commonValue == null || commonValue != other.commonValue) {
             int total = keyCount + other.keyCount;
             expandValues(total);
             values = Arrays.copyOf(values, Math.max(values.length, total));

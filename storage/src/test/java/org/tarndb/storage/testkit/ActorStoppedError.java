@@ -1,10 +1,10 @@
 package org.tarndb.storage.testkit;
 
 /** An error that unwinds a waiting actor's stack when the scheduler closes. */
-final class ActorStopped extends Error {
+final class ActorStoppedError extends Error {
     private static final long serialVersionUID = 1L;
 
-    ActorStopped(String name) {
+    ActorStoppedError(String name) {
         super("The scheduler of " + name + " was closed", null, false, false);
     }
 }

@@ -3,7 +3,7 @@ package org.tarndb.storage.testkit;
 import org.tarndb.storage.env.Processors;
 
 /** A configurable {@link Processors} stub that initially reports two fully loaded CPUs. Not thread-safe. */
-public final class SetProcessors implements Processors {
+public final class StubProcessors implements Processors {
     public int count = 2;
     public double load = 1;
 

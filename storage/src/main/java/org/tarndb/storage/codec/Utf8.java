@@ -5,8 +5,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** UTF-8 conversion that rejects invalid strings instead of replacing characters. */
-final class Text {
-    private Text() {}
+final class Utf8 {
+    private Utf8() {}
 
     /**
      * Encodes a string.

@@ -26,7 +26,7 @@ import org.tarndb.storage.error.TarnException;
 
 /** Tests that no caller waits forever when the journal thread dies unexpectedly. */
 @Timeout(60)
-class JournalEndTest {
+class JournalThreadFailureTest {
     /** A CSN above any that the tests append. The number of appends depends on thread scheduling. */
     private static final long UNUSED_CSN = 1L << 40;
 
@@ -48,7 +48,7 @@ class JournalEndTest {
 
     /** A listener that throws from a configurable number of calls. */
     private static final class ThrowingListener implements Journal.Listener {
-        private final Fate fate = new Fate();
+        private final RecordingListener recorder = new RecordingListener();
         private final Error error;
         private int durablesToThrow;
         private int failuresToThrow;
@@ -61,7 +61,7 @@ class JournalEndTest {
 
         @Override
         public void durable(long csn) {
-            fate.durable(csn);
+            recorder.durable(csn);
             if (csn > 1 && durablesToThrow-- > 0) {
                 throw error;
             }
@@ -72,7 +72,7 @@ class JournalEndTest {
             if (failuresToThrow-- > 0) {
                 throw error;
             }
-            fate.failed(fromCsn, permanent, cause);
+            recorder.failed(fromCsn, permanent, cause);
         }
     }
 
@@ -81,9 +81,9 @@ class JournalEndTest {
     }
 
     private static FileJournal open(SimulatedFileSystem files, Env env, Journal.Listener listener) {
-        JournalEnd end = JournalRig.read(files, 0).end();
-        FileJournal journal =
-                FileJournal.open(env, JournalRig.DIRECTORY, JournalRig.DATABASE, JournalRig.ONE_SEGMENT, end);
+        JournalEnd end = JournalFixture.read(files, 0).end();
+        FileJournal journal = FileJournal.open(
+                env, JournalFixture.DIRECTORY, JournalFixture.DATABASE, JournalFixture.ONE_SEGMENT, end);
         journal.start(listener);
         return journal;
     }
@@ -91,12 +91,12 @@ class JournalEndTest {
     @Test
     void errorWhileWaitingRejectsQueuedAndLaterRecords() throws InterruptedException {
         for (Error error : errors()) {
-            SimulatedFileSystem files = JournalRig.newFiles();
+            SimulatedFileSystem files = JournalFixture.newFiles();
             FailingWaits waits = new FailingWaits();
             Env env = new Env(files, Clock.system(), waits, Threads.daemon(), new Random(1)::nextLong);
-            Fate fate = new Fate();
+            RecordingListener fate = new RecordingListener();
             FileJournal journal = open(files, env, fate);
-            JournalRig.enqueue(journal, 1, new byte[10]);
+            JournalFixture.enqueue(journal, 1, new byte[10]);
             assertTrue(fate.awaitDurable(1));
             waits.next.set(error);
             // The thread can pick up a record without waiting, so keep appending until it hits the error.
@@ -117,46 +117,46 @@ class JournalEndTest {
     @ValueSource(ints = {1, 1000})
     void errorInFailureCallbackTerminatesJournal(int throwCount) throws InterruptedException {
         for (Error error : errors()) {
-            SimulatedFileSystem files = JournalRig.newFiles();
+            SimulatedFileSystem files = JournalFixture.newFiles();
             ThrowingListener listener = new ThrowingListener(error, 0, throwCount);
             FileJournal journal = open(files, files.env(1), listener);
-            JournalRig.enqueue(journal, 1, new byte[10]);
-            assertTrue(listener.fate.awaitDurable(1));
+            JournalFixture.enqueue(journal, 1, new byte[10]);
+            assertTrue(listener.recorder.awaitDurable(1));
             files.fail(Operation.FORCE, "**/journal/*", 0, 1, Fault.IO_ERROR);
-            JournalRig.enqueue(journal, 2, new byte[10]);
+            JournalFixture.enqueue(journal, 2, new byte[10]);
             if (throwCount == 1) {
-                Fate.Failure failure = listener.fate.awaitFailure(0);
+                RecordingListener.Failure failure = listener.recorder.awaitFailure(0);
                 assertEquals(2, failure.fromCsn());
                 assertEquals(ErrorCode.IO_ERROR, failure.cause().code());
             }
-            assertTerminated(journal, listener.fate, files);
-            assertEquals(1, JournalRig.read(files.crash(1), 0).records().size());
+            assertTerminated(journal, listener.recorder, files);
+            assertEquals(1, JournalFixture.read(files.crash(1), 0).records().size());
         }
     }
 
     @Test
     void errorInDurableCallbackFailsJournal() throws InterruptedException {
         for (Error error : errors()) {
-            SimulatedFileSystem files = JournalRig.newFiles();
+            SimulatedFileSystem files = JournalFixture.newFiles();
             ThrowingListener listener = new ThrowingListener(error, 1, 0);
             FileJournal journal = open(files, files.env(1), listener);
-            JournalRig.enqueue(journal, 1, new byte[10]);
-            JournalRig.enqueue(journal, 2, new byte[10]);
-            Fate.Failure failure = listener.fate.awaitFailure(0);
+            JournalFixture.enqueue(journal, 1, new byte[10]);
+            JournalFixture.enqueue(journal, 2, new byte[10]);
+            RecordingListener.Failure failure = listener.recorder.awaitFailure(0);
             assertEquals(Long.MAX_VALUE, failure.fromCsn(), "both are durable");
             assertTrue(failure.permanent());
-            JournalRig.enqueue(journal, 3, new byte[10]);
-            assertEquals(3, listener.fate.awaitFailure(1).fromCsn());
+            JournalFixture.enqueue(journal, 3, new byte[10]);
+            assertEquals(3, listener.recorder.awaitFailure(1).fromCsn());
             journal.close();
-            assertEquals(2, JournalRig.read(files.crash(1), 0).records().size());
+            assertEquals(2, JournalFixture.read(files.crash(1), 0).records().size());
         }
     }
 
     /** Closes the journal, which joins its thread, and asserts that appends fail and no files remain open. */
-    private static void assertTerminated(FileJournal journal, Fate fate, SimulatedFileSystem files) {
+    private static void assertTerminated(FileJournal journal, RecordingListener fate, SimulatedFileSystem files) {
         journal.close();
         int failures = fate.failures().size();
-        assertThrows(TarnException.class, () -> JournalRig.enqueue(journal, UNUSED_CSN, new byte[1]));
+        assertThrows(TarnException.class, () -> JournalFixture.enqueue(journal, UNUSED_CSN, new byte[1]));
         assertEquals(failures, fate.failures().size());
         assertEquals(0, files.openHandles());
         assertFalse(fate.durableCsn() >= UNUSED_CSN);
@@ -164,7 +164,7 @@ class JournalEndTest {
 
     private static boolean tryAppend(FileJournal journal, long csn) {
         try {
-            JournalRig.enqueue(journal, csn, new byte[10]);
+            JournalFixture.enqueue(journal, csn, new byte[10]);
             return true;
         } catch (TarnException e) {
             return false;

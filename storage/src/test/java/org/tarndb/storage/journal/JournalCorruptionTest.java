@@ -19,14 +19,14 @@ import org.tarndb.storage.error.TarnException;
 
 /** Tests that corruption is distinguished from a torn tail and is reported without modifying any file. */
 @Timeout(60)
-class JournalDamageTest {
+class JournalCorruptionTest {
     private static final Pattern OFFSET = Pattern.compile("at offset (\\d+)");
 
     /** Writes two segments of four records each. The second ends with a clean close or a process kill. */
     private static SimulatedFileSystem journal(boolean closed) throws InterruptedException {
-        SimulatedFileSystem files = JournalRig.newFiles();
+        SimulatedFileSystem files = JournalFixture.newFiles();
         for (int restart = 0; restart < 2; restart++) {
-            JournalRig fixture = JournalRig.open(files, 0, JournalRig.ONE_SEGMENT, restart);
+            JournalFixture fixture = JournalFixture.open(files, 0, JournalFixture.ONE_SEGMENT, restart);
             for (int i = 1; i <= 4; i++) {
                 fixture.append(restart * 4L + i, new byte[17 * i]);
             }
@@ -55,7 +55,7 @@ class JournalDamageTest {
             }
             files.setContents(path, original);
         }
-        assertEquals(8, JournalRig.read(files, 0).records().size());
+        assertEquals(8, JournalFixture.read(files, 0).records().size());
     }
 
     /** No later frame proves that the last record was forced, so its corruption looks like a torn write. */
@@ -99,10 +99,10 @@ class JournalDamageTest {
     @Test
     void detectsCorruptionInMultiFrameRecord() throws InterruptedException {
         for (boolean lastRecord : new boolean[] {true, false}) {
-            JournalRig fixture = JournalRig.open(JournalRig.ONE_SEGMENT);
+            JournalFixture fixture = JournalFixture.open(JournalFixture.ONE_SEGMENT);
             fixture.append(1, new byte[10]);
-            fixture.journal.append(2, JournalRig.divided(new byte[150], 5), Durability.DEFAULT);
-            assertTrue(fixture.fate.awaitDurable(2));
+            fixture.journal.append(2, JournalFixture.split(new byte[150], 5), Durability.DEFAULT);
+            assertTrue(fixture.listener.awaitDurable(2));
             if (!lastRecord) {
                 fixture.append(3, new byte[10]);
             }
@@ -129,24 +129,24 @@ class JournalDamageTest {
         Path last = files.allFiles().get(1);
         byte[] original = files.contents(last);
         files.setContents(last, Arrays.copyOf(original, original.length - 9));
-        JournalRig fixture = JournalRig.open(files, 0, JournalRig.ONE_SEGMENT, 5);
-        TornTail torn = fixture.found.end().tornTail().orElseThrow();
+        JournalFixture fixture = JournalFixture.open(files, 0, JournalFixture.ONE_SEGMENT, 5);
+        TornTail torn = fixture.recovered.end().tornTail().orElseThrow();
         assertEquals(last, torn.file());
         assertEquals(original.length - JournalLayout.frameBytes(17 * 4), torn.offset());
         assertEquals(JournalLayout.frameBytes(17 * 4) - 9, torn.bytes());
-        assertTrue(torn.note().contains(last.toString()), torn.note());
+        assertTrue(torn.describe().contains(last.toString()), torn.describe());
         assertEquals(torn.offset(), files.contents(last).length);
         assertTrue(fixture.append(8, new byte[] {1}));
         fixture.journal.close();
-        JournalRig.Found found = JournalRig.read(files.crash(1), 0);
+        JournalFixture.ReadResult found = JournalFixture.read(files.crash(1), 0);
         assertEquals(8, found.records().size());
         assertTrue(found.end().tornTail().isEmpty());
     }
 
     @Test
     void detectsMissingOrTruncatedSegment() throws InterruptedException {
-        SimulatedFileSystem files = JournalRig.newFiles();
-        JournalRig fixture = JournalRig.open(files, 0, JournalRig.SMALL_SEGMENTS, 1);
+        SimulatedFileSystem files = JournalFixture.newFiles();
+        JournalFixture fixture = JournalFixture.open(files, 0, JournalFixture.SMALL_SEGMENTS, 1);
         for (long csn = 1; csn <= 30; csn++) {
             fixture.append(csn, new byte[60]);
         }
@@ -155,7 +155,7 @@ class JournalDamageTest {
         for (Path missing : segments.subList(0, segments.size() - 1)) {
             SimulatedFileSystem damaged = files.kill();
             damaged.delete(missing);
-            TarnException e = assertThrows(TarnException.class, () -> JournalRig.read(damaged, 0));
+            TarnException e = assertThrows(TarnException.class, () -> JournalFixture.read(damaged, 0));
             assertEquals(ErrorCode.FILE_CORRUPTED, e.code());
             String start = missing.toString().replaceAll("-\\d+\\.journal", "");
             assertTrue(e.toString().contains(start), e::toString);
@@ -173,8 +173,8 @@ class JournalDamageTest {
     void rejectsEmptyJournalAfterCheckpoint() throws InterruptedException {
         SimulatedFileSystem files = journal(false);
         files.allFiles().forEach(files::delete);
-        assertThrowsCorrupted(() -> JournalRig.read(files, 2), JournalRig.DIRECTORY.toString());
-        assertEquals(0, JournalRig.read(files, 0).records().size());
+        assertThrowsCorrupted(() -> JournalFixture.read(files, 2), JournalFixture.DIRECTORY.toString());
+        assertEquals(0, JournalFixture.read(files, 0).records().size());
     }
 
     @Test
@@ -183,9 +183,9 @@ class JournalDamageTest {
         Path first = files.allFiles().get(0);
         Path second = files.allFiles().get(1);
         assertThrowsCorrupted(
-                () -> JournalReader.open(files, JournalRig.DIRECTORY, new UUID(1, 1), 0), second.toString());
+                () -> JournalReader.open(files, JournalFixture.DIRECTORY, new UUID(1, 1), 0), second.toString());
         files.setContents(second, files.contents(first));
-        assertThrowsCorrupted(() -> JournalRig.read(files, 0), second.toString());
+        assertThrowsCorrupted(() -> JournalFixture.read(files, 0), second.toString());
     }
 
     @Test
@@ -197,7 +197,7 @@ class JournalDamageTest {
         int crc = org.tarndb.storage.format.Crc32c.of(newer, 0, JournalLayout.HEADER_BYTES - 4);
         java.nio.ByteBuffer.wrap(newer).putInt(JournalLayout.HEADER_BYTES - 4, crc);
         files.setContents(last, newer);
-        TarnException e = assertThrows(TarnException.class, () -> JournalRig.read(files, 0));
+        TarnException e = assertThrows(TarnException.class, () -> JournalFixture.read(files, 0));
         assertEquals(ErrorCode.FILE_FORMAT_UNKNOWN, e.code());
         assertTrue(e.toString().contains("version 9") && e.toString().contains("version 2"), e::toString);
     }
@@ -209,7 +209,7 @@ class JournalDamageTest {
     }
 
     private static void assertTornTail(SimulatedFileSystem files, Path path, long offset, int records) {
-        JournalRig.Found found = JournalRig.read(files, 0);
+        JournalFixture.ReadResult found = JournalFixture.read(files, 0);
         assertEquals(records, found.records().size());
         TornTail torn = found.end().tornTail().orElseThrow();
         assertEquals(path, torn.file());
@@ -219,7 +219,7 @@ class JournalDamageTest {
     /** Asserts that reading fails with the file name and an offset near the corruption, and modifies nothing. */
     private static void assertCorruptedAt(SimulatedFileSystem files, Path path, int position) {
         long changes = files.changes();
-        String message = assertThrowsCorrupted(() -> JournalRig.read(files, 0), path.toString());
+        String message = assertThrowsCorrupted(() -> JournalFixture.read(files, 0), path.toString());
         Matcher offset = OFFSET.matcher(message);
         if (!offset.find()) {
             fail(message);

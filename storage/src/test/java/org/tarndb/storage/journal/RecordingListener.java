@@ -8,7 +8,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** A journal listener that records notifications, verifies their order and lets tests wait for them. */
-final class Fate implements Journal.Listener {
+final class RecordingListener implements Journal.Listener {
     record Failure(long fromCsn, boolean permanent, TarnException cause) {}
 
     @GuardedBy("this")
@@ -59,7 +59,7 @@ final class Fate implements Journal.Listener {
     }
 
     /** Returns the first CSN that recovery must not find, or {@code Long.MAX_VALUE} if none was definitely rejected. */
-    synchronized long refusedFrom() {
+    synchronized long rejectedFrom() {
         @Nullable Failure first = failures.isEmpty() ? null : failures.get(0);
         return first == null || first.cause.code() == ErrorCode.OUTCOME_UNKNOWN ? Long.MAX_VALUE : first.fromCsn;
     }

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Helpers that compare a tree with a {@link TreeMap} reference model. */
-final class Model {
-    private Model() {}
+final class ReferenceModel {
+    private ReferenceModel() {}
 
     static NavigableMap<byte[], Object> empty() {
         return new TreeMap<>(Arrays::compareUnsigned);
@@ -44,7 +44,7 @@ final class Model {
     }
 
     /** Returns the entries in the range by testing each key against the bounds. */
-    static NavigableMap<byte[], Object> part(NavigableMap<byte[], Object> map, KeyRange range) {
+    static NavigableMap<byte[], Object> subMap(NavigableMap<byte[], Object> map, KeyRange range) {
         NavigableMap<byte[], Object> part = empty();
         map.forEach((key, value) -> {
             byte[] from = range.from();

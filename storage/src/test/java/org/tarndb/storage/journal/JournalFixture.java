@@ -13,25 +13,25 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
 
 /** A started {@link FileJournal} on a simulated file system. */
-final class JournalRig {
+final class JournalFixture {
     static final Path DIRECTORY = Path.of("/db/journal").toAbsolutePath();
     static final UUID DATABASE = new UUID(17, 42);
     static final JournalOptions SMALL_SEGMENTS = new JournalOptions(SyncPolicy.SYNC, 400);
     static final JournalOptions ONE_SEGMENT = JournalOptions.of(SyncPolicy.SYNC);
 
     /** The result of reading a journal. */
-    record Found(Map<Long, byte[]> records, JournalEnd end) {}
+    record ReadResult(Map<Long, byte[]> records, JournalEnd end) {}
 
     final SimulatedFileSystem files;
-    final Found found;
-    final Fate fate = new Fate();
+    final ReadResult recovered;
+    final RecordingListener listener = new RecordingListener();
     final FileJournal journal;
 
-    private JournalRig(SimulatedFileSystem files, Found found, FileJournal journal) {
+    private JournalFixture(SimulatedFileSystem files, ReadResult recovered, FileJournal journal) {
         this.files = files;
-        this.found = found;
+        this.recovered = recovered;
         this.journal = journal;
-        journal.start(fate);
+        journal.start(listener);
     }
 
     static SimulatedFileSystem newFiles() {
@@ -40,33 +40,33 @@ final class JournalRig {
         return files;
     }
 
-    static JournalRig open(SimulatedFileSystem files, long afterCsn, JournalOptions options, long seed) {
+    static JournalFixture open(SimulatedFileSystem files, long afterCsn, JournalOptions options, long seed) {
         return open(files, afterCsn, options, files.env(seed));
     }
 
-    static JournalRig open(SimulatedFileSystem files, long afterCsn, JournalOptions options, Env env) {
-        Found found = read(files, afterCsn);
-        return new JournalRig(files, found, FileJournal.open(env, DIRECTORY, DATABASE, options, found.end()));
+    static JournalFixture open(SimulatedFileSystem files, long afterCsn, JournalOptions options, Env env) {
+        ReadResult found = read(files, afterCsn);
+        return new JournalFixture(files, found, FileJournal.open(env, DIRECTORY, DATABASE, options, found.end()));
     }
 
-    static JournalRig open(JournalOptions options) {
+    static JournalFixture open(JournalOptions options) {
         return open(newFiles(), 0, options, 1);
     }
 
-    static Found read(SimulatedFileSystem files, long afterCsn) {
+    static ReadResult read(SimulatedFileSystem files, long afterCsn) {
         Map<Long, byte[]> records = new LinkedHashMap<>();
         try (JournalReader reader = JournalReader.open(files, DIRECTORY, DATABASE, afterCsn)) {
             while (reader.next()) {
                 records.put(reader.csn(), bytes(reader.record()));
             }
-            return new Found(records, reader.end());
+            return new ReadResult(records, reader.end());
         }
     }
 
     /** Appends a record, waits for its outcome and returns whether it is durable. */
     boolean append(long csn, byte[] record) throws InterruptedException {
         enqueue(csn, record);
-        return fate.awaitDurable(csn);
+        return listener.awaitDurable(csn);
     }
 
     /** Appends a record with the default durability without waiting. */
@@ -79,7 +79,7 @@ final class JournalRig {
     }
 
     /** Creates a record that is split into the specified number of parts. */
-    static JournalRecord divided(byte[] record, int parts) {
+    static JournalRecord split(byte[] record, int parts) {
         List<byte[]> chunks = new ArrayList<>();
         for (int i = 0; i < parts; i++) {
             chunks.add(Arrays.copyOfRange(record, record.length * i / parts, record.length * (i + 1) / parts));
