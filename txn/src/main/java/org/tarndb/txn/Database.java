@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.checkpoint.CheckpointStore;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
@@ -26,7 +27,7 @@ import org.tarndb.txn.commit.ConfirmedState;
 import org.tarndb.txn.commit.LimboEntry;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.commit.QuorumOptions;
-import org.tarndb.txn.history.Retention;
+import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.indexbuild.BuildOptions;
@@ -111,7 +112,7 @@ public final class Database implements AutoCloseable {
         this.files = files;
         this.recoveryWarnings = List.copyOf(recoveryWarnings);
         this.memory = new MemoryAccount(options.memoryLimitBytes());
-        this.history = new VersionHistory(version, env.clock(), memory, Retention::micros);
+        this.history = new VersionHistory(version, env.clock(), memory, VersionHistory::retentionMicros);
         this.quorum = options.quorum();
         QuorumOptions quorumOptions =
                 new QuorumOptions(quorum, options.limboTimeout().toNanos(), env.clock());
@@ -141,7 +142,10 @@ public final class Database implements AutoCloseable {
         this.checkpointer = journal == null || checkpoints == null
                 ? null
                 : new Checkpointer(env, pipeline, checkpoints, journal, options.checkpointJournalBytes());
-        LockTable locks = new LockTable(env.clock(), env.waits(), new LockDescriber(pipeline));
+        LockTable locks = new LockTable(
+                env.clock(),
+                env.waits(),
+                key -> CatalogLocks.describe(pipeline.tip().catalog(), key));
         SortSpace sorts = new SortSpace(
                 files == null
                         ? SortFiles.inSystemDirectory(env.files(), env.entropy()::nextUuid)
@@ -274,10 +278,10 @@ public final class Database implements AutoCloseable {
 
     /** Returns the held and requested locks. Briefly latches each stripe of the lock table. */
     public List<LockStatus> lockStatuses() {
-        LockDescriber describer = new LockDescriber(pipeline);
+        Catalog catalog = pipeline.tip().catalog();
         return context.locks.snapshot().stream()
                 .map(lock -> new LockStatus(
-                        describer.apply(lock.key()),
+                        CatalogLocks.describe(catalog, lock.key()),
                         lock.key().kind(),
                         lock.mode(),
                         lock.owner(),

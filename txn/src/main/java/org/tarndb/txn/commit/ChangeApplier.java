@@ -83,7 +83,7 @@ public final class ChangeApplier {
             return changed.withTable(create.table().id(), emptyTable(create.table()));
         }
         if (change instanceof CatalogChange.DropTable drop) {
-            return changed.withoutTable(drop.droppedId());
+            return changed.withoutTable(drop.tableId());
         }
         if (change instanceof CatalogChange.CreateIndex create) {
             IndexDef index = create.index();
@@ -91,7 +91,7 @@ public final class ChangeApplier {
             return changed.withTable(index.tableId(), table.withIndex(newIndex(catalog, index, table, changes, sorts)));
         }
         if (change instanceof CatalogChange.AlterTable alter && alter.isRewrite()) {
-            TableDef table = catalog.table(alter.alteredId());
+            TableDef table = catalog.table(alter.tableId());
             return table == null ? changed : changed.withTable(table.id(), emptyTable(table));
         }
         if (change instanceof CatalogChange.ActivateIndex activate) {
@@ -106,7 +106,7 @@ public final class ChangeApplier {
                     index.tableId(), replacement == null ? table : table.withoutIndex(replacement.id()));
         }
         if (change instanceof CatalogChange.Reindex reindex) {
-            return changed.withTable(reindex.changedId(), reindex(changed, reindex, changes, sorts));
+            return changed.withTable(reindex.tableId(), reindex(changed, reindex, changes, sorts));
         }
         return changed;
     }
@@ -136,8 +136,8 @@ public final class ChangeApplier {
 
     private static TableVersion reindex(
             DatabaseVersion version, CatalogChange.Reindex reindex, Changes changes, SortSpace sorts) {
-        TableVersion table = requireTable(version, reindex.changedId());
-        TableDef def = version.catalog().table(reindex.changedId());
+        TableVersion table = requireTable(version, reindex.tableId());
+        TableDef def = version.catalog().table(reindex.tableId());
         IndexDef index = def == null ? null : def.index(reindex.indexId());
         if (index == null) {
             throw TarnException.internal("index " + reindex.indexId() + " to be rebuilt is not in the catalog");

@@ -42,7 +42,9 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
     Set<Long> tableIds() {
         Set<Long> ids = new HashSet<>();
         for (CatalogChange change : catalogChanges) {
-            change.tableId().ifPresent(ids::add);
+            if (change.tableId() != CatalogChange.NO_TABLE) {
+                ids.add(change.tableId());
+            }
         }
         for (int i = 0; i < writeSet.tableCount(); i++) {
             ids.add(writeSet.tableId(i));
@@ -90,7 +92,7 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
     public boolean isRewritten(long tableId) {
         return catalogChanges.stream()
                 .anyMatch(change -> change instanceof CatalogChange.AlterTable alter
-                        && alter.alteredId() == tableId
+                        && alter.tableId() == tableId
                         && alter.isRewrite());
     }
 

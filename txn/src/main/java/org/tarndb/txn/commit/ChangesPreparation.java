@@ -57,8 +57,8 @@ final class ChangesPreparation implements Preparation {
         this.checkedCatalog = checkedCatalog;
         this.small = changes.writeSet().size() <= SMALL_ROWS;
         this.id = transaction == null ? null : transaction.id();
-        this.synchronous = pipeline.hasQuorum()
-                && Synchrony.isSynchronous(mode.synchronous(), pipeline.tip().catalog(), changes);
+        this.synchronous =
+                pipeline.hasQuorum() && mode.isSynchronous(pipeline.tip().catalog(), changes);
         this.record =
                 pipeline.isJournaled() ? CommitRecord.encode(new JournalEntry.Commit(id, synchronous, changes)) : null;
     }

@@ -1,8 +1,8 @@
 package org.tarndb.txn.commit;
 
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
@@ -24,8 +24,7 @@ final class CommitOrder {
     private final CommitLog log;
     private final Limbo limbo = new Limbo();
     private final QuorumDecisions decisions = new QuorumDecisions();
-    private final TakenBack takenBack = new TakenBack();
-    private final Dependents dependents;
+    private final Set<ActiveTransaction> active;
     private final TransactionOutcomes outcomes;
     private final Consumer<DatabaseVersion> onConfirmed;
 
@@ -39,12 +38,16 @@ final class CommitOrder {
      */
     private volatile long rollbackSequence;
 
-    CommitOrder(ConfirmedState initial, CommitLog log, Dependents dependents, Consumer<DatabaseVersion> onConfirmed) {
+    CommitOrder(
+            ConfirmedState initial,
+            CommitLog log,
+            Set<ActiveTransaction> active,
+            Consumer<DatabaseVersion> onConfirmed) {
         this.tip = initial.version();
         this.confirmed = initial.version();
         this.outcomes = initial.outcomes();
         this.log = log;
-        this.dependents = dependents;
+        this.active = active;
         this.onConfirmed = onConfirmed;
     }
 
@@ -100,7 +103,6 @@ final class CommitOrder {
     void markDurable(long csn) {
         limbo.markDurable(csn);
         decisions.markDurable(csn);
-        takenBack.durable(csn);
         confirmEligible();
     }
 
@@ -184,7 +186,7 @@ final class CommitOrder {
         // After a permanent failure, no further decision can be written.
         long undecidable = permanent ? csnOf(limbo.firstSynchronousAfter(decisions.decidedCsn())) : Long.MAX_VALUE;
         rollBackFrom(Math.min(fromCsn, undecidable), cause, certainFrom);
-        takenBack.refused(fromCsn).forEach(this::appendRollback);
+        decisions.discardRollbacks(fromCsn).forEach(this::appendRollback);
         advance();
     }
 
@@ -211,7 +213,8 @@ final class CommitOrder {
                 limbo.removeLast();
             }
             // Commits without a record may already be confirmed beyond the last durable record.
-            dependents.doomFrom(Math.max(fromCsn, confirmed.csn() + 1), cause);
+            long firstLostCsn = Math.max(fromCsn, confirmed.csn() + 1);
+            active.forEach(transaction -> transaction.abortIfDependsOn(firstLostCsn, cause));
         } finally {
             rollbackSequence++;
         }
@@ -240,7 +243,7 @@ final class CommitOrder {
     void appendRollback(JournalEntry.Rollback entry) {
         if (log.isJournaled() && writeError == null) {
             long recordCsn = log.nextCsn();
-            takenBack.appended(recordCsn, entry);
+            decisions.addRollback(recordCsn, entry);
             log.append(recordCsn, entry);
         }
     }
@@ -263,15 +266,14 @@ final class CommitOrder {
 
     List<LimboEntry> describe(long nowNanos) {
         List<LimboEntry> entries = new ArrayList<>(limbo.size());
-        limbo.iterator()
-                .forEachRemaining(commit -> entries.add(new LimboEntry(
-                        commit.csn(),
-                        commit.transactionId(),
-                        commit.isSynchronous(),
-                        commit.isStep(),
-                        nowNanos - commit.preparedNanos(),
-                        commit.writeSet().size(),
-                        waitReason(commit))));
+        limbo.forEach(commit -> entries.add(new LimboEntry(
+                commit.csn(),
+                commit.transactionId(),
+                commit.isSynchronous(),
+                commit.isStep(),
+                nowNanos - commit.preparedNanos(),
+                commit.writeSet().size(),
+                waitReason(commit))));
         return entries;
     }
 
@@ -291,13 +293,13 @@ final class CommitOrder {
 
     /** See {@link CommitPipeline#status}. */
     TransactionStatus status(TransactionId id, long epoch, long lastNumber) {
-        for (Iterator<PendingCommit> commits = limbo.iterator(); commits.hasNext(); ) {
-            if (id.equals(commits.next().transactionId())) {
+        for (PendingCommit commit : limbo) {
+            if (id.equals(commit.transactionId())) {
                 return TransactionStatus.UNKNOWN;
             }
         }
         // No race: preparing needs the latch, and a transaction stays registered until it has prepared or rolled back.
-        boolean inProgress = dependents.contains(id);
+        boolean inProgress = active.stream().anyMatch(transaction -> id.equals(transaction.id()));
         TransactionStatus status = outcomes.statusOf(id, epoch, lastNumber);
         return inProgress && status == TransactionStatus.ROLLED_BACK ? TransactionStatus.IN_PROGRESS : status;
     }

@@ -1,8 +1,10 @@
 package org.tarndb.txn.commit;
 
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +17,11 @@ import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Journal;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.status.TransactionId;
@@ -36,7 +41,7 @@ public final class CommitPipeline implements Journal.Listener {
     private final long quorumTimeoutNanos;
     private final boolean journaled;
     private final boolean hasQuorum;
-    private final Dependents activeTransactions = new Dependents();
+    private final Set<ActiveTransaction> activeTransactions = ConcurrentHashMap.newKeySet();
     private final Expiry expiry = new Expiry();
 
     /** Guarded by the latch, except for its volatile fields. */
@@ -100,7 +105,7 @@ public final class CommitPipeline implements Journal.Listener {
 
     /** Returns the number of registered transactions. */
     public int activeTransactionCount() {
-        return activeTransactions.count();
+        return activeTransactions.size();
     }
 
     /**
@@ -271,7 +276,7 @@ public final class CommitPipeline implements Journal.Listener {
         latch.lock();
         try {
             order.close(reason);
-            activeTransactions.doomAll(reason);
+            activeTransactions.forEach(transaction -> transaction.abortSignal().cancel(reason));
         } finally {
             latch.unlock();
         }
@@ -290,8 +295,7 @@ public final class CommitPipeline implements Journal.Listener {
         latch.lock();
         try {
             PendingCommit last = null;
-            for (Iterator<PendingCommit> commits = order.limbo().iterator(); commits.hasNext(); ) {
-                PendingCommit commit = commits.next();
+            for (PendingCommit commit : order.limbo()) {
                 if (commit.csn() > csn) {
                     break;
                 }
@@ -309,7 +313,7 @@ public final class CommitPipeline implements Journal.Listener {
         try {
             List<DatabaseVersion> versions = new ArrayList<>();
             versions.add(order.confirmed());
-            order.limbo().iterator().forEachRemaining(commit -> versions.add(commit.version()));
+            order.limbo().forEach(commit -> versions.add(commit.version()));
             if (versions.get(versions.size() - 1) != order.tip()) {
                 throw TarnException.internal("limbo does not end at the tip");
             }
@@ -332,7 +336,7 @@ public final class CommitPipeline implements Journal.Listener {
         DatabaseVersion version;
         latch.lock();
         try {
-            order.limbo().iterator().forEachRemaining(prepared::add);
+            order.limbo().forEach(prepared::add);
             version = order.tip();
         } finally {
             latch.unlock();
@@ -340,9 +344,28 @@ public final class CommitPipeline implements Journal.Listener {
         // Prepared rows may use a newer row layout than the caller's table definition.
         TableDef current = version.catalog().table(table.id());
         IndexDef def = current == null ? null : current.index(index.index().id());
-        return current == null || def == null
-                ? null
-                : PreparedKeys.holder(prepared, version, current, current.entries(def), key, rowKey, ownChanges);
+        TableVersion tipTable = version.table(table.id());
+        if (current == null || def == null || tipTable == null) {
+            return null;
+        }
+        IndexEntries currentIndex = current.entries(def);
+        for (PendingCommit commit : prepared) {
+            Tree<byte[]> written = commit.writeSet().changesOf(table.id());
+            if (written.isEmpty()) {
+                continue;
+            }
+            Cursor<byte[]> entries =
+                    commit.entries().computableEntries(currentIndex, written).cursor(KeyRange.prefix(key));
+            while (entries.next()) {
+                byte[] holder = currentIndex.rowKey(entries);
+                if (!Arrays.equals(holder, rowKey)
+                        && ownChanges.get(holder) == null
+                        && tipTable.rows().get(holder) == written.get(holder)) {
+                    return holder;
+                }
+            }
+        }
+        return null;
     }
 
     private void checkPreparedKeys(
@@ -375,7 +398,7 @@ public final class CommitPipeline implements Journal.Listener {
 
     /** Returns the registered transactions. */
     public List<ActiveTransaction> activeTransactions() {
-        return activeTransactions.all();
+        return List.copyOf(activeTransactions);
     }
 
     /** Records the commit of a transaction without changes for {@link #status}. The outcome is not journaled. */

@@ -179,7 +179,7 @@ public final class CommitRecord {
         } else if (change instanceof CatalogChange.CreateTable create) {
             CatalogCodec.writeTable(writer.putByte(CREATE_TABLE), create.table());
         } else if (change instanceof CatalogChange.DropTable drop) {
-            writer.putByte(DROP_TABLE).putVarint(drop.droppedId());
+            writer.putByte(DROP_TABLE).putVarint(drop.tableId());
         } else if (change instanceof CatalogChange.CreateIndex create) {
             CatalogCodec.writeIndex(writer.putByte(CREATE_INDEX), create.index());
         } else if (change instanceof CatalogChange.ActivateIndex activate) {
@@ -187,7 +187,7 @@ public final class CommitRecord {
         } else if (change instanceof CatalogChange.DropIndex drop) {
             CatalogCodec.writeIndex(writer.putByte(DROP_INDEX), drop.index());
         } else if (change instanceof CatalogChange.AlterTable alter) {
-            TableChangeCodec.write(writer.putByte(ALTER_TABLE).putVarint(alter.alteredId()), alter.change());
+            TableChangeCodec.write(writer.putByte(ALTER_TABLE).putVarint(alter.tableId()), alter.change());
         } else if (change instanceof CatalogChange.SetProperty set) {
             String value = set.value();
             writer.putByte(SET_PROPERTY).putString(set.name()).putBoolean(value != null);
@@ -195,9 +195,9 @@ public final class CommitRecord {
                 writer.putString(value);
             }
         } else if (change instanceof CatalogChange.SetTableOptions set) {
-            CatalogCodec.writeStringMap(writer.putByte(SET_TABLE_OPTIONS).putVarint(set.changedId()), set.options());
+            CatalogCodec.writeStringMap(writer.putByte(SET_TABLE_OPTIONS).putVarint(set.tableId()), set.options());
         } else if (change instanceof CatalogChange.SetIndexOptions set) {
-            writer.putByte(SET_INDEX_OPTIONS).putVarint(set.changedId()).putVarint(set.indexId());
+            writer.putByte(SET_INDEX_OPTIONS).putVarint(set.tableId()).putVarint(set.indexId());
             CatalogCodec.writeStringMap(writer, set.options());
         } else if (change instanceof CatalogChange.SetPublication set) {
             CatalogCodec.writePublication(writer.putByte(SET_PUBLICATION), set.publication());
@@ -210,17 +210,17 @@ public final class CommitRecord {
 
     private static void writeConstraint(ByteWriter writer, CatalogChange change) {
         if (change instanceof CatalogChange.AddCheck add) {
-            CatalogCodec.writeCheck(writer.putByte(ADD_CHECK).putVarint(add.changedId()), add.check());
+            CatalogCodec.writeCheck(writer.putByte(ADD_CHECK).putVarint(add.tableId()), add.check());
         } else if (change instanceof CatalogChange.DropCheck drop) {
-            writer.putByte(DROP_CHECK).putVarint(drop.changedId()).putString(drop.name());
+            writer.putByte(DROP_CHECK).putVarint(drop.tableId()).putString(drop.name());
         } else if (change instanceof CatalogChange.AddForeignKey add) {
-            CatalogCodec.writeForeignKey(writer.putByte(ADD_FOREIGN_KEY).putVarint(add.changedId()), add.key());
+            CatalogCodec.writeForeignKey(writer.putByte(ADD_FOREIGN_KEY).putVarint(add.tableId()), add.key());
         } else if (change instanceof CatalogChange.ActivateForeignKey activate) {
-            writer.putByte(ACTIVATE_FOREIGN_KEY).putVarint(activate.changedId()).putVarint(activate.keyId());
+            writer.putByte(ACTIVATE_FOREIGN_KEY).putVarint(activate.tableId()).putVarint(activate.keyId());
         } else if (change instanceof CatalogChange.Reindex reindex) {
-            writer.putByte(REINDEX).putVarint(reindex.changedId()).putVarint(reindex.indexId());
+            writer.putByte(REINDEX).putVarint(reindex.tableId()).putVarint(reindex.indexId());
         } else if (change instanceof CatalogChange.DropForeignKey drop) {
-            writer.putByte(DROP_FOREIGN_KEY).putVarint(drop.changedId()).putVarint(drop.keyId());
+            writer.putByte(DROP_FOREIGN_KEY).putVarint(drop.tableId()).putVarint(drop.keyId());
         }
     }
 

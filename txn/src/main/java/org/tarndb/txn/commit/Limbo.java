@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 
 /** The queue of prepared, unconfirmed commits in CSN order. Guarded by the commit latch. */
-final class Limbo {
+final class Limbo implements Iterable<PendingCommit> {
     /** A linked list, because an OutOfMemoryError while an ArrayDeque grows would corrupt the queue. */
     @SuppressWarnings("JdkObsolete")
     private final Deque<PendingCommit> queue = new LinkedList<>();
@@ -18,7 +18,8 @@ final class Limbo {
         return queue.size();
     }
 
-    Iterator<PendingCommit> iterator() {
+    @Override
+    public Iterator<PendingCommit> iterator() {
         return queue.iterator();
     }
 

@@ -1,7 +1,9 @@
 package org.tarndb.txn.commit;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 
 /**
  * The progress of the decisions on synchronous commits. Guarded by the commit latch.
@@ -13,9 +15,12 @@ import java.util.Deque;
  * (1986).
  */
 final class QuorumDecisions {
-    private record Appended(long csn, long upToCsn) {}
+    private record PendingConfirm(long csn, long upToCsn) {}
 
-    private final Deque<Appended> addConfirm = new ArrayDeque<>();
+    private record PendingRollback(long csn, JournalEntry.Rollback entry) {}
+
+    private final Deque<PendingConfirm> confirms = new ArrayDeque<>();
+    private final Deque<PendingRollback> rollbacks = new ArrayDeque<>();
     private long acknowledgedCsn = Long.MIN_VALUE;
     private long settledCsn = Long.MIN_VALUE;
     private boolean due;
@@ -40,7 +45,7 @@ final class QuorumDecisions {
     }
 
     long decidedCsn() {
-        return addConfirm.isEmpty() ? settledCsn : addConfirm.getLast().upToCsn;
+        return confirms.isEmpty() ? settledCsn : confirms.getLast().upToCsn;
     }
 
     long settledCsn() {
@@ -49,7 +54,7 @@ final class QuorumDecisions {
 
     /** Records that the record at {@code csn} decides all commits up to {@code upToCsn}. */
     void addConfirm(long csn, long upToCsn) {
-        addConfirm.addLast(new Appended(csn, upToCsn));
+        confirms.addLast(new PendingConfirm(csn, upToCsn));
     }
 
     /** Settles commits directly, for a database without a journal. */
@@ -59,16 +64,41 @@ final class QuorumDecisions {
 
     /** Records that the journal is durable up to the CSN. */
     void markDurable(long csn) {
-        while (!addConfirm.isEmpty() && addConfirm.getFirst().csn <= csn) {
-            settledCsn = addConfirm.removeFirst().upToCsn;
+        while (!confirms.isEmpty() && confirms.getFirst().csn <= csn) {
+            settledCsn = confirms.removeFirst().upToCsn;
+        }
+        while (!rollbacks.isEmpty() && rollbacks.getFirst().csn <= csn) {
+            rollbacks.removeFirst();
         }
     }
 
     /** Forgets the confirm records from the CSN onward, which the journal has lost. */
     void discardConfirms(long fromCsn) {
-        while (!addConfirm.isEmpty() && addConfirm.getLast().csn >= fromCsn) {
-            addConfirm.removeLast();
+        while (!confirms.isEmpty() && confirms.getLast().csn >= fromCsn) {
+            confirms.removeLast();
             due = true;
         }
+    }
+
+    /** Tracks a rollback record until it is durable. */
+    void addRollback(long csn, JournalEntry.Rollback entry) {
+        rollbacks.addLast(new PendingRollback(csn, entry));
+    }
+
+    /**
+     * Forgets the rollback records from the CSN onward, which the journal has lost.
+     *
+     * @return the rollbacks of commits that may still be durable, in order. They must be appended again before any
+     *     other record, or recovery would discard every later commit as well.
+     */
+    List<JournalEntry.Rollback> discardRollbacks(long fromCsn) {
+        List<JournalEntry.Rollback> lost = new ArrayList<>();
+        while (!rollbacks.isEmpty() && rollbacks.getLast().csn >= fromCsn) {
+            JournalEntry.Rollback entry = rollbacks.removeLast().entry;
+            if (entry.fromCsn() < fromCsn) {
+                lost.add(0, new JournalEntry.Rollback(entry.fromCsn(), Math.min(entry.toCsn(), fromCsn - 1)));
+            }
+        }
+        return lost;
     }
 }

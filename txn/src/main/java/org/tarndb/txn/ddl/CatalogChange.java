@@ -1,6 +1,5 @@
 package org.tarndb.txn.ddl;
 
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -15,6 +14,9 @@ import org.tarndb.storage.error.TarnException;
 
 /** A catalog change, as held by a transaction and recorded in the journal. Tables and indexes are identified by ID. */
 public sealed interface CatalogChange {
+    /** The table ID of a change that affects no table. */
+    long NO_TABLE = -1;
+
     /**
      * Returns the changed catalog.
      *
@@ -22,9 +24,9 @@ public sealed interface CatalogChange {
      */
     Catalog applyTo(Catalog catalog);
 
-    /** Returns the affected table, if any. */
-    default OptionalLong tableId() {
-        return OptionalLong.empty();
+    /** Returns the ID of the affected table, or {@link #NO_TABLE}. */
+    default long tableId() {
+        return NO_TABLE;
     }
 
     record CreateSchema(String name) implements CatalogChange {
@@ -48,25 +50,20 @@ public sealed interface CatalogChange {
         }
 
         @Override
-        public OptionalLong tableId() {
-            return OptionalLong.of(table.id());
+        public long tableId() {
+            return table.id();
         }
     }
 
-    record DropTable(long droppedId) implements CatalogChange {
+    record DropTable(long tableId) implements CatalogChange {
         /** Throws SCHEMA_CHANGED if a foreign key still references the dropped table. */
         public void requireUnreferenced(Catalog catalog) {
-            ForeignKeyConflicts.requireUnreferenced(catalog, droppedId);
+            ForeignKeyConflicts.requireUnreferenced(catalog, tableId);
         }
 
         @Override
         public Catalog applyTo(Catalog catalog) {
-            return catalog.withoutTable(droppedId);
-        }
-
-        @Override
-        public OptionalLong tableId() {
-            return OptionalLong.of(droppedId);
+            return catalog.withoutTable(tableId);
         }
     }
 
@@ -79,19 +76,14 @@ public sealed interface CatalogChange {
     }
 
     /** Replaces all options of a table. */
-    record SetTableOptions(long changedId, SortedMap<String, String> options) implements CatalogChange {
+    record SetTableOptions(long tableId, SortedMap<String, String> options) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            TableDef table = catalog.table(changedId);
+            TableDef table = catalog.table(tableId);
             if (table == null) {
                 throw new TarnException(ErrorCode.SCHEMA_CHANGED, "cannot set options of a dropped table");
             }
             return catalog.withTable(table.withOptions(options));
-        }
-
-        @Override
-        public OptionalLong tableId() {
-            return OptionalLong.of(changedId);
         }
     }
 
@@ -103,26 +95,21 @@ public sealed interface CatalogChange {
         }
 
         @Override
-        public OptionalLong tableId() {
-            return OptionalLong.of(index.tableId());
+        public long tableId() {
+            return index.tableId();
         }
     }
 
     /** Replaces all options of an online index build. */
-    record SetIndexOptions(long changedId, long indexId, SortedMap<String, String> options) implements CatalogChange {
+    record SetIndexOptions(long tableId, long indexId, SortedMap<String, String> options) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            TableDef table = catalog.table(changedId);
+            TableDef table = catalog.table(tableId);
             IndexDef index = table == null ? null : table.index(indexId);
             if (index == null) {
                 throw new TarnException(ErrorCode.SCHEMA_CHANGED, "cannot set options of a dropped index");
             }
             return catalog.withIndex(index.withOptions(options));
-        }
-
-        @Override
-        public OptionalLong tableId() {
-            return OptionalLong.of(changedId);
         }
     }
 
@@ -142,8 +129,8 @@ public sealed interface CatalogChange {
         }
 
         @Override
-        public OptionalLong tableId() {
-            return OptionalLong.of(index.tableId());
+        public long tableId() {
+            return index.tableId();
         }
     }
 
@@ -156,91 +143,61 @@ public sealed interface CatalogChange {
         }
 
         @Override
-        public OptionalLong tableId() {
-            return OptionalLong.of(index.tableId());
+        public long tableId() {
+            return index.tableId();
         }
     }
 
     /** Rebuilds an index within a transaction. */
-    record Reindex(long changedId, long indexId) implements CatalogChange {
+    record Reindex(long tableId, long indexId) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            TableDef table = catalog.table(changedId);
+            TableDef table = catalog.table(tableId);
             if (table == null || table.index(indexId) == null) {
                 throw new TarnException(ErrorCode.SCHEMA_CHANGED, "cannot rebuild a dropped index");
             }
             return catalog;
         }
+    }
 
+    record AddCheck(long tableId, CheckDef check) implements CatalogChange {
         @Override
-        public OptionalLong tableId() {
-            return OptionalLong.of(changedId);
+        public Catalog applyTo(Catalog catalog) {
+            return catalog.withCheck(tableId, check);
         }
     }
 
-    record AddCheck(long changedId, CheckDef check) implements CatalogChange {
+    record DropCheck(long tableId, String name) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            return catalog.withCheck(changedId, check);
-        }
-
-        @Override
-        public OptionalLong tableId() {
-            return OptionalLong.of(changedId);
+            return catalog.withoutCheck(tableId, name);
         }
     }
 
-    record DropCheck(long changedId, String name) implements CatalogChange {
+    record AddForeignKey(long tableId, ForeignKeyDef key) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            return catalog.withoutCheck(changedId, name);
-        }
-
-        @Override
-        public OptionalLong tableId() {
-            return OptionalLong.of(changedId);
-        }
-    }
-
-    record AddForeignKey(long changedId, ForeignKeyDef key) implements CatalogChange {
-        @Override
-        public Catalog applyTo(Catalog catalog) {
-            return catalog.withForeignKey(changedId, key);
-        }
-
-        @Override
-        public OptionalLong tableId() {
-            return OptionalLong.of(changedId);
+            return catalog.withForeignKey(tableId, key);
         }
     }
 
     /** Marks a foreign key that was added online as validated. */
-    record ActivateForeignKey(long changedId, long keyId) implements CatalogChange {
+    record ActivateForeignKey(long tableId, long keyId) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            TableDef table = catalog.table(changedId);
+            TableDef table = catalog.table(tableId);
             ForeignKeyDef key = table == null ? null : table.foreignKey(keyId);
             if (key == null) {
                 throw new TarnException(ErrorCode.SCHEMA_CHANGED, "cannot validate a dropped foreign key");
             }
-            return catalog.withForeignKey(changedId, key.withState(ForeignKeyState.PUBLIC));
-        }
-
-        @Override
-        public OptionalLong tableId() {
-            return OptionalLong.of(changedId);
+            return catalog.withForeignKey(tableId, key.withState(ForeignKeyState.PUBLIC));
         }
     }
 
-    record DropForeignKey(long changedId, long keyId) implements CatalogChange {
+    record DropForeignKey(long tableId, long keyId) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            return catalog.withoutForeignKey(changedId, keyId);
-        }
-
-        @Override
-        public OptionalLong tableId() {
-            return OptionalLong.of(changedId);
+            return catalog.withoutForeignKey(tableId, keyId);
         }
     }
 
@@ -266,10 +223,10 @@ public sealed interface CatalogChange {
         }
     }
 
-    record AlterTable(long alteredId, TableChange change) implements CatalogChange {
+    record AlterTable(long tableId, TableChange change) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            TableDef table = catalog.table(alteredId);
+            TableDef table = catalog.table(tableId);
             if (table == null) {
                 throw new TarnException(ErrorCode.SCHEMA_CHANGED, "cannot alter a dropped table");
             }
@@ -278,11 +235,6 @@ public sealed interface CatalogChange {
                 ForeignKeyConflicts.requireCompatibleRewrite(catalog, table, changed);
             }
             return catalog.withTable(changed);
-        }
-
-        @Override
-        public OptionalLong tableId() {
-            return OptionalLong.of(alteredId);
         }
 
         /** Returns whether the table is emptied and then refilled from the transaction's write set. */

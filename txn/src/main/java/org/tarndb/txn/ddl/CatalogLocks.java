@@ -1,5 +1,9 @@
 package org.tarndb.txn.ddl;
 
+import java.nio.charset.StandardCharsets;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.txn.lock.LockKey;
 
@@ -32,11 +36,6 @@ public final class CatalogLocks {
         return LockKey.name(DEFINITIONS, "definition of table " + tableId);
     }
 
-    /** Returns whether a name key was created by {@link #ofDefinition}. */
-    public static boolean isDefinition(LockKey name) {
-        return name.objectId() == DEFINITIONS;
-    }
-
     public static LockKey ofPublication(String publication) {
         return LockKey.name(PUBLICATIONS, publication);
     }
@@ -47,5 +46,36 @@ public final class CatalogLocks {
 
     public static LockKey ofConstraint(TableName constraint) {
         return LockKey.name(CONSTRAINTS, constraint.toString());
+    }
+
+    /** Describes a locked object by its names in the catalog, for error messages and monitoring. */
+    public static String describe(Catalog catalog, LockKey key) {
+        TableDef table = catalog.table(key.objectId());
+        return switch (key.kind()) {
+            case TABLE -> table == null ? key.toString() : "table \"" + table.name() + "\"";
+            case ROW ->
+                table == null
+                        ? key.toString()
+                        : "row " + table.describeKey(key.key()) + " of table \"" + table.name() + "\"";
+            case PRIMARY_KEY ->
+                table == null
+                        ? key.toString()
+                        : "primary key " + table.describeKey(key.key()) + " of table \"" + table.name() + "\"";
+            case UNIQUE_KEY -> describeUniqueKey(catalog, key);
+            case NAME ->
+                key.objectId() == DEFINITIONS
+                        ? new String(key.key(), StandardCharsets.UTF_8)
+                        : "name \"" + new String(key.key(), StandardCharsets.UTF_8) + "\"";
+        };
+    }
+
+    private static String describeUniqueKey(Catalog catalog, LockKey key) {
+        for (TableDef table : catalog.tables()) {
+            IndexDef index = table.index(key.objectId());
+            if (index != null) {
+                return "key " + table.entries(index).describe(key.key()) + " of unique index \"" + index.name() + "\"";
+            }
+        }
+        return key.toString();
     }
 }

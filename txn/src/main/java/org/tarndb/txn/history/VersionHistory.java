@@ -10,9 +10,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.memory.Evictable;
 import org.tarndb.txn.memory.MemoryAccount;
@@ -335,5 +338,29 @@ public final class VersionHistory implements Evictable {
             dropOldest();
         }
         return before - bytes;
+    }
+
+    /** Returns the RETENTION database property in microseconds, or 0 if it is not set. */
+    public static long retentionMicros(Catalog catalog) {
+        String text = catalog.property(DatabaseProperty.RETENTION);
+        Object micros = text == null ? null : Casts.cast(text, SqlType.VARCHAR, SqlType.INTERVAL_DAY_TIME);
+        return micros == null ? 0 : (Long) micros;
+    }
+
+    /** A confirmed version with its timestamp. The mutable fields are guarded by the history's monitor. */
+    private static final class HistoryEntry {
+        final DatabaseVersion version;
+        /** Microseconds since the Unix epoch; strictly increasing. */
+        final long confirmedMicros;
+        /** The version that replaced this one; null for the newest. */
+        @Nullable
+        HistoryEntry next;
+        /** The heap size not shared with the next version, or 0 until measured. */
+        long bytes;
+
+        HistoryEntry(DatabaseVersion version, long confirmedMicros) {
+            this.version = version;
+            this.confirmedMicros = confirmedMicros;
+        }
     }
 }

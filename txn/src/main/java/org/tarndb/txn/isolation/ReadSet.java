@@ -8,6 +8,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.isolation.TableReads.ScanReads;
 
 /**
  * The keys and ranges that a serializable transaction has read from its snapshot. Uses bounded memory per table and

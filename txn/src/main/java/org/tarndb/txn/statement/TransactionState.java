@@ -185,8 +185,7 @@ public final class TransactionState extends ActiveTransaction {
     }
 
     private static Catalog withoutUnreadableIndexes(Catalog catalog, CatalogChange change) {
-        TableDef table =
-                change.tableId().isPresent() ? catalog.table(change.tableId().getAsLong()) : null;
+        TableDef table = catalog.table(change.tableId());
         if (table == null) {
             return catalog;
         }

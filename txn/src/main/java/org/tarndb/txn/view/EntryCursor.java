@@ -1,6 +1,5 @@
 package org.tarndb.txn.view;
 
-import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.Tree;
@@ -73,10 +72,5 @@ final class EntryCursor implements RowCursor {
     @Override
     public byte[] row() {
         return current.value();
-    }
-
-    @Override
-    public int read(byte @Nullable [][] keys, byte[][] rows, int max) {
-        return RowCursors.readOneByOne(this, keys, rows, max);
     }
 }

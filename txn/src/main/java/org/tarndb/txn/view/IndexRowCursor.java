@@ -110,9 +110,4 @@ final class IndexRowCursor implements RowCursor {
     public byte[] row() {
         return row;
     }
-
-    @Override
-    public int read(byte @Nullable [][] keys, byte[][] into, int max) {
-        return RowCursors.readOneByOne(this, keys, into, max);
-    }
 }

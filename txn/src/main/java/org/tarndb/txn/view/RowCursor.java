@@ -19,5 +19,15 @@ public interface RowCursor {
      * @param keys receives the row keys; pass null to avoid copying them
      * @return the number of rows read, which is less than {@code max} only at the end
      */
-    int read(byte @Nullable [][] keys, byte[][] rows, int max);
+    default int read(byte @Nullable [][] keys, byte[][] rows, int max) {
+        int count = 0;
+        while (count < max && next()) {
+            if (keys != null) {
+                keys[count] = key();
+            }
+            rows[count] = row();
+            count++;
+        }
+        return count;
+    }
 }

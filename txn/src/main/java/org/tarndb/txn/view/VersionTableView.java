@@ -117,4 +117,92 @@ final class VersionTableView implements TableView {
         }
         return found.entries();
     }
+
+    /** A scan of a table that the transaction has not changed. */
+    private static final class PlainRowCursor implements RowCursor {
+        private final Cursor<byte[]> rows;
+
+        PlainRowCursor(Cursor<byte[]> rows) {
+            this.rows = rows;
+        }
+
+        @Override
+        public boolean next() {
+            return rows.next();
+        }
+
+        @Override
+        public byte[] key() {
+            return rows.key();
+        }
+
+        @Override
+        public byte[] row() {
+            return rows.value();
+        }
+
+        @Override
+        public int read(byte @Nullable [][] keys, byte[][] into, int max) {
+            return rows.read(keys, into, 0, max);
+        }
+    }
+
+    /** A table scan that merges a version's rows with the write set in key order. */
+    private static final class MergingRowCursor implements RowCursor {
+        private final Cursor<byte[]> rows;
+        private final Cursor<byte[]> changes;
+        private final int direction;
+        private boolean hasRow;
+        private boolean hasChange;
+        /** The input positioned on the current row. It is advanced by the next call to {@link #next}. */
+        private Cursor<byte[]> current;
+
+        private boolean atRow;
+        private boolean atChange;
+
+        MergingRowCursor(Cursor<byte[]> rows, Cursor<byte[]> changes, boolean descending) {
+            this.rows = rows;
+            this.changes = changes;
+            this.direction = descending ? -1 : 1;
+            this.current = rows;
+            this.hasRow = rows.next();
+            this.hasChange = changes.next();
+        }
+
+        @Override
+        public boolean next() {
+            do {
+                advance();
+                if (!hasRow && !hasChange) {
+                    return false;
+                }
+                int order = !hasRow ? 1 : !hasChange ? -1 : direction * rows.compareKey(changes);
+                atRow = order <= 0;
+                atChange = order >= 0;
+                current = atChange ? changes : rows;
+            } while (atChange && changes.value() == WriteSet.DELETED);
+            return true;
+        }
+
+        private void advance() {
+            if (atRow) {
+                hasRow = rows.next();
+            }
+            if (atChange) {
+                hasChange = changes.next();
+            }
+            atRow = false;
+            atChange = false;
+        }
+
+        @Override
+        public byte[] key() {
+            return current.key();
+        }
+
+        @Override
+        public byte[] row() {
+            return current.value();
+        }
+    }
 }

@@ -147,7 +147,7 @@ class ReadSetTest {
         byte[] low = entries.key(table().layout().encode(new Object[] {from}));
         byte[] high = entries.key(table().layout().encode(new Object[] {to}));
         assertTrue(low != null && high != null);
-        ScanReads scan = tableReads.scan(index.id(), new KeyRange(low, true, high, false), false);
+        TableReads.ScanReads scan = tableReads.scan(index.id(), new KeyRange(low, true, high, false), false);
         scan.markExhausted();
         return reads;
     }
@@ -189,7 +189,7 @@ class ReadSetTest {
         ReadSet reads = readOf(50);
         TableReads tableReads = reads.table(table().id());
         assertNotNull(tableReads);
-        ScanReads scan = tableReads.scan(KeyRange.all(), false);
+        TableReads.ScanReads scan = tableReads.scan(KeyRange.all(), false);
         reads.close();
         tableReads.addAllRows();
         scan.advanceTo(key(1));
