@@ -46,7 +46,7 @@ class AlterTableTest {
     private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT.withStepRows(2));
 
     @AfterEach
-    void isSound() {
+    void checkAndClose() {
         db.checkInvariants();
         db.close();
     }
@@ -277,7 +277,7 @@ class AlterTableTest {
         IndexBuild build = db.startBuild("I", true);
         ManualBuild steps = new ManualBuild(
                 db.database.pipeline(),
-                new TableName("PUBLIC", "I"),
+                new TableName("public", "I"),
                 BuildOptions.DEFAULT.withStepRows(2),
                 db.scheduler);
         for (int i = 0; i < stepsBefore; i++) {

@@ -109,9 +109,9 @@ class BackupTest {
     }
 
     private static void checkAfterCrash(SimulatedFileSystem files, boolean reported, String context) {
-        boolean begun =
+        boolean started =
                 files.isDirectory(TARGET) && !files.list(TARGET).stream().allMatch(p -> p.endsWith("tarn.lock"));
-        if (!begun) {
+        if (!started) {
             assertTrue(!reported, context + ": a successful backup is missing");
             return;
         }
@@ -137,9 +137,9 @@ class BackupTest {
                     result = backup(db);
                 } catch (TarnException e) {
                     assertEquals(ErrorCode.DISK_FULL, e.code());
-                    TarnException refused = assertThrows(
+                    TarnException rejected = assertThrows(
                             TarnException.class, () -> Database.open(TARGET, files.env(1), DatabaseOptions.defaults()));
-                    assertEquals(ErrorCode.CANNOT_CONNECT, refused.code());
+                    assertEquals(ErrorCode.CANNOT_CONNECT, rejected.code());
                     result = backup(db);
                 }
                 files.clearFaults();

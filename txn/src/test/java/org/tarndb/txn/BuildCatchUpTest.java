@@ -39,27 +39,27 @@ class BuildCatchUpTest {
     @CsvSource({"1, false", "1, true", "2, false", "2, true", "3, true", "100, false", "100, true"})
     void appliesChangesMadeDuringAnyStep(long stepRows, boolean unique) {
         for (int stepsBefore = 0; stepsBefore * stepRows < 4; stepsBefore++) {
-            for (String fate : new String[] {"confirmed", "prepared, confirmed", "log error", "in progress"}) {
-                run(stepRows, unique, stepsBefore, fate);
+            for (String outcome : new String[] {"confirmed", "prepared, confirmed", "log error", "in progress"}) {
+                run(stepRows, unique, stepsBefore, outcome);
             }
         }
     }
 
-    private static void run(long stepRows, boolean unique, int stepsBefore, String fate) {
+    private static void run(long stepRows, boolean unique, int stepsBefore, String outcome) {
         try (BuildFixture s = new BuildFixture(steps(stepRows), ROWS)) {
             s.start(unique);
             s.runSteps(stepsBefore);
             Writer[] writer = new Writer[1];
             s.stepWhile(() -> {
                 writer[0] = changes(s);
-                if (!fate.equals("in progress")) {
+                if (!outcome.equals("in progress")) {
                     writer[0].prepare();
                 }
-                if (fate.equals("confirmed")) {
+                if (outcome.equals("confirmed")) {
                     writer[0].confirm();
                 }
             });
-            switch (fate) {
+            switch (outcome) {
                 case "confirmed" -> {}
                 case "log error" -> writer[0].failJournalWrite();
                 case "in progress" -> {
@@ -69,7 +69,7 @@ class BuildCatchUpTest {
                 default -> writer[0].confirm();
             }
             s.finishSuccessfully();
-            if (fate.equals("log error")) {
+            if (outcome.equals("log error")) {
                 s.assertRows(2, 20, 4, 40, 6, 60, 8, 80);
             } else {
                 s.assertRows(1, 10, 2, 21, 4, 40, 5, 50, 8, 81, 9, 90);
@@ -133,17 +133,17 @@ class BuildCatchUpTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"confirmed", "prepared, confirmed", "log error"})
-    void ignoresDuplicateRepairedDuringStep(String fate) {
+    void ignoresDuplicateRepairedDuringStep(String outcome) {
         try (BuildFixture s = new BuildFixture(steps(100), 1, 7, 2, 7, 3, 30)) {
             s.start(true);
             Writer[] t = new Writer[1];
             assertNotEquals(DUPLICATE, s.stepWhile(() -> {
                 t[0] = s.writer().update(2, 8L).prepare();
-                if (fate.equals("confirmed")) {
+                if (outcome.equals("confirmed")) {
                     t[0].confirm();
                 }
             }));
-            if (fate.equals("log error")) {
+            if (outcome.equals("log error")) {
                 t[0].failJournalWrite();
                 s.step(DUPLICATE);
                 s.finishWithDuplicate(7);

@@ -37,7 +37,7 @@ import org.tarndb.txn.indexbuild.IndexBuild;
 /** Tests monitoring and controlling builds: progress, wait reasons, rate limits, pausing and canceling. */
 class BuildControlTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
-    private static final BuildSettings ONE_A_SECOND = BuildSettings.DEFAULT.withMaxRowsPerSecond(1);
+    private static final BuildSettings ONE_ROW_PER_SECOND = BuildSettings.DEFAULT.withMaxRowsPerSecond(1);
     private static final Predicate<String> BUILDS = name -> name.contains("tarn-build");
 
     private SimulatedFileSystem files = new SimulatedFileSystem();
@@ -99,7 +99,7 @@ class BuildControlTest {
     void rateLimitedBuildReportsProgress() {
         TestDatabase db = open(name -> false);
         db.load(1, 10, 2, 20, 3, 30, 4, 40);
-        IndexBuild build = start(db, true, ONE_A_SECOND);
+        IndexBuild build = start(db, true, ONE_ROW_PER_SECOND);
         db.scheduler.runUntilIdle();
         assertWaits(BuildWait.Reason.RATE_LIMIT, build);
         for (int i = 1; i <= 3; i++) {
@@ -118,10 +118,30 @@ class BuildControlTest {
     }
 
     @Test
+    void concurrentInsertsDoNotLowerProgress() {
+        try (TestDatabase db = open(name -> false)) {
+            db.load(1, 10, 2, 20, 3, 30, 4, 40);
+            IndexBuild build = start(db, true, ONE_ROW_PER_SECOND);
+            db.scheduler.runUntilIdle();
+            for (long i = 1; i <= 3; i++) {
+                db.load(100 + i, 100 + i);
+                assertEquals(i, build.status().rowsDone());
+                assertEquals(4, build.status().rowsTotal(), "the total is that of the scanned version");
+                db.scheduler.advance(SECOND);
+                db.scheduler.runUntilIdle();
+            }
+            assertEquals(BuildPhase.DONE, build.status().phase());
+            assertEquals(7, build.status().rowsDone());
+            assertEquals(7, build.status().rowsTotal());
+            db.database.close();
+        }
+    }
+
+    @Test
     void estimatesEndFromScanRate() {
         TestDatabase db = open(name -> false);
         db.load(1, 10, 2, 20, 3, 30, 4, 40, 5, 50, 6, 60);
-        IndexBuild build = start(db, true, ONE_A_SECOND);
+        IndexBuild build = start(db, true, ONE_ROW_PER_SECOND);
         db.scheduler.runUntilIdle();
         for (int i = 0; i < 2; i++) {
             db.scheduler.advance(SECOND);
@@ -143,9 +163,9 @@ class BuildControlTest {
     void pauseStopsScanAndKeepsEntries() {
         TestDatabase db = open(name -> false);
         db.load(1, 10, 2, 20, 3, 30);
-        IndexBuild build = start(db, true, ONE_A_SECOND);
+        IndexBuild build = start(db, true, ONE_ROW_PER_SECOND);
         db.scheduler.runUntilIdle();
-        alter(db, build, ONE_A_SECOND.withPaused(true));
+        alter(db, build, ONE_ROW_PER_SECOND.withPaused(true));
         db.scheduler.runUntilIdle();
         assertEquals(BuildPhase.PAUSED, build.status().phase());
         assertWaits(BuildWait.Reason.RESUME, build);
@@ -169,7 +189,7 @@ class BuildControlTest {
     void settingsAndPauseSurviveRestart(boolean crash) {
         TestDatabase db = open(BUILDS);
         db.load(1, 10, 2, 20);
-        IndexBuild build = start(db, true, ONE_A_SECOND.withMemoryBytes(1 << 20));
+        IndexBuild build = start(db, true, ONE_ROW_PER_SECOND.withMemoryBytes(1 << 20));
         BuildSettings settings = new BuildSettings(7, 2 << 20, true);
         alter(db, build, settings);
         if (!crash) {
@@ -203,22 +223,22 @@ class BuildControlTest {
     }
 
     private enum Stage {
-        NOT_BEGUN,
+        NOT_STARTED,
         LIMITED,
         PAUSED
     }
 
     @ParameterizedTest
     @EnumSource(Stage.class)
-    void closingDoesNotWaitForABuild(Stage moment) {
-        TestDatabase db = open(moment == Stage.NOT_BEGUN ? BUILDS : name -> false);
+    void closingDoesNotWaitForABuild(Stage stage) {
+        TestDatabase db = open(stage == Stage.NOT_STARTED ? BUILDS : name -> false);
         db.load(1, 10, 2, 20, 3, 30);
-        IndexBuild build = start(db, true, ONE_A_SECOND);
+        IndexBuild build = start(db, true, ONE_ROW_PER_SECOND);
         db.scheduler.runUntilIdle();
-        if (moment == Stage.PAUSED) {
-            alter(db, build, ONE_A_SECOND.withPaused(true));
+        if (stage == Stage.PAUSED) {
+            alter(db, build, ONE_ROW_PER_SECOND.withPaused(true));
             db.scheduler.runUntilIdle();
-        } else if (moment == Stage.NOT_BEGUN) {
+        } else if (stage == Stage.NOT_STARTED) {
             db.scheduler.background("tarn-build").unhold();
         }
         closeAndFinish(db, new TreeMap<>(Map.of(1L, 10L, 2L, 20L, 3L, 30L)));
@@ -359,7 +379,7 @@ class BuildControlTest {
     void callsListenerOnWaitingThread() {
         TestDatabase db = open(BUILDS);
         db.load(1, 10, 2, 20, 3, 30, 4, 40);
-        IndexBuild build = start(db, true, ONE_A_SECOND);
+        IndexBuild build = start(db, true, ONE_ROW_PER_SECOND);
         List<String> reports = new ArrayList<>();
         Thread[] waitingThread = new Thread[1];
         Call<?> waiting = db.scheduler.actor("session").call(() -> {

@@ -38,7 +38,7 @@ import org.tarndb.txn.view.TableView;
  * {@link #runBuild} or {@link #finish} releases the thread.
  */
 final class BuildFixture implements AutoCloseable {
-    static final TableName INDEX = new TableName("PUBLIC", "I");
+    static final TableName INDEX = new TableName("public", "I");
     private static final int SNAPSHOTS = 16;
     private static final BuildOptions ONE_ROW_STEPS = BuildOptions.DEFAULT.withStepRows(1);
 
@@ -46,7 +46,7 @@ final class BuildFixture implements AutoCloseable {
     private record Snapshot(ReadView view, List<List<Object>> rows) {}
 
     final TestDatabase db;
-    private final ManualBuild moves;
+    private final ManualBuild manualBuild;
     private final List<Snapshot> snapshots = new ArrayList<>();
     private int actors;
     private @Nullable Call<IndexBuild> build;
@@ -59,7 +59,7 @@ final class BuildFixture implements AutoCloseable {
     BuildFixture(BuildOptions options, long... pairs) {
         db = new TestDatabase(1, options);
         db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
-        moves = new ManualBuild(db.database.pipeline(), INDEX, options, db.scheduler);
+        manualBuild = new ManualBuild(db.database.pipeline(), INDEX, options, db.scheduler);
         if (pairs.length > 0) {
             db.load(pairs);
         }
@@ -186,7 +186,7 @@ final class BuildFixture implements AutoCloseable {
     }
 
     ManualBuild.Outcome step() {
-        ManualBuild.Outcome outcome = moves.step();
+        ManualBuild.Outcome outcome = manualBuild.step();
         check();
         return outcome;
     }
@@ -194,7 +194,7 @@ final class BuildFixture implements AutoCloseable {
     /** Runs a step and calls {@code action} once during its scan. */
     ManualBuild.Outcome stepWhile(Runnable action) {
         boolean[] isDone = {false};
-        ManualBuild.Outcome outcome = moves.step(() -> {
+        ManualBuild.Outcome outcome = manualBuild.step(() -> {
             if (!isDone[0]) {
                 isDone[0] = true;
                 action.run();
@@ -217,7 +217,7 @@ final class BuildFixture implements AutoCloseable {
     }
 
     ManualBuild.Outcome activate() {
-        ManualBuild.Outcome outcome = moves.activate();
+        ManualBuild.Outcome outcome = manualBuild.activate();
         check();
         return outcome;
     }

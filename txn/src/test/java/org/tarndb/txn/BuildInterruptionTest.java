@@ -39,7 +39,7 @@ import org.tarndb.txn.quorum.LocalQuorum;
  */
 class BuildInterruptionTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final BuildSettings ONE_A_SECOND = BuildSettings.DEFAULT.withMaxRowsPerSecond(1);
+    private static final BuildSettings ONE_ROW_PER_SECOND = BuildSettings.DEFAULT.withMaxRowsPerSecond(1);
     private static final long ROWS = 3000;
     private static final long CHANGES = 200;
     /** The primary key of the row that the synchronous transaction inserts. */
@@ -47,7 +47,7 @@ class BuildInterruptionTest {
 
     private enum Stage {
         REGISTERING,
-        NOT_BEGUN,
+        NOT_STARTED,
         READING,
         THROTTLED,
         PAUSED,
@@ -159,7 +159,7 @@ class BuildInterruptionTest {
         if (stage == Stage.REGISTERING) {
             commitSynchronously(db, NEW_ROW, NEW_ROW);
         }
-        BuildSettings settings = stage == Stage.THROTTLED ? ONE_A_SECOND : BuildSettings.DEFAULT;
+        BuildSettings settings = stage == Stage.THROTTLED ? ONE_ROW_PER_SECOND : BuildSettings.DEFAULT;
         registration = db.scheduler
                 .actor("CREATE INDEX")
                 .call(() -> db.database
@@ -183,7 +183,7 @@ class BuildInterruptionTest {
             default -> {}
         }
         boolean stopped = stage == Stage.READING || stage == Stage.CATCHING_UP;
-        if (stage != Stage.REGISTERING && stage != Stage.NOT_BEGUN && !stopped) {
+        if (stage != Stage.REGISTERING && stage != Stage.NOT_STARTED && !stopped) {
             thread(db).unhold();
             db.scheduler.runUntilIdle();
         }
@@ -193,13 +193,13 @@ class BuildInterruptionTest {
     private static void assertAt(Stage stage, BuildStatus status) {
         BuildPhase expected = switch (stage) {
             case REGISTERING -> BuildPhase.REGISTERING;
-            case NOT_BEGUN, READING, THROTTLED -> BuildPhase.SCANNING;
+            case NOT_STARTED, READING, THROTTLED -> BuildPhase.SCANNING;
             case PAUSED -> BuildPhase.PAUSED;
             case CATCHING_UP -> BuildPhase.CATCHING_UP;
             case WAITING_FOR_DUPLICATE -> BuildPhase.WAITING_FOR_DUPLICATE;
             case ACTIVATING -> BuildPhase.ACTIVATING;
         };
-        BuildWait.Reason waitsFor = switch (stage) {
+        BuildWait.Reason waitReason = switch (stage) {
             case REGISTERING -> BuildWait.Reason.REGISTRATION;
             case THROTTLED -> BuildWait.Reason.RATE_LIMIT;
             case PAUSED -> BuildWait.Reason.RESUME;
@@ -208,7 +208,7 @@ class BuildInterruptionTest {
             default -> null;
         };
         assertEquals(expected, status.phase(), status::toString);
-        assertEquals(waitsFor, status.waitReason(), status::toString);
+        assertEquals(waitReason, status.waitReason(), status::toString);
         if (stage == Stage.READING) {
             assertTrue(status.rowsDone() > 0 && status.rowsDone() < ROWS, status::toString);
         }

@@ -82,13 +82,13 @@ class BuildKeysTest {
         Transaction after = db.begin();
         db.insert(after, 7, 70L);
         db.update(after, 1, 11L);
-        Call<?> undone = db.scheduler.actor("after").call(after::commit);
+        Call<?> rolledBack = db.scheduler.actor("after").call(after::commit);
         db.checkInvariants();
         List<Long> pending = db.journal.pendingCsns();
         db.journal.reject(pending.get(pending.size() - 1));
         acknowledge();
         commit.result();
-        undone.failure(TarnException.class);
+        rolledBack.failure(TarnException.class);
         assertEquals(
                 BuildPhase.DONE, build.status().phase(), () -> build.status().toString());
         db.checkNoLeaks();
@@ -127,7 +127,7 @@ class BuildKeysTest {
 
     @Test
     void buildsIndexOnTableWithoutPrimaryKey() {
-        TableName name = new TableName("PUBLIC", "U");
+        TableName name = new TableName("public", "U");
         Transaction ddl = db.begin();
         TableDef table = ddl.execute(
                 "CREATE TABLE",

@@ -37,10 +37,10 @@ class BuildLifecycleTest {
             s.start(true);
             s.runSteps(steps);
             Writer prepared = s.writer().update(1, 10L).prepare();
-            Writer undone = s.writer().update(2, 20L).prepare();
+            Writer rolledBack = s.writer().update(2, 20L).prepare();
             s.build().cancel("test request");
             s.runBuild();
-            undone.failJournalWrite();
+            rolledBack.failJournalWrite();
             prepared.confirm();
             s.finishWith(BuildPhase.CANCELED);
             assertFalse(s.db.indexExists("I"));
@@ -221,7 +221,7 @@ class BuildLifecycleTest {
         "true, true, false",
         "true, true, true"
     })
-    void cancelDuringActivationKeepsIndexNeededByForeignKey(boolean unique, boolean confirmed, boolean keyRefused) {
+    void cancelDuringActivationKeepsIndexNeededByForeignKey(boolean unique, boolean confirmed, boolean keyRejected) {
         try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
             s.start(unique);
             Writer t = s.writer().insert(3, 3L).prepare();
@@ -245,7 +245,7 @@ class BuildLifecycleTest {
             s.build().cancel("test request");
             s.runBuild();
             assertFalse(s.build().isEnded(), "the activation is still pending");
-            if (keyRefused) {
+            if (keyRejected) {
                 List<Long> pending = s.db.journal.pendingCsns();
                 s.db.journal.acknowledge(pending.get(pending.size() - 2));
                 s.db.journal.reject(pending.get(pending.size() - 1));
@@ -261,7 +261,7 @@ class BuildLifecycleTest {
                 thread.unhold();
                 s.db.scheduler.runUntilIdle();
             }
-            boolean stays = confirmed && !keyRefused;
+            boolean stays = confirmed && !keyRejected;
             assertEquals(
                     stays ? BuildPhase.DONE : BuildPhase.CANCELED,
                     s.build().status().phase());

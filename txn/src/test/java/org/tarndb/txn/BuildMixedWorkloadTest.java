@@ -64,8 +64,8 @@ class BuildMixedWorkloadTest {
     private static final int EVENTS = 110;
     private static final int WRITERS = 3;
     private static final int IDS = 6;
-    private static final TableName PARENT = new TableName("PUBLIC", "PARENT");
-    private static final TableName CHILD = new TableName("PUBLIC", "CHILD");
+    private static final TableName PARENT = new TableName("public", "PARENT");
+    private static final TableName CHILD = new TableName("public", "CHILD");
     private static final ReferentialAction[] ACTIONS = {
         ReferentialAction.NO_ACTION,
         ReferentialAction.CASCADE,
@@ -203,22 +203,22 @@ class BuildMixedWorkloadTest {
                 event();
                 settle();
             }
-            for (int i = 0; i < 60 && !isQuiet(); i++) {
+            for (int i = 0; i < 60 && !isQuiescent(); i++) {
                 confirmAll();
                 sessions.forEach(Session::rollbackIfIdle);
                 settle();
-                builds.forEach(Build::goOn);
+                builds.forEach(Build::resume);
                 settle();
             }
-            assertTrue(isQuiet(), () -> "all participants must finish: " + sessions + builds);
+            assertTrue(isQuiescent(), () -> "all participants must finish: " + sessions + builds);
             builds.forEach(Build::checkEnd);
             db.checkNoLeaks();
         }
 
-        private boolean isQuiet() {
+        private boolean isQuiescent() {
             return db.journal.pendingCsns().isEmpty()
-                    && sessions.stream().allMatch(Session::isOver)
-                    && builds.stream().allMatch(Build::isOver);
+                    && sessions.stream().allMatch(Session::isFinished)
+                    && builds.stream().allMatch(Build::isFinished);
         }
 
         private void event() {
@@ -254,7 +254,7 @@ class BuildMixedWorkloadTest {
         }
 
         private void startBuild() {
-            if (builds.stream().filter(build -> !build.isOver()).count() < 3) {
+            if (builds.stream().filter(build -> !build.isFinished()).count() < 3) {
                 builds.add(new Build("I" + builds.size() + "_"));
             }
         }
@@ -391,7 +391,7 @@ class BuildMixedWorkloadTest {
             private boolean duplicateSeen;
 
             Build(String name) {
-                this.name = new TableName("PUBLIC", name);
+                this.name = new TableName("public", name);
                 boolean hasChild = db.database.confirmedVersion().catalog().table(CHILD) != null;
                 table = hasChild && random.nextInt(3) > 0 ? CHILD : PARENT;
                 TableDef tableDef = Objects.requireNonNull(
@@ -413,7 +413,7 @@ class BuildMixedWorkloadTest {
                 return start.isDone() && !start.isFailed() && !start.result().isEnded();
             }
 
-            boolean isOver() {
+            boolean isFinished() {
                 return start.isFailed() || (start.isDone() && start.result().isEnded());
             }
 
@@ -446,7 +446,7 @@ class BuildMixedWorkloadTest {
                 db.scheduler.background("tarn-build-" + name.name()).proceed();
             }
 
-            void goOn() {
+            void resume() {
                 if (isRunning()) {
                     start.result().resume();
                     run();
@@ -455,11 +455,11 @@ class BuildMixedWorkloadTest {
 
             void checkStatus() {
                 DatabaseVersion confirmed = db.database.confirmedVersion();
-                duplicateSeen |= !isOver() && hasDuplicate(confirmed, table);
+                duplicateSeen |= !isFinished() && hasDuplicate(confirmed, table);
                 if (start.isFailed()) {
                     ErrorCode code = start.failure(TarnException.class).code();
                     assertTrue(REGISTRATION_ERRORS.contains(code), () -> name + ": " + start.failure());
-                } else if (isOver() && start.result().status().phase() == BuildPhase.FAILED) {
+                } else if (isFinished() && start.result().status().phase() == BuildPhase.FAILED) {
                     assertTrue(
                             unique && duplicateSeen,
                             () -> name + " failed: " + start.result().status());
@@ -495,7 +495,7 @@ class BuildMixedWorkloadTest {
                 actor = db.scheduler.actor(name);
             }
 
-            boolean isOver() {
+            boolean isFinished() {
                 return call == null && (transaction == null || !transaction.isActive());
             }
 
@@ -503,7 +503,7 @@ class BuildMixedWorkloadTest {
                 if (call != null) {
                     return; // The previous call is still blocked.
                 }
-                if (isOver()) {
+                if (isFinished()) {
                     transaction = db.database.begin(pick(IsolationLevel.values()), false);
                 }
                 Transaction running = Objects.requireNonNull(transaction);
@@ -579,7 +579,7 @@ class BuildMixedWorkloadTest {
 
             @Override
             public String toString() {
-                return actor.name() + (isOver() ? "" : " in progress");
+                return actor.name() + (isFinished() ? "" : " in progress");
             }
         }
     }

@@ -32,7 +32,7 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 
 /** Tests altering a column that an index expression uses, concurrently with builds and prepared commits. */
 class ComputedIndexAlterationsTest {
-    private static final TableName INDEX = new TableName("PUBLIC", "I");
+    private static final TableName INDEX = new TableName("public", "I");
 
     private final TestDatabase db = new TestDatabase(3, BuildOptions.DEFAULT.withStepRows(2));
 
@@ -43,7 +43,7 @@ class ComputedIndexAlterationsTest {
     }
 
     @AfterEach
-    void isSound() {
+    void checkAndClose() {
         db.checkInvariants();
         db.close();
     }
@@ -139,9 +139,9 @@ class ComputedIndexAlterationsTest {
         Transaction transaction = db.begin();
         rename(transaction, "B", "C");
         db.run("register", () -> db.database.builds().start(db.table(), spec("B")));
-        TarnException refusal =
+        TarnException error =
                 db.scheduler.actor("commit").call(transaction::commit).failure(TarnException.class);
-        assertEquals(ErrorCode.SCHEMA_CHANGED, refusal.code());
+        assertEquals(ErrorCode.SCHEMA_CHANGED, error.code());
         finishBuild();
         assertIndexOn("B");
     }
@@ -162,9 +162,9 @@ class ComputedIndexAlterationsTest {
         IndexSpec spec =
                 included ? new IndexSpec(INDEX.name(), covering, false, Collections.emptySortedMap()) : spec("B");
         db.run("register", () -> db.database.builds().start(db.table(), spec));
-        TarnException refusal =
+        TarnException error =
                 db.scheduler.actor("commit").call(transaction::commit).failure(TarnException.class);
-        assertEquals(ErrorCode.SCHEMA_CHANGED, refusal.code());
+        assertEquals(ErrorCode.SCHEMA_CHANGED, error.code());
         finishBuild();
         assertEquals(SqlType.INTEGER, db.table().columns().get(1).type());
     }
@@ -175,11 +175,11 @@ class ComputedIndexAlterationsTest {
         Transaction transaction = db.begin();
         rename(transaction, "B", "C");
         db.run("rename", transaction::commit);
-        TarnException refusal = db.scheduler
+        TarnException error = db.scheduler
                 .actor("register")
                 .call(() -> db.database.builds().start(before, spec("B")))
                 .failure(TarnException.class);
-        assertEquals(ErrorCode.SCHEMA_CHANGED, refusal.code());
+        assertEquals(ErrorCode.SCHEMA_CHANGED, error.code());
         db.run("register again", () -> db.database.builds().start(db.table(), spec("C")));
         finishBuild();
         assertIndexOn("C");

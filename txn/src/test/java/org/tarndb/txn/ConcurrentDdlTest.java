@@ -1,10 +1,5 @@
 package org.tarndb.txn;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +20,10 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests that DDL waits for the outcome of conflicting prepared DDL, and that unrelated DDL does not wait. */
 class ConcurrentDdlTest {
@@ -40,7 +39,7 @@ class ConcurrentDdlTest {
     }
 
     private static TableName name(String name) {
-        return new TableName("PUBLIC", name);
+        return new TableName("public", name);
     }
 
     private static TableSpec table(String schema, String name) {
@@ -63,7 +62,7 @@ class ConcurrentDdlTest {
 
     private static Ddl createKeyedTable(String name, String keyName) {
         return (db, scope) -> {
-            TableSpec spec = table("PUBLIC", name);
+            TableSpec spec = table("public", name);
             scope.schema().createTable(new TableSpec(spec.name(), spec.columns(), List.of(0), keyName, List.of()));
         };
     }
@@ -133,18 +132,18 @@ class ConcurrentDdlTest {
     /**
      * Returns cases of: label, setup, prepared DDL, conflicting DDL, and its error if the prepared DDL is confirmed.
      */
-    static Stream<Arguments> meetings() {
+    static Stream<Arguments> conflicts() {
         return Stream.of(
                 Arguments.of(
                         "table",
                         null,
-                        createTable("PUBLIC", "U"),
-                        createTable("PUBLIC", "U"),
+                        createTable("public", "U"),
+                        createTable("public", "U"),
                         ErrorCode.DUPLICATE_TABLE),
                 Arguments.of(
                         "rename to the name of a new table",
-                        createTable("PUBLIC", "V"),
-                        createTable("PUBLIC", "U"),
+                        createTable("public", "V"),
+                        createTable("public", "U"),
                         renameTable("V", "U"),
                         ErrorCode.DUPLICATE_TABLE),
                 Arguments.of(
@@ -178,7 +177,7 @@ class ConcurrentDdlTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("meetings")
+    @MethodSource("conflicts")
     void conflictingDdlFailsOnlyAfterFirstIsConfirmed(
             String label, @Nullable Ddl before, Ddl prepared, Ddl later, ErrorCode error) {
         if (before != null) {
@@ -194,7 +193,7 @@ class ConcurrentDdlTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("meetings")
+    @MethodSource("conflicts")
     void conflictingDdlCanBeRetriedAfterFirstRollsBack(
             String label, @Nullable Ddl before, Ddl prepared, Ddl later, ErrorCode error) {
         if (before != null) {
@@ -218,10 +217,10 @@ class ConcurrentDdlTest {
 
     @Test
     void changesOfDifferentObjectsNeverWait() {
-        commit(createSchema("OLD"), createTable("PUBLIC", "A"), createTable("PUBLIC", "B"), createIndex("I"));
+        commit(createSchema("OLD"), createTable("public", "A"), createTable("public", "B"), createIndex("I"));
         List<Ddl> changes = List.of(
-                createTable("PUBLIC", "C"),
-                createTable("PUBLIC", "D"),
+                createTable("public", "C"),
+                createTable("public", "D"),
                 createSchema("S"),
                 dropSchema("OLD"),
                 dropTable("A"),
@@ -255,7 +254,7 @@ class ConcurrentDdlTest {
 
     @Test
     void dropTableWaitsOnlyForWritersOfThatTable() {
-        commit(createTable("PUBLIC", "A"));
+        commit(createTable("public", "A"));
         Transaction writer = db.begin();
         db.insert(writer, 1, 1L);
         Call<Integer> other = start("T1", dropTable("A"));

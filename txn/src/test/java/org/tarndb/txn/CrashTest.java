@@ -1,9 +1,5 @@
 package org.tarndb.txn;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +20,9 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * Cuts the power at every file modification in a workload of commits, DDL, online builds and checkpoints. After
@@ -67,7 +66,7 @@ class CrashTest {
             db -> write(
                     db,
                     t -> t.execute("DROP", Cancellation.never(), s -> {
-                        TableDef table = db.database.confirmed().catalog().table(new TableName("PUBLIC", "U"));
+                        TableDef table = db.database.confirmed().catalog().table(new TableName("public", "U"));
                         if (table != null) {
                             s.schema().dropTable(table);
                         }
@@ -80,8 +79,8 @@ class CrashTest {
                 t.execute("DDL", Cancellation.never(), s -> {
                     s.schema().createSchema("S");
                     s.schema().setProperty(DatabaseProperty.RETENTION, "1 hour");
-                    if (s.view().catalog().index(new TableName("PUBLIC", "K")) != null) {
-                        s.schema().dropIndex(new TableName("PUBLIC", "K"));
+                    if (s.view().catalog().index(new TableName("public", "K")) != null) {
+                        s.schema().dropIndex(new TableName("public", "K"));
                     }
                     return 0;
                 });
@@ -105,7 +104,7 @@ class CrashTest {
                 Cancellation.never(),
                 s -> s.schema()
                         .createTable(new TableSpec(
-                                new TableName("PUBLIC", name),
+                                new TableName("public", name),
                                 List.of(new ColumnDef("X", SqlType.INTEGER, false, null)),
                                 List.of(),
                                 name + "_PKEY",

@@ -1,7 +1,5 @@
 package org.tarndb.txn;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -18,6 +16,7 @@ import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests that disk usage stays bounded under repeated updates. */
 class DiskUsageTest {
@@ -42,7 +41,7 @@ class DiskUsageTest {
                 statement -> statement
                         .schema()
                         .createTable(new TableSpec(
-                                new TableName("PUBLIC", "T"),
+                                new TableName("public", "T"),
                                 List.of(
                                         new ColumnDef("A", SqlType.INTEGER, false, null),
                                         new ColumnDef("B", SqlType.varbinary(ROW_BYTES), true, null)),

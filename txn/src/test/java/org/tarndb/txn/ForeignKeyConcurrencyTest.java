@@ -1,10 +1,5 @@
 package org.tarndb.txn;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.tarndb.txn.ForeignKeyFixture.assertFailed;
-
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +19,10 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.isolation.IsolationLevel;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tarndb.txn.ForeignKeyFixture.assertFailed;
 
 /**
  * Races a transaction that references a parent key against one that removes it, in both orders, at every isolation
@@ -34,7 +33,7 @@ class ForeignKeyConcurrencyTest {
     enum Outcome {
         ROLLED_BACK,
         CONFIRMED,
-        REFUSED_BY_THE_JOURNAL
+        JOURNAL_ERROR
     }
 
     /** The statement that removes the parent key. */
@@ -47,9 +46,9 @@ class ForeignKeyConcurrencyTest {
         List<Arguments> cases = new ArrayList<>();
         for (IsolationLevel isolation : IsolationLevel.values()) {
             for (Change change : Change.values()) {
-                for (Outcome fate : Outcome.values()) {
+                for (Outcome outcome : Outcome.values()) {
                     for (boolean toUnique : new boolean[] {false, true}) {
-                        cases.add(Arguments.of(isolation, change, fate, toUnique));
+                        cases.add(Arguments.of(isolation, change, outcome, toUnique));
                     }
                 }
             }
@@ -57,23 +56,23 @@ class ForeignKeyConcurrencyTest {
         return cases.stream();
     }
 
-    private static void removeParentKey(ForeignKeyFixture family, ForeignKeyFixture.Writer writer, Change change) {
+    private static void removeParentKey(ForeignKeyFixture tables, ForeignKeyFixture.Writer writer, Change change) {
         if (change == Change.DELETE) {
-            family.deleteParent(writer.transaction, 1);
+            tables.deleteParent(writer.transaction, 1);
         } else {
-            family.updateParentKey(writer.transaction, 1, 9);
+            tables.updateParentKey(writer.transaction, 1, 9);
         }
     }
 
-    private static void decide(ForeignKeyFixture.Writer first, Outcome fate, Call<?> second) {
+    private static void decide(ForeignKeyFixture.Writer first, Outcome outcome, Call<?> second) {
         assertTrue(second.isBlocked(), "must wait while the first transaction is in progress: " + second.failure());
-        if (fate == Outcome.ROLLED_BACK) {
+        if (outcome == Outcome.ROLLED_BACK) {
             first.rollback();
             return;
         }
         first.prepare();
         assertTrue(second.isBlocked(), "must wait while the first transaction is prepared: " + second.failure());
-        if (fate == Outcome.CONFIRMED) {
+        if (outcome == Outcome.CONFIRMED) {
             first.confirm();
         } else {
             first.failJournalWrite();
@@ -82,67 +81,67 @@ class ForeignKeyConcurrencyTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void parentRemovalWaitsForChildInsert(IsolationLevel isolation, Change change, Outcome fate, boolean toUnique) {
-        try (ForeignKeyFixture family = new ForeignKeyFixture(ForeignKeyFixture.KeyOptions.noAction(toUnique))) {
-            family.load(new long[] {1, 2}, new long[][] {});
-            ForeignKeyFixture.Writer first = family.writer(isolation);
-            ForeignKeyFixture.Writer second = family.writer(isolation);
-            first.execute(() -> family.insertChild(first.transaction, 10, 1L));
-            Call<?> removal = second.submit(() -> removeParentKey(family, second, change));
-            decide(first, fate, removal);
-            switch (fate) {
+    void parentRemovalWaitsForChildInsert(IsolationLevel isolation, Change change, Outcome outcome, boolean toUnique) {
+        try (ForeignKeyFixture tables = new ForeignKeyFixture(ForeignKeyFixture.KeyOptions.noAction(toUnique))) {
+            tables.load(new long[] {1, 2}, new long[][] {});
+            ForeignKeyFixture.Writer first = tables.writer(isolation);
+            ForeignKeyFixture.Writer second = tables.writer(isolation);
+            first.execute(() -> tables.insertChild(first.transaction, 10, 1L));
+            Call<?> removal = second.submit(() -> removeParentKey(tables, second, change));
+            decide(first, outcome, removal);
+            switch (outcome) {
                 case ROLLED_BACK -> {
                     removal.result();
                     second.commitAndConfirm();
-                    assertEquals(Map.of(), family.children());
+                    assertEquals(Map.of(), tables.children());
                 }
                 case CONFIRMED -> {
                     assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, removal);
                     second.rollback();
-                    assertEquals(Map.of(10L, 1L), family.children());
+                    assertEquals(Map.of(10L, 1L), tables.children());
                 }
-                case REFUSED_BY_THE_JOURNAL -> {
+                case JOURNAL_ERROR -> {
                     assertFailed(ErrorCode.DEPENDENCY_ROLLED_BACK, removal);
-                    assertEquals(Map.of(), family.children());
+                    assertEquals(Map.of(), tables.children());
                 }
             }
-            family.db.checkNoLeaks();
+            tables.db.checkNoLeaks();
         }
     }
 
     @ParameterizedTest
     @MethodSource("cases")
-    void childInsertWaitsForParentRemoval(IsolationLevel isolation, Change change, Outcome fate, boolean toUnique) {
-        try (ForeignKeyFixture family = new ForeignKeyFixture(ForeignKeyFixture.KeyOptions.noAction(toUnique))) {
-            family.load(new long[] {1, 2}, new long[][] {{5, 2}});
-            ForeignKeyFixture.Writer first = family.writer(isolation);
-            ForeignKeyFixture.Writer second = family.writer(isolation);
-            first.execute(() -> removeParentKey(family, first, change));
-            Call<?> childInsert = second.submit(() -> family.insertChild(second.transaction, 10, 1L));
-            decide(first, fate, childInsert);
-            switch (fate) {
+    void childInsertWaitsForParentRemoval(IsolationLevel isolation, Change change, Outcome outcome, boolean toUnique) {
+        try (ForeignKeyFixture tables = new ForeignKeyFixture(ForeignKeyFixture.KeyOptions.noAction(toUnique))) {
+            tables.load(new long[] {1, 2}, new long[][] {{5, 2}});
+            ForeignKeyFixture.Writer first = tables.writer(isolation);
+            ForeignKeyFixture.Writer second = tables.writer(isolation);
+            first.execute(() -> removeParentKey(tables, first, change));
+            Call<?> childInsert = second.submit(() -> tables.insertChild(second.transaction, 10, 1L));
+            decide(first, outcome, childInsert);
+            switch (outcome) {
                 case ROLLED_BACK -> {
                     childInsert.result();
                     second.commitAndConfirm();
-                    assertEquals(Map.of(5L, 2L, 10L, 1L), family.children());
+                    assertEquals(Map.of(5L, 2L, 10L, 1L), tables.children());
                 }
                 case CONFIRMED -> assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, childInsert);
-                case REFUSED_BY_THE_JOURNAL -> assertFailed(ErrorCode.DEPENDENCY_ROLLED_BACK, childInsert);
+                case JOURNAL_ERROR -> assertFailed(ErrorCode.DEPENDENCY_ROLLED_BACK, childInsert);
             }
             second.rollback();
-            family.db.checkNoLeaks();
+            tables.db.checkNoLeaks();
         }
     }
 
     @ParameterizedTest
     @EnumSource(IsolationLevel.class)
     void parentDeleteWaitsForChildUpdate(IsolationLevel isolation) {
-        try (ForeignKeyFixture family = new ForeignKeyFixture(ForeignKeyFixture.KeyOptions.noAction(false))) {
-            family.load(new long[] {1, 2}, new long[][] {{5, 2}});
-            ForeignKeyFixture.Writer first = family.writer(isolation);
-            ForeignKeyFixture.Writer second = family.writer(isolation);
-            first.execute(() -> family.reparentChild(first.transaction, 5, 1L));
-            Call<?> removal = second.submit(() -> family.deleteParent(second.transaction, 1));
+        try (ForeignKeyFixture tables = new ForeignKeyFixture(ForeignKeyFixture.KeyOptions.noAction(false))) {
+            tables.load(new long[] {1, 2}, new long[][] {{5, 2}});
+            ForeignKeyFixture.Writer first = tables.writer(isolation);
+            ForeignKeyFixture.Writer second = tables.writer(isolation);
+            first.execute(() -> tables.reparentChild(first.transaction, 5, 1L));
+            Call<?> removal = second.submit(() -> tables.deleteParent(second.transaction, 1));
             decide(first, Outcome.CONFIRMED, removal);
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, removal);
         }
@@ -152,18 +151,18 @@ class ForeignKeyConcurrencyTest {
     @EnumSource(IsolationLevel.class)
     void nonKeyParentUpdateDoesNotBlockChildren(IsolationLevel isolation) {
         for (boolean toUnique : new boolean[] {false, true}) {
-            try (ForeignKeyFixture family = new ForeignKeyFixture(ForeignKeyFixture.KeyOptions.noAction(toUnique))) {
-                family.load(new long[] {1}, new long[][] {});
-                ForeignKeyFixture.Writer first = family.writer(isolation);
-                ForeignKeyFixture.Writer second = family.writer(isolation);
-                ForeignKeyFixture.Writer third = family.writer(isolation);
-                first.execute(() -> family.updateParentPayload(first.transaction, 1));
-                second.execute(() -> family.insertChild(second.transaction, 10, 1L));
-                third.execute(() -> family.insertChild(third.transaction, 11, 1L));
+            try (ForeignKeyFixture tables = new ForeignKeyFixture(ForeignKeyFixture.KeyOptions.noAction(toUnique))) {
+                tables.load(new long[] {1}, new long[][] {});
+                ForeignKeyFixture.Writer first = tables.writer(isolation);
+                ForeignKeyFixture.Writer second = tables.writer(isolation);
+                ForeignKeyFixture.Writer third = tables.writer(isolation);
+                first.execute(() -> tables.updateParentPayload(first.transaction, 1));
+                second.execute(() -> tables.insertChild(second.transaction, 10, 1L));
+                third.execute(() -> tables.insertChild(third.transaction, 11, 1L));
                 second.commitAndConfirm();
                 first.commitAndConfirm();
                 third.commitAndConfirm();
-                assertEquals(Map.of(10L, 1L, 11L, 1L), family.children());
+                assertEquals(Map.of(10L, 1L, 11L, 1L), tables.children());
             }
         }
     }
@@ -171,22 +170,22 @@ class ForeignKeyConcurrencyTest {
     @ParameterizedTest
     @EnumSource(IsolationLevel.class)
     void parentDeleteWaitsForDeleteOfLastChild(IsolationLevel isolation) {
-        for (Outcome fate : Outcome.values()) {
-            try (ForeignKeyFixture family = new ForeignKeyFixture(ForeignKeyFixture.KeyOptions.noAction(false))) {
-                family.load(new long[] {1}, new long[][] {{10, 1}});
-                ForeignKeyFixture.Writer first = family.writer(isolation);
-                ForeignKeyFixture.Writer second = family.writer(isolation);
-                first.execute(() -> family.deleteChild(first.transaction, 10));
-                Call<?> removal = second.submit(() -> family.deleteParent(second.transaction, 1));
+        for (Outcome outcome : Outcome.values()) {
+            try (ForeignKeyFixture tables = new ForeignKeyFixture(ForeignKeyFixture.KeyOptions.noAction(false))) {
+                tables.load(new long[] {1}, new long[][] {{10, 1}});
+                ForeignKeyFixture.Writer first = tables.writer(isolation);
+                ForeignKeyFixture.Writer second = tables.writer(isolation);
+                first.execute(() -> tables.deleteChild(first.transaction, 10));
+                Call<?> removal = second.submit(() -> tables.deleteParent(second.transaction, 1));
                 assertTrue(removal.isBlocked());
-                if (fate == Outcome.ROLLED_BACK) {
+                if (outcome == Outcome.ROLLED_BACK) {
                     first.rollback();
                     assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, removal);
                     continue;
                 }
                 first.prepare();
                 removal.result(); // The statement now depends on the prepared delete.
-                if (fate == Outcome.CONFIRMED) {
+                if (outcome == Outcome.CONFIRMED) {
                     first.confirm();
                     second.commitAndConfirm();
                 } else {
@@ -202,15 +201,15 @@ class ForeignKeyConcurrencyTest {
     @EnumSource(IsolationLevel.class)
     void childInsertWaitsForParentInsert(IsolationLevel isolation) {
         for (boolean toUnique : new boolean[] {false, true}) {
-            for (Outcome fate : Outcome.values()) {
-                try (ForeignKeyFixture family =
+            for (Outcome outcome : Outcome.values()) {
+                try (ForeignKeyFixture tables =
                         new ForeignKeyFixture(ForeignKeyFixture.KeyOptions.noAction(toUnique))) {
-                    ForeignKeyFixture.Writer first = family.writer(isolation);
-                    ForeignKeyFixture.Writer second = family.writer(isolation);
-                    first.execute(() -> family.insertParent(first.transaction, 1));
-                    Call<?> childInsert = second.submit(() -> family.insertChild(second.transaction, 10, 1L));
+                    ForeignKeyFixture.Writer first = tables.writer(isolation);
+                    ForeignKeyFixture.Writer second = tables.writer(isolation);
+                    first.execute(() -> tables.insertParent(first.transaction, 1));
+                    Call<?> childInsert = second.submit(() -> tables.insertChild(second.transaction, 10, 1L));
                     assertTrue(childInsert.isBlocked());
-                    if (fate == Outcome.ROLLED_BACK) {
+                    if (outcome == Outcome.ROLLED_BACK) {
                         first.rollback();
                         assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, childInsert);
                         continue;
@@ -218,16 +217,16 @@ class ForeignKeyConcurrencyTest {
                     first.prepare();
                     childInsert.result();
                     Call<?> commit = second.submit(second.transaction::commit);
-                    if (fate == Outcome.CONFIRMED) {
+                    if (outcome == Outcome.CONFIRMED) {
                         first.confirm();
-                        family.db.journal.acknowledgeAll();
-                        family.settle();
+                        tables.db.journal.acknowledgeAll();
+                        tables.settle();
                         commit.result();
-                        assertEquals(Map.of(10L, 1L), family.children());
+                        assertEquals(Map.of(10L, 1L), tables.children());
                     } else {
                         first.failJournalWrite();
                         assertFailed(ErrorCode.COMMIT_ROLLED_BACK, commit);
-                        assertEquals(Map.of(), family.children());
+                        assertEquals(Map.of(), tables.children());
                     }
                 }
             }
@@ -239,25 +238,25 @@ class ForeignKeyConcurrencyTest {
     void referentialActionDetectsChildNewerThanSnapshot(IsolationLevel isolation) {
         for (ReferentialAction action :
                 new ReferentialAction[] {ReferentialAction.CASCADE, ReferentialAction.SET_NULL}) {
-            try (ForeignKeyFixture family =
+            try (ForeignKeyFixture tables =
                     new ForeignKeyFixture(new ForeignKeyFixture.KeyOptions(false, action, action, false))) {
-                family.load(new long[] {1}, new long[][] {{10, 1}});
-                ForeignKeyFixture.Writer second = family.writer(isolation);
-                ForeignKeyFixture.Writer first = family.writer(isolation);
-                first.execute(() -> family.insertChild(first.transaction, 11, 1L))
+                tables.load(new long[] {1}, new long[][] {{10, 1}});
+                ForeignKeyFixture.Writer second = tables.writer(isolation);
+                ForeignKeyFixture.Writer first = tables.writer(isolation);
+                first.execute(() -> tables.insertChild(first.transaction, 11, 1L))
                         .commitAndConfirm();
-                Call<?> removal = second.submit(() -> family.deleteParent(second.transaction, 1));
+                Call<?> removal = second.submit(() -> tables.deleteParent(second.transaction, 1));
                 if (isolation == IsolationLevel.READ_COMMITTED) {
                     removal.result();
                     second.commitAndConfirm();
                     assertEquals(
                             action == ReferentialAction.CASCADE ? Map.of() : Map.of(10L, -1L, 11L, -1L),
-                            family.children());
+                            tables.children());
                 } else {
                     assertFailed(ErrorCode.SERIALIZATION_FAILURE, removal);
-                    assertEquals(Map.of(10L, 1L, 11L, 1L), family.children());
+                    assertEquals(Map.of(10L, 1L, 11L, 1L), tables.children());
                 }
-                family.db.checkNoLeaks();
+                tables.db.checkNoLeaks();
             }
         }
     }
@@ -265,67 +264,66 @@ class ForeignKeyConcurrencyTest {
     @ParameterizedTest
     @EnumSource(IsolationLevel.class)
     void deferredCheckWaitsForKeyLockAtCommit(IsolationLevel isolation) {
-        try (ForeignKeyFixture family = new ForeignKeyFixture(new ForeignKeyFixture.KeyOptions(
+        try (ForeignKeyFixture tables = new ForeignKeyFixture(new ForeignKeyFixture.KeyOptions(
                 false, ReferentialAction.NO_ACTION, ReferentialAction.NO_ACTION, true))) {
-            family.load(new long[] {1, 2}, new long[][] {{5, 2}});
-            ForeignKeyFixture.Writer first = family.writer(isolation);
-            ForeignKeyFixture.Writer second = family.writer(isolation);
-            first.execute(() -> family.deleteParent(first.transaction, 1));
-            second.execute(() -> family.insertChild(second.transaction, 10, 1L));
+            tables.load(new long[] {1, 2}, new long[][] {{5, 2}});
+            ForeignKeyFixture.Writer first = tables.writer(isolation);
+            ForeignKeyFixture.Writer second = tables.writer(isolation);
+            first.execute(() -> tables.deleteParent(first.transaction, 1));
+            second.execute(() -> tables.insertChild(second.transaction, 10, 1L));
             Call<?> commit = second.submit(second.transaction::commit);
             assertTrue(commit.isBlocked(), "the commit must wait for the key lock");
             first.commitAndConfirm();
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, commit);
             assertFalse(second.transaction.isActive());
-            assertEquals(Map.of(5L, 2L), family.children());
-            family.db.checkNoLeaks();
+            assertEquals(Map.of(5L, 2L), tables.children());
+            tables.db.checkNoLeaks();
         }
     }
 
     @Test
     void deferredCheckIgnoresChangesRolledBackToSavepoint() {
-        try (ForeignKeyFixture family = new ForeignKeyFixture(new ForeignKeyFixture.KeyOptions(
+        try (ForeignKeyFixture tables = new ForeignKeyFixture(new ForeignKeyFixture.KeyOptions(
                 false, ReferentialAction.NO_ACTION, ReferentialAction.NO_ACTION, true))) {
-            family.load(new long[] {1, 2}, new long[][] {{5, 2}});
-            ForeignKeyFixture.Writer writer = family.writer(IsolationLevel.READ_COMMITTED);
+            tables.load(new long[] {1, 2}, new long[][] {{5, 2}});
+            ForeignKeyFixture.Writer writer = tables.writer(IsolationLevel.READ_COMMITTED);
             writer.execute(() -> {
-                family.insertChild(writer.transaction, 10, 1L);
+                tables.insertChild(writer.transaction, 10, 1L);
                 Savepoint savepoint = writer.transaction.savepoint();
-                family.insertChild(writer.transaction, 11, 77L);
-                family.deleteParent(writer.transaction, 2);
+                tables.insertChild(writer.transaction, 11, 77L);
+                tables.deleteParent(writer.transaction, 2);
                 writer.transaction.rollbackTo(savepoint);
             });
             writer.commitAndConfirm();
-            assertEquals(Map.of(5L, 2L, 10L, 1L), family.children());
+            assertEquals(Map.of(5L, 2L, 10L, 1L), tables.children());
         }
     }
 
     @Test
     void addForeignKeyWaitsForWritersAndValidatesTheirChanges() {
-        try (ForeignKeyFixture family = new ForeignKeyFixture(ForeignKeyFixture.KeyOptions.noAction(false))) {
-            family.load(new long[] {1}, new long[][] {{10, 1}});
-            ForeignKeyFixture.Writer dropping = family.writer(IsolationLevel.READ_COMMITTED);
+        try (ForeignKeyFixture tables = new ForeignKeyFixture(ForeignKeyFixture.KeyOptions.noAction(false))) {
+            tables.load(new long[] {1}, new long[][] {{10, 1}});
+            ForeignKeyFixture.Writer dropping = tables.writer(IsolationLevel.READ_COMMITTED);
             dropping.execute(() -> dropping.transaction.execute("DROP", Cancellation.never(), s -> {
-                s.schema().dropConstraint(family.table(ForeignKeyFixture.CHILD), "FK", false);
+                s.dropConstraint(tables.table(ForeignKeyFixture.CHILD), "FK", false);
                 return 0;
             }));
             dropping.commitAndConfirm();
-            ForeignKeyFixture.Writer removal = family.writer(IsolationLevel.READ_COMMITTED);
-            ForeignKeyFixture.Writer adding = family.writer(IsolationLevel.READ_COMMITTED);
-            removal.execute(() -> family.deleteParent(removal.transaction, 1));
+            ForeignKeyFixture.Writer removal = tables.writer(IsolationLevel.READ_COMMITTED);
+            ForeignKeyFixture.Writer adding = tables.writer(IsolationLevel.READ_COMMITTED);
+            removal.execute(() -> tables.deleteParent(removal.transaction, 1));
             Call<?> add = adding.submit(() -> adding.transaction.execute("ADD", Cancellation.never(), s -> {
-                s.schema()
-                        .addForeignKey(
-                                family.table(ForeignKeyFixture.CHILD),
-                                new ForeignKeySpec(
-                                        "FK",
-                                        List.of(1),
-                                        ForeignKeyFixture.PARENT,
-                                        List.of(),
-                                        ReferentialAction.NO_ACTION,
-                                        ReferentialAction.NO_ACTION,
-                                        false,
-                                        false));
+                s.addForeignKey(
+                        tables.table(ForeignKeyFixture.CHILD),
+                        new ForeignKeySpec(
+                                "FK",
+                                List.of(1),
+                                ForeignKeyFixture.PARENT,
+                                List.of(),
+                                ReferentialAction.NO_ACTION,
+                                ReferentialAction.NO_ACTION,
+                                false,
+                                false));
                 return 0;
             }));
             assertTrue(add.isBlocked());
@@ -342,26 +340,24 @@ class ForeignKeyConcurrencyTest {
     void deferredCheckWorksAfterParentRewrite(boolean deleted) {
         ForeignKeyFixture.KeyOptions deferred =
                 new ForeignKeyFixture.KeyOptions(false, ReferentialAction.NO_ACTION, ReferentialAction.NO_ACTION, true);
-        try (ForeignKeyFixture family = new ForeignKeyFixture(deferred)) {
-            family.load(new long[] {1, 2}, new long[][] {{10, 1}});
-            ForeignKeyFixture.Writer writer = family.writer(IsolationLevel.READ_COMMITTED);
+        try (ForeignKeyFixture tables = new ForeignKeyFixture(deferred)) {
+            tables.load(new long[] {1, 2}, new long[][] {{10, 1}});
+            ForeignKeyFixture.Writer writer = tables.writer(IsolationLevel.READ_COMMITTED);
             if (deleted) {
-                writer.execute(() -> family.deleteParent(writer.transaction, 1));
+                writer.execute(() -> tables.deleteParent(writer.transaction, 1));
             }
             writer.execute(() -> writer.transaction.execute(
                     "ALTER TABLE",
                     Cancellation.never(),
-                    statement -> statement
-                            .schema()
-                            .alterTable(
-                                    family.table(ForeignKeyFixture.PARENT),
-                                    new TableAlteration.ChangeType(2, SqlType.SMALLINT, ZoneOffset.UTC))));
+                    statement -> statement.alterTable(
+                            tables.table(ForeignKeyFixture.PARENT),
+                            new TableAlteration.ChangeType(2, SqlType.SMALLINT, ZoneOffset.UTC))));
             if (deleted) {
                 assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, writer.submit(writer.transaction::commit));
             } else {
                 writer.commitAndConfirm();
             }
-            assertEquals(Map.of(10L, 1L), family.children());
+            assertEquals(Map.of(10L, 1L), tables.children());
         }
     }
 }

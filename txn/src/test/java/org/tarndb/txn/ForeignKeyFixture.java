@@ -36,8 +36,8 @@ import org.tarndb.txn.view.VersionReadView;
  * cases.
  */
 final class ForeignKeyFixture implements AutoCloseable {
-    static final TableName PARENT = new TableName("PUBLIC", "PARENT");
-    static final TableName CHILD = new TableName("PUBLIC", "CHILD");
+    static final TableName PARENT = new TableName("public", "PARENT");
+    static final TableName CHILD = new TableName("public", "CHILD");
 
     /**
      * The options of the foreign key.

@@ -47,20 +47,20 @@ class ForeignKeyModelTest {
         };
         ForeignKeyFixture.KeyOptions key = new ForeignKeyFixture.KeyOptions(
                 random.nextBoolean(), actions[random.nextInt(4)], actions[random.nextInt(4)], random.nextInt(3) == 0);
-        try (ForeignKeyFixture family = new ForeignKeyFixture(key)) {
-            new Run(family, random, "seed " + seed + ", " + key).run();
+        try (ForeignKeyFixture tables = new ForeignKeyFixture(key)) {
+            new Run(tables, random, "seed " + seed + ", " + key).run();
         }
     }
 
     private static final class Run {
-        private final ForeignKeyFixture family;
+        private final ForeignKeyFixture tables;
         private final Random random;
         private final String context;
         private final List<Session> sessions = new ArrayList<>();
         private int committed;
 
-        Run(ForeignKeyFixture family, Random random, String context) {
-            this.family = family;
+        Run(ForeignKeyFixture tables, Random random, String context) {
+            this.tables = tables;
             this.random = random;
             this.context = context;
             for (int i = 0; i < WRITERS; i++) {
@@ -71,21 +71,21 @@ class ForeignKeyModelTest {
         void run() {
             for (int event = 0; event < EVENTS; event++) {
                 step();
-                family.settle();
+                tables.settle();
                 sessions.forEach(Session::collect);
             }
             finish();
             assertTrue(committed > 0, context + ": nothing was committed");
-            family.db.checkNoLeaks();
+            tables.db.checkNoLeaks();
         }
 
         private void step() {
-            List<Long> pending = family.db.journal.pendingCsns();
+            List<Long> pending = tables.db.journal.pendingCsns();
             int kind = random.nextInt(10);
             if (kind == 0 && !pending.isEmpty()) {
-                family.db.journal.reject(pending.get(random.nextInt(pending.size())));
+                tables.db.journal.reject(pending.get(random.nextInt(pending.size())));
             } else if (kind <= 2 && !pending.isEmpty()) {
-                family.db.journal.acknowledge(pending.get(random.nextInt(pending.size())));
+                tables.db.journal.acknowledge(pending.get(random.nextInt(pending.size())));
             } else {
                 sessions.get(random.nextInt(WRITERS)).act();
             }
@@ -93,15 +93,15 @@ class ForeignKeyModelTest {
 
         private void finish() {
             for (int round = 0; round < 4 * WRITERS; round++) {
-                family.db.journal.acknowledgeAll();
-                family.settle();
+                tables.db.journal.acknowledgeAll();
+                tables.settle();
                 for (Session session : sessions) {
                     session.collect();
                     session.rollbackIfIdle();
                 }
             }
-            family.db.journal.acknowledgeAll();
-            family.settle();
+            tables.db.journal.acknowledgeAll();
+            tables.settle();
             sessions.forEach(Session::collect);
         }
 
@@ -113,7 +113,7 @@ class ForeignKeyModelTest {
             private boolean isCommit;
 
             Session(String name) {
-                this.actor = family.db.scheduler.actor(name);
+                this.actor = tables.db.scheduler.actor(name);
             }
 
             void act() {
@@ -123,7 +123,7 @@ class ForeignKeyModelTest {
                 Transaction current = transaction;
                 if (current == null || !current.isActive()) {
                     IsolationLevel[] levels = IsolationLevel.values();
-                    current = family.db.database.begin(levels[random.nextInt(levels.length)], false);
+                    current = tables.db.database.begin(levels[random.nextInt(levels.length)], false);
                     transaction = current;
                 }
                 Transaction running = current;
@@ -137,12 +137,12 @@ class ForeignKeyModelTest {
                 long other = random.nextInt(IDS);
                 Long parent = random.nextInt(5) == 0 ? null : Long.valueOf(other);
                 return switch (random.nextInt(7)) {
-                    case 0, 1 -> () -> family.insertParent(running, id);
-                    case 2 -> () -> family.deleteParent(running, id);
-                    case 3 -> () -> family.updateParentKey(running, id, other);
-                    case 4 -> () -> family.insertChild(running, id, parent);
-                    case 5 -> () -> family.reparentChild(running, id, parent);
-                    default -> () -> family.deleteChild(running, id);
+                    case 0, 1 -> () -> tables.insertParent(running, id);
+                    case 2 -> () -> tables.deleteParent(running, id);
+                    case 3 -> () -> tables.updateParentKey(running, id, other);
+                    case 4 -> () -> tables.insertChild(running, id, parent);
+                    case 5 -> () -> tables.reparentChild(running, id, parent);
+                    default -> () -> tables.deleteChild(running, id);
                 };
             }
 

@@ -32,13 +32,13 @@ import org.tarndb.txn.isolation.IsolationLevel;
 @Timeout(120)
 class IndexBuildsInterleavingTest {
     private static final TableName T = TestDatabase.T;
-    private static final TableName I = new TableName("PUBLIC", "I");
+    private static final TableName I = new TableName("public", "I");
 
     /** An in-memory database with three rows. */
-    private static final class Scene implements AutoCloseable {
+    private static final class Fixture implements AutoCloseable {
         final Database database = Database.openInMemory("test", Env.system(), DatabaseOptions.defaults());
 
-        Scene() {
+        Fixture() {
             Transaction transaction = database.begin(IsolationLevel.READ_COMMITTED, false);
             transaction.execute(
                     "CREATE TABLE",
@@ -117,7 +117,7 @@ class IndexBuildsInterleavingTest {
     @Test
     void buildIncludesConcurrentWrites() {
         explore(() -> {
-            try (Scene fixture = new Scene()) {
+            try (Fixture fixture = new Fixture()) {
                 inParallel(() -> assertTrue(awaitSuccess(fixture.start())), () -> fixture.write(4, 5));
                 assertTrue(fixture.indexExists());
                 fixture.assertSound(5);
@@ -128,7 +128,7 @@ class IndexBuildsInterleavingTest {
     @Test
     void canceledBuildCompletesOrRemovesIndex() {
         explore(() -> {
-            try (Scene fixture = new Scene()) {
+            try (Fixture fixture = new Fixture()) {
                 IndexBuild build = fixture.start();
                 boolean[] built = new boolean[1];
                 inParallel(
@@ -144,7 +144,7 @@ class IndexBuildsInterleavingTest {
     @Test
     void onlyOneBuildWithSameNameSucceeds() {
         explore(() -> {
-            try (Scene fixture = new Scene()) {
+            try (Fixture fixture = new Fixture()) {
                 AtomicInteger built = new AtomicInteger();
                 Interleavings.Action starter = () -> {
                     try {
@@ -164,7 +164,7 @@ class IndexBuildsInterleavingTest {
     @Test
     void resumeAlwaysWakesPausedBuild() {
         explore(() -> {
-            try (Scene fixture = new Scene()) {
+            try (Fixture fixture = new Fixture()) {
                 IndexBuild build = fixture.start();
                 inParallel(() -> assertTrue(awaitSuccess(build)), () -> {
                     build.pause();
@@ -178,7 +178,7 @@ class IndexBuildsInterleavingTest {
     @Test
     void closingTheDatabaseEndsItsBuilds() {
         explore(() -> {
-            Scene fixture = new Scene();
+            Fixture fixture = new Fixture();
             IndexBuild build = fixture.start();
             inParallel(fixture::close, () -> awaitSuccessOrShutdown(build));
             assertTrue(build.isEnded());

@@ -68,7 +68,7 @@ class LimboCrashTest {
     private static final class Run {
         final ImmediateQuorum quorum = new ImmediateQuorum();
         final TestDatabase db;
-        final List<CommitAttempt> written = new ArrayList<>();
+        final List<CommitAttempt> attempts = new ArrayList<>();
 
         Run(SimulatedFileSystem files) {
             db = TestDatabase.onFiles(
@@ -86,7 +86,7 @@ class LimboCrashTest {
                 db.insert(transaction, key, key);
                 transaction.commit();
             });
-            written.add(new CommitAttempt(key, transaction.id(), commit));
+            attempts.add(new CommitAttempt(key, transaction.id(), commit));
         }
 
         void commit(long key, boolean synchronous) {
@@ -103,7 +103,7 @@ class LimboCrashTest {
 
         /** Marks commit failures as observed and stops the scheduler. The outcomes are verified after the restart. */
         void end() {
-            written.forEach(CommitAttempt::failure);
+            attempts.forEach(CommitAttempt::failure);
             db.close();
         }
 
@@ -146,7 +146,7 @@ class LimboCrashTest {
         long changes = referenceFiles.changes();
         assertEquals(
                 List.of(1L, 2L, 3L, 4L, 7L, 8L),
-                complete.written.stream()
+                complete.attempts.stream()
                         .filter(CommitAttempt::succeeded)
                         .map(CommitAttempt::key)
                         .toList());
@@ -167,39 +167,39 @@ class LimboCrashTest {
 
     private static void crash(SimulatedFileSystem files, long cut, long seed, Set<TransactionId> usedIds) {
         files.cutPowerAt(cut);
-        List<CommitAttempt> written = List.of();
+        List<CommitAttempt> attempts = List.of();
         try {
             Run run = new Run(files);
             run.workload();
-            written = run.written;
+            attempts = run.attempts;
             run.end();
         } catch (TarnException e) {
-            assertTrue(written.isEmpty(), () -> "opening failed: " + e);
+            assertTrue(attempts.isEmpty(), () -> "opening failed: " + e);
         }
         SimulatedFileSystem crashImage = files.crash(seed);
-        written.forEach(attempt -> usedIds.add(attempt.id));
-        Map<Long, Object> rows = check(crashImage.kill(), written, usedIds);
+        attempts.forEach(attempt -> usedIds.add(attempt.id));
+        Map<Long, Object> rows = check(crashImage.kill(), attempts, usedIds);
         // Crash again to check that recovery's rollbacks persist and that transaction IDs are not reused.
         Run second = new Run(crashImage);
         second.commit(100, true);
         second.perform(second.db.database::checkpoint);
         assertTrue(
-                second.written.get(0).succeeded(),
-                () -> "" + second.written.get(0).commit.failure());
+                second.attempts.get(0).succeeded(),
+                () -> "" + second.attempts.get(0).commit.failure());
         rows.put(100L, 100L);
         second.end();
-        List<CommitAttempt> all = new ArrayList<>(written);
-        all.addAll(second.written);
-        second.written.forEach(attempt -> assertTrue(usedIds.add(attempt.id), () -> attempt.id + " was reused"));
+        List<CommitAttempt> all = new ArrayList<>(attempts);
+        all.addAll(second.attempts);
+        second.attempts.forEach(attempt -> assertTrue(usedIds.add(attempt.id), () -> attempt.id + " was reused"));
         assertEquals(rows, check(crashImage.crash(seed), all, usedIds));
     }
 
     private static Map<Long, Object> check(
-            SimulatedFileSystem crashImage, List<CommitAttempt> written, Set<TransactionId> usedIds) {
+            SimulatedFileSystem crashImage, List<CommitAttempt> attempts, Set<TransactionId> usedIds) {
         Run run = new Run(crashImage);
         run.db.checkInvariants();
         Map<Long, Object> rows = new TreeMap<>(run.db.rows());
-        for (CommitAttempt attempt : written) {
+        for (CommitAttempt attempt : attempts) {
             boolean present = rows.containsKey(attempt.key);
             TransactionStatus status = run.db.database.status(attempt.id);
             assertEquals(present ? TransactionStatus.COMMITTED : TransactionStatus.ROLLED_BACK, status, "" + attempt);

@@ -1,7 +1,5 @@
 package org.tarndb.txn;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +21,7 @@ import org.tarndb.txn.quorum.LocalQuorum;
 import org.tarndb.txn.recovery.Replays;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionStatus;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
  * One random schedule of synchronous and asynchronous commits, journal writes and failures, quorum acknowledgments and
@@ -50,7 +49,7 @@ final class LimboModelRun {
         /** The CSN of the quorum decision record, or 0 if there is none. */
         long decisionCsn;
 
-        Outcome fate = Outcome.OPEN;
+        Outcome outcome = Outcome.OPEN;
 
         ModelCommit(long key, boolean synchronous, TransactionId id, Call<?> call, long csn, long preparedNanos) {
             this.key = key;
@@ -101,7 +100,7 @@ final class LimboModelRun {
             case 4, 5, 6 -> makeDurable();
             case 7 -> acknowledge();
             case 8 -> passTime();
-            default -> refuse();
+            default -> injectJournalError();
         }
         db.scheduler.runUntilIdle();
     }
@@ -156,7 +155,7 @@ final class LimboModelRun {
         List<Long> after = new ArrayList<>(db.journal.pendingCsns());
         after.removeAll(before);
         List<ModelCommit> decided = commits.stream()
-                .filter(commit -> commit.fate == Outcome.OPEN
+                .filter(commit -> commit.outcome == Outcome.OPEN
                         && commit.synchronous
                         && commit.decisionCsn == 0
                         && commit.csn <= reachedCsn)
@@ -177,21 +176,21 @@ final class LimboModelRun {
         db.scheduler.runUntilIdle();
         long now = db.scheduler.nanoTime();
         commits.stream()
-                .filter(commit -> commit.fate == Outcome.OPEN
+                .filter(commit -> commit.outcome == Outcome.OPEN
                         && commit.synchronous
                         && commit.decisionCsn == 0
                         && now - commit.preparedNanos >= TIMEOUT_NANOS)
                 .findFirst()
-                .ifPresent(first -> cutFrom(first.csn, Outcome.ROLLED_BACK));
+                .ifPresent(first -> rollBackFrom(first.csn, Outcome.ROLLED_BACK));
     }
 
-    private void cutFrom(long csn, Outcome fate) {
+    private void rollBackFrom(long csn, Outcome outcome) {
         commits.stream()
-                .filter(commit -> commit.fate == Outcome.OPEN && commit.csn >= csn)
-                .forEach(commit -> commit.fate = fate);
+                .filter(commit -> commit.outcome == Outcome.OPEN && commit.csn >= csn)
+                .forEach(commit -> commit.outcome = outcome);
     }
 
-    private void refuse() {
+    private void injectJournalError() {
         List<Long> pending = db.journal.pendingCsns();
         if (pending.isEmpty()) {
             return;
@@ -201,19 +200,19 @@ final class LimboModelRun {
         boolean unknown = permanent && random.nextBoolean();
         events.add((permanent ? unknown ? "unknown from " : "failed from " : "journal rejects from ") + from);
         long firstUndecided = commits.stream()
-                .filter(commit -> commit.fate == Outcome.OPEN && commit.synchronous && commit.decisionCsn == 0)
+                .filter(commit -> commit.outcome == Outcome.OPEN && commit.synchronous && commit.decisionCsn == 0)
                 .mapToLong(commit -> commit.csn)
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
-        cutFrom(firstUndecided, permanent ? Outcome.ROLLED_BACK : Outcome.OPEN);
-        cutFrom(from, unknown ? Outcome.UNKNOWN : Outcome.ROLLED_BACK);
+        rollBackFrom(firstUndecided, permanent ? Outcome.ROLLED_BACK : Outcome.OPEN);
+        rollBackFrom(from, unknown ? Outcome.UNKNOWN : Outcome.ROLLED_BACK);
         long firstUnsettled = commits.stream()
-                .filter(commit -> commit.fate == Outcome.OPEN && commit.synchronous && commit.decisionCsn >= from)
+                .filter(commit -> commit.outcome == Outcome.OPEN && commit.synchronous && commit.decisionCsn >= from)
                 .mapToLong(commit -> commit.csn)
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
         if (permanent) {
-            cutFrom(firstUnsettled, unknown ? Outcome.UNKNOWN : Outcome.ROLLED_BACK);
+            rollBackFrom(firstUnsettled, unknown ? Outcome.UNKNOWN : Outcome.ROLLED_BACK);
         }
         commits.forEach(commit -> commit.decisionCsn = commit.decisionCsn >= from ? 0 : commit.decisionCsn);
         List<Long> kept = pending.stream().filter(csn -> csn < from).toList();
@@ -232,12 +231,12 @@ final class LimboModelRun {
     /** Confirms, in order, the commits whose record and any required decision are durable. */
     private void confirm() {
         for (ModelCommit commit : commits) {
-            if (commit.fate == Outcome.OPEN) {
+            if (commit.outcome == Outcome.OPEN) {
                 boolean decided = commit.decisionCsn != 0 && commit.decisionCsn <= durableCsn;
                 if (commit.csn > durableCsn || (commit.synchronous && !decided)) {
                     return;
                 }
-                commit.fate = Outcome.CONFIRMED;
+                commit.outcome = Outcome.CONFIRMED;
             }
         }
     }
@@ -247,16 +246,16 @@ final class LimboModelRun {
         db.checkInvariants();
         Map<Long, Object> rows = new TreeMap<>();
         for (ModelCommit commit : commits) {
-            assertEquals(outcome(commit.fate), outcome(commit.call), "commit " + commit.key);
-            assertEquals(status(commit.fate), db.database.status(commit.id), "status of " + commit.key);
-            if (commit.fate == Outcome.CONFIRMED) {
+            assertEquals(outcome(commit.outcome), outcome(commit.call), "commit " + commit.key);
+            assertEquals(status(commit.outcome), db.database.status(commit.id), "status of " + commit.key);
+            if (commit.outcome == Outcome.CONFIRMED) {
                 rows.put(commit.key, commit.key);
             }
         }
         assertEquals(rows, db.rows(), "confirmed rows");
         assertEquals(
                 commits.stream()
-                        .filter(commit -> commit.fate == Outcome.OPEN)
+                        .filter(commit -> commit.outcome == Outcome.OPEN)
                         .map(commit -> commit.csn)
                         .toList(),
                 db.database.limbo().stream().map(LimboEntry::csn).toList(),
@@ -270,13 +269,13 @@ final class LimboModelRun {
         assertEquals(rows, db.rows(recovered.version()), "recovered rows");
         for (ModelCommit commit : commits) {
             TransactionStatus expected =
-                    commit.fate == Outcome.CONFIRMED ? TransactionStatus.COMMITTED : TransactionStatus.ROLLED_BACK;
+                    commit.outcome == Outcome.CONFIRMED ? TransactionStatus.COMMITTED : TransactionStatus.ROLLED_BACK;
             assertEquals(expected, recovered.outcomes().statusOf(commit.id, 2, 0), "recovered status of " + commit.key);
         }
     }
 
-    private static @Nullable Object outcome(Outcome fate) {
-        return switch (fate) {
+    private static @Nullable Object outcome(Outcome outcome) {
+        return switch (outcome) {
             case OPEN -> "open";
             case CONFIRMED -> "confirmed";
             case ROLLED_BACK -> ErrorCode.COMMIT_ROLLED_BACK;
@@ -292,8 +291,8 @@ final class LimboModelRun {
         return failure instanceof TarnException e ? e.code() : failure == null ? "confirmed" : failure;
     }
 
-    private static TransactionStatus status(Outcome fate) {
-        return switch (fate) {
+    private static TransactionStatus status(Outcome outcome) {
+        return switch (outcome) {
             case OPEN, UNKNOWN -> TransactionStatus.UNKNOWN;
             case CONFIRMED -> TransactionStatus.COMMITTED;
             case ROLLED_BACK -> TransactionStatus.ROLLED_BACK;

@@ -278,10 +278,10 @@ class LimboTest {
         flushJournal();
         assertEquals(TransactionStatus.COMMITTED, db.database.status(transaction.id()));
 
-        Transaction undone = begin(true);
-        call(() -> db.insert(undone, 2, 2L)).result();
-        undone.rollback();
-        assertEquals(TransactionStatus.ROLLED_BACK, db.database.status(undone.id()));
+        Transaction rolledBack = begin(true);
+        call(() -> db.insert(rolledBack, 2, 2L)).result();
+        rolledBack.rollback();
+        assertEquals(TransactionStatus.ROLLED_BACK, db.database.status(rolledBack.id()));
 
         Transaction changedNothing = begin(null);
         changedNothing.register();
@@ -338,7 +338,7 @@ class LimboTest {
 
     // Index builds
 
-    private ManualBuild moves() {
+    private ManualBuild manualBuild() {
         return new ManualBuild(db.database.pipeline(), BuildFixture.INDEX, ONE_ROW_STEPS, db.scheduler);
     }
 
@@ -398,12 +398,12 @@ class LimboTest {
         db.load(1, 1, 2, 2);
         Call<IndexBuild> build = register(true);
         flushJournal();
-        ManualBuild moves = moves();
-        assertEquals(ManualBuild.Outcome.PREPARED, moves.step());
+        ManualBuild manualBuild = manualBuild();
+        assertEquals(ManualBuild.Outcome.PREPARED, manualBuild.step());
         Call<?> commit = insert(true, 3, 3);
         flushJournal();
-        assertEquals(ManualBuild.Outcome.PREPARED, moves.step());
-        assertEquals(ManualBuild.Outcome.PREPARED, moves.step());
+        assertEquals(ManualBuild.Outcome.PREPARED, manualBuild.step());
+        assertEquals(ManualBuild.Outcome.PREPARED, manualBuild.step());
         assertEquals(
                 List.of(false, true, true),
                 db.database.limbo().stream().map(LimboEntry::step).toList());
@@ -427,8 +427,8 @@ class LimboTest {
         db.load(1, 1, 2, 2, 3, 2);
         Call<IndexBuild> build = register(true);
         flushJournal();
-        ManualBuild moves = moves();
-        assertEquals(ManualBuild.Outcome.PREPARED, moves.step());
+        ManualBuild manualBuild = manualBuild();
+        assertEquals(ManualBuild.Outcome.PREPARED, manualBuild.step());
         Transaction transaction = begin(true);
         call(() -> assertEquals(1, db.update(transaction, 3, 3L))).result();
         Call<?> commit = commit(transaction);
@@ -453,14 +453,14 @@ class LimboTest {
         db.load(1, 1, 2, 2);
         Call<IndexBuild> build = register(true);
         flushJournal();
-        ManualBuild moves = moves();
-        assertEquals(ManualBuild.Outcome.PREPARED, moves.step());
+        ManualBuild manualBuild = manualBuild();
+        assertEquals(ManualBuild.Outcome.PREPARED, manualBuild.step());
         Call<?> commit = insert(true, 3, 2);
         flushJournal();
         assertTrue(commit.isBlocked());
-        ManualBuild.Outcome outcome = moves.step();
+        ManualBuild.Outcome outcome = manualBuild.step();
         if (outcome == ManualBuild.Outcome.PREPARED) {
-            outcome = moves.step();
+            outcome = manualBuild.step();
         }
         assertEquals(ManualBuild.Outcome.WAIT, outcome);
         decide(commit, confirmed);

@@ -1,9 +1,5 @@
 package org.tarndb.txn;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -22,10 +18,13 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class MemoryLimitTest {
     private static final int LIMIT = 1 << 20;
-    private static final TableName T = new TableName("PUBLIC", "T");
+    private static final TableName T = new TableName("public", "T");
     private static final String KILOBYTE = "x".repeat(1024);
 
     private final Database database = Database.openInMemory(
@@ -52,7 +51,7 @@ class MemoryLimitTest {
     }
 
     @AfterEach
-    void nothingIsHeld() {
+    void checkNoMemoryHeld() {
         assertEquals(0, database.memory().transactionBytes());
         database.close();
     }
@@ -185,7 +184,7 @@ class MemoryLimitTest {
                 "CREATE INDEX",
                 Cancellation.never(),
                 statement -> statement.schema().createIndex(table, TestDatabase.indexOnB("I", false))));
-        assertEquals(null, index.view().catalog().index(new TableName("PUBLIC", "I")));
+        assertEquals(null, index.view().catalog().index(new TableName("public", "I")));
         index.rollback();
     }
 

@@ -20,7 +20,7 @@ import org.tarndb.txn.indexbuild.ManualBuild;
 final class ModelBuild {
     private final TestDatabase db;
     private final ModelVersions model;
-    private final ManualBuild moves;
+    private final ManualBuild manualBuild;
     private @Nullable Call<IndexBuild> start;
     private @Nullable IndexBuild build;
     private boolean canceled;
@@ -37,7 +37,7 @@ final class ModelBuild {
     ModelBuild(TestDatabase db, ModelVersions model, BuildOptions options) {
         this.db = db;
         this.model = model;
-        this.moves = new ManualBuild(db.database.pipeline(), BuildFixture.INDEX, options, db.scheduler);
+        this.manualBuild = new ManualBuild(db.database.pipeline(), BuildFixture.INDEX, options, db.scheduler);
     }
 
     /** Attaches to the build that recovery resumed, if any. */
@@ -46,21 +46,21 @@ final class ModelBuild {
         unique = true;
     }
 
-    boolean isOver() {
+    boolean isFinished() {
         IndexBuild running = build;
         return start == null && (running == null || running.isEnded());
     }
 
     String event(Random random, boolean journalFailed) {
-        if (isOver()) {
+        if (isFinished()) {
             return begin(random.nextBoolean(), journalFailed);
         }
         IndexBuild running = build;
         int choice = random.nextInt(20);
         if (choice < 9) {
-            return "step " + attempt(moves::step, journalFailed);
+            return "step " + attempt(manualBuild::step, journalFailed);
         } else if (choice < 11) {
-            return "activate " + attempt(moves::activate, journalFailed);
+            return "activate " + attempt(manualBuild::activate, journalFailed);
         } else if (choice < 16) {
             runThread();
             return "thread runs: " + (running == null ? "" : running.status().phase());
@@ -120,7 +120,7 @@ final class ModelBuild {
         }
     }
 
-    void goOn() {
+    void resume() {
         IndexBuild running = build;
         if (running != null) {
             running.resume();

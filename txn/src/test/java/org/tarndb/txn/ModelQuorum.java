@@ -48,7 +48,7 @@ final class ModelQuorum {
      * @param undecidable whether decisions are impossible because the journal failed or the database is closing
      * @return whether any commit was rolled back
      */
-    boolean cutWhatIsGone(TestDatabase db, ModelVersions model, boolean undecidable) {
+    boolean mirrorRollbacks(TestDatabase db, ModelVersions model, boolean undecidable) {
         Set<Long> open = new HashSet<>();
         for (LimboEntry entry : db.database.limbo()) {
             open.add(entry.csn());
@@ -59,7 +59,7 @@ final class ModelQuorum {
                 assertTrue(
                         prepared.synchronous() && (undecidable || (due && !hasDecided(prepared))),
                         () -> "unexpectedly, " + prepared + " is rolled back");
-                model.cutFrom(prepared.csn());
+                model.rollBackFrom(prepared.csn());
                 return true;
             }
         }

@@ -276,7 +276,7 @@ final class ModelRun {
     }
 
     private void cascade(long csn) {
-        model.cutFrom(csn);
+        model.rollBackFrom(csn);
         transactions.forEach(ModelTransaction::onCascadingRollback);
     }
 
@@ -313,7 +313,7 @@ final class ModelRun {
         closing.failure();
         confirm();
         List<Map<Long, Object>> possible = model.possibleAfterCrash(quorum);
-        cutWhatIsGone(true);
+        mirrorRollbacks(true);
         restart(files.crash(random.nextLong()), possible);
     }
 
@@ -332,7 +332,7 @@ final class ModelRun {
             transactions.forEach(ModelTransaction::onCascadingRollback);
             db.scheduler.runUntilIdle();
             boolean unknown = transactions.stream().anyMatch(t -> t.commitError() == ErrorCode.OUTCOME_UNKNOWN);
-            model.cutFrom(Long.MIN_VALUE);
+            model.rollBackFrom(Long.MIN_VALUE);
             afterEvent();
             boolean crash = random.nextBoolean();
             if (!crash) {
@@ -362,7 +362,7 @@ final class ModelRun {
         }
         closing.result();
         confirm();
-        cutWhatIsGone(true);
+        mirrorRollbacks(true);
         transactions.forEach(ModelTransaction::poll);
         assertEquals(List.of(), model.limbo(), "no commit may be pending after shutdown");
     }
@@ -425,8 +425,8 @@ final class ModelRun {
         }
     }
 
-    private void cutWhatIsGone(boolean undecidable) {
-        if (quorum.cutWhatIsGone(db, model, undecidable)) {
+    private void mirrorRollbacks(boolean undecidable) {
+        if (quorum.mirrorRollbacks(db, model, undecidable)) {
             transactions.forEach(ModelTransaction::onCascadingRollback);
         }
     }
@@ -434,7 +434,7 @@ final class ModelRun {
     private void afterEvent() {
         db.scheduler.runUntilIdle();
         confirm();
-        cutWhatIsGone(journalFailed);
+        mirrorRollbacks(journalFailed);
         for (ModelTransaction t : List.copyOf(transactions)) {
             Boolean succeeded = t.commitSucceeded();
             if (succeeded != null) {
@@ -447,7 +447,7 @@ final class ModelRun {
             }
             t.poll();
         }
-        transactions.removeIf(ModelTransaction::isOver);
+        transactions.removeIf(ModelTransaction::isFinished);
         db.checkInvariants();
         for (DatabaseVersion version : db.database.pipeline().openVersions()) {
             assertEquals(model.at(version.csn()), db.rows(version), () -> "the rows of version " + version.csn());
@@ -457,9 +457,9 @@ final class ModelRun {
         build.check();
     }
 
-    private boolean isQuiet() {
+    private boolean isQuiescent() {
         return transactions.isEmpty()
-                && build.isOver()
+                && build.isFinished()
                 && db.database.pipeline().limboSize() == 0;
     }
 
@@ -470,8 +470,8 @@ final class ModelRun {
             files.clearFaults();
             disk.unhold();
         }
-        build.goOn();
-        for (int i = 0; i < 100 && !isQuiet(); i++) {
+        build.resume();
+        for (int i = 0; i < 100 && !isQuiescent(); i++) {
             transactions.stream().filter(ModelTransaction::isIdle).forEach(ModelTransaction::rollback);
             if (journalFailed) {
                 db.journal.rejectPending();
@@ -483,7 +483,7 @@ final class ModelRun {
             afterEvent();
         }
         assertEquals(List.of(), transactions, "every transaction ends");
-        assertTrue(build.isOver(), "the build ends");
+        assertTrue(build.isFinished(), "the build ends");
         db.checkNoLeaks();
         if (!journalFailed) {
             assertNull(db.database.writeError());

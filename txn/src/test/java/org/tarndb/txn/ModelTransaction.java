@@ -67,7 +67,7 @@ final class ModelTransaction {
     private long csn = -1;
     private boolean hasDdl;
     private boolean hasRun;
-    private boolean over;
+    private boolean finished;
     private boolean cascadeSeen;
     /** The keys read, which {@code SERIALIZABLE} must validate at prepare time. */
     private final Set<Long> readKeys = new HashSet<>();
@@ -98,12 +98,12 @@ final class ModelTransaction {
         return syncOnCommit && Boolean.TRUE.equals(commitSucceeded());
     }
 
-    boolean isOver() {
-        return over;
+    boolean isFinished() {
+        return finished;
     }
 
     boolean isIdle() {
-        return !over && statement == null && query == null && commit == null;
+        return !finished && statement == null && query == null && commit == null;
     }
 
     /** Returns whether a statement or query is blocked. */
@@ -321,7 +321,7 @@ final class ModelTransaction {
 
     void rollback() {
         actor.call(transaction::rollback).result();
-        over = true;
+        finished = true;
     }
 
     void commit() {
@@ -331,8 +331,8 @@ final class ModelTransaction {
         commit = call;
         Throwable failure = call.isDone() ? call.failure() : null;
         if (failure instanceof TarnException e && e.code() != ErrorCode.COMMIT_ROLLED_BACK) {
-            checkRefusal(e, tip);
-            over = true;
+            checkCommitError(e, tip);
+            finished = true;
         } else if (changesAny) {
             csn = db.database.pipeline().tip().csn();
             before.forEach((a, original) ->
@@ -351,7 +351,7 @@ final class ModelTransaction {
         }
     }
 
-    private void checkRefusal(TarnException e, Map<Long, Object> tip) {
+    private void checkCommitError(TarnException e, Map<Long, Object> tip) {
         switch (e.code()) {
             case SERIALIZATION_FAILURE ->
                 assertTrue(
@@ -380,7 +380,7 @@ final class ModelTransaction {
             } else {
                 checkStatementError(failure);
             }
-            over = !transaction.isActive();
+            finished = !transaction.isActive();
         }
         Call<QueryResult> querying = query;
         if (querying != null && querying.isDone()) {
@@ -391,12 +391,12 @@ final class ModelTransaction {
             } else {
                 checkStatementError(failure);
             }
-            over = !transaction.isActive();
+            finished = !transaction.isActive();
         }
         Call<?> committing = commit;
         if (committing != null && committing.isDone()) {
             committing.failure();
-            over = true;
+            finished = true;
         }
     }
 
@@ -453,7 +453,7 @@ final class ModelTransaction {
 
     @Override
     public String toString() {
-        return actor + "(" + (over ? "ended" : isWaiting() ? "waits" : commit != null ? "commits" : "idle") + " "
+        return actor + "(" + (finished ? "ended" : isWaiting() ? "waits" : commit != null ? "commits" : "idle") + " "
                 + changes + ")";
     }
 }

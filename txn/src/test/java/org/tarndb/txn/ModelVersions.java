@@ -82,7 +82,7 @@ final class ModelVersions {
         durableCsn = Math.max(durableCsn, csn);
     }
 
-    void cutFrom(long csn) {
+    void rollBackFrom(long csn) {
         limbo.removeIf(prepared -> prepared.csn() >= csn);
     }
 

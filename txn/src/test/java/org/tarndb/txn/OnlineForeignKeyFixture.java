@@ -26,7 +26,7 @@ import org.tarndb.txn.indexbuild.IndexBuild;
 
 /** A fixture that adds a foreign key online. The build thread runs only when the test allows it. */
 final class OnlineForeignKeyFixture implements AutoCloseable {
-    final ForeignKeyFixture family;
+    final ForeignKeyFixture tables;
     final TestDatabase db;
     private @Nullable Call<IndexBuild> start;
 
@@ -37,7 +37,7 @@ final class OnlineForeignKeyFixture implements AutoCloseable {
     OnlineForeignKeyFixture(ForeignKeyFixture.KeyOptions key, TestDatabase db) {
         this.db = db;
         db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
-        family = ForeignKeyFixture.withoutKey(key, db);
+        tables = ForeignKeyFixture.withoutKey(key, db);
     }
 
     /** Starts the registration, and confirms it unless it is queued behind another prepared commit. */
@@ -47,15 +47,15 @@ final class OnlineForeignKeyFixture implements AutoCloseable {
                 .call(() -> db.database
                         .builds()
                         .startForeignKey(
-                                family.table(ForeignKeyFixture.CHILD),
-                                family.foreignKey(),
+                                tables.table(ForeignKeyFixture.CHILD),
+                                tables.foreignKey(),
                                 new TreeMap<>(),
                                 Cancellation.never()));
         start = call;
         if (db.journal.pendingCsns().size() <= 1) {
             confirmAll();
         }
-        family.settle();
+        tables.settle();
     }
 
     IndexBuild build() {
@@ -78,7 +78,7 @@ final class OnlineForeignKeyFixture implements AutoCloseable {
     void run() {
         Actor thread = db.scheduler.background("tarn-build");
         thread.proceed();
-        family.settle();
+        tables.settle();
     }
 
     /** Builds the supporting index and leaves the commit that enforces the key prepared but unconfirmed. */
@@ -168,7 +168,7 @@ final class OnlineForeignKeyFixture implements AutoCloseable {
     @Override
     public void close() {
         confirmAll();
-        family.db.checkNoLeaks();
-        family.close();
+        tables.db.checkNoLeaks();
+        tables.close();
     }
 }

@@ -71,7 +71,7 @@ class OnlineForeignKeyModelTest {
 
     private static final class Run {
         private final OnlineForeignKeyFixture build;
-        private final ForeignKeyFixture family;
+        private final ForeignKeyFixture tables;
         private final ForeignKeyFixture.KeyOptions key;
         private final Random random;
         private final String context;
@@ -80,7 +80,7 @@ class OnlineForeignKeyModelTest {
 
         Run(OnlineForeignKeyFixture build, ForeignKeyFixture.KeyOptions key, Random random, String context) {
             this.build = build;
-            this.family = build.family;
+            this.tables = build.tables;
             this.key = key;
             this.random = random;
             this.context = context;
@@ -98,22 +98,22 @@ class OnlineForeignKeyModelTest {
                 } else {
                     step();
                 }
-                family.settle();
+                tables.settle();
                 check();
                 sessions.forEach(Session::collect);
             }
             finish();
-            family.db.checkNoLeaks();
+            tables.db.checkNoLeaks();
         }
 
         private void step() {
-            List<Long> pending = family.db.journal.pendingCsns();
+            List<Long> pending = tables.db.journal.pendingCsns();
             int kind = random.nextInt(12);
             boolean isRegistering = isStarted && !build.isRegistered();
             if (kind == 0 && !pending.isEmpty() && !isRegistering) {
-                family.db.journal.reject(pending.get(random.nextInt(pending.size())));
+                tables.db.journal.reject(pending.get(random.nextInt(pending.size())));
             } else if (kind <= 2 && !pending.isEmpty()) {
-                family.db.journal.acknowledge(pending.get(random.nextInt(pending.size())));
+                tables.db.journal.acknowledge(pending.get(random.nextInt(pending.size())));
             } else if (kind <= 4 && isStarted && build.isRegistered()) {
                 build.run();
             } else {
@@ -123,8 +123,8 @@ class OnlineForeignKeyModelTest {
 
         private void finish() {
             for (int round = 0; round < 4 * WRITERS; round++) {
-                family.db.journal.acknowledgeAll();
-                family.settle();
+                tables.db.journal.acknowledgeAll();
+                tables.settle();
                 for (Session session : sessions) {
                     session.collect();
                     session.rollbackIfIdle();
@@ -137,11 +137,11 @@ class OnlineForeignKeyModelTest {
             build.confirmAll();
             check();
             assertTrue(build.build().isEnded(), context);
-            Set<Long> missing = missing(family.db.database.confirmedVersion());
+            Set<Long> missing = missing(tables.db.database.confirmedVersion());
             BuildPhase phase = build.build().status().phase();
             if (phase == BuildPhase.FAILED) {
                 // The orphan may have been repaired since the build failed, so check only that the key is gone.
-                assertEquals(null, build.state(family.db.database.confirmedVersion()), context);
+                assertEquals(null, build.state(tables.db.database.confirmedVersion()), context);
             } else {
                 assertEquals(BuildPhase.DONE, phase, context);
                 assertEquals(Set.of(), missing, context);
@@ -152,7 +152,7 @@ class OnlineForeignKeyModelTest {
 
         private void check() {
             Set<Long> before = null;
-            for (DatabaseVersion version : family.db.database.pipeline().openVersions()) {
+            for (DatabaseVersion version : tables.db.database.pipeline().openVersions()) {
                 Set<Long> missing = missing(version);
                 ForeignKeyState state = build.state(version);
                 if (state == ForeignKeyState.PUBLIC) {
@@ -172,8 +172,8 @@ class OnlineForeignKeyModelTest {
                 wasFailed = true;
                 assertFalse(everMissing.isEmpty(), context + ": the build failed without an orphan");
             }
-            if (isStarted && enforced(family.db.database.confirmedVersion())) {
-                everMissing.addAll(missing(family.db.database.confirmedVersion()));
+            if (isStarted && enforced(tables.db.database.confirmedVersion())) {
+                everMissing.addAll(missing(tables.db.database.confirmedVersion()));
             }
         }
 
@@ -216,7 +216,7 @@ class OnlineForeignKeyModelTest {
             private @Nullable Call<?> call;
 
             Session(String name) {
-                this.actor = family.db.scheduler.actor(name);
+                this.actor = tables.db.scheduler.actor(name);
             }
 
             void act() {
@@ -226,7 +226,7 @@ class OnlineForeignKeyModelTest {
                 Transaction current = transaction;
                 if (current == null || !current.isActive()) {
                     IsolationLevel[] levels = IsolationLevel.values();
-                    current = family.db.database.begin(levels[random.nextInt(levels.length)], false);
+                    current = tables.db.database.begin(levels[random.nextInt(levels.length)], false);
                     transaction = current;
                 }
                 Transaction running = current;
@@ -239,13 +239,13 @@ class OnlineForeignKeyModelTest {
                 long other = random.nextInt(IDS);
                 Long parent = random.nextInt(6) == 0 ? null : Long.valueOf(other);
                 return switch (random.nextInt(9)) {
-                    case 0, 1, 2 -> () -> family.insertParent(running, id);
-                    case 3 -> () -> family.deleteParent(running, id);
-                    case 4 -> () -> family.updateParentKey(running, id, other);
-                    case 5 -> () -> family.insertChild(running, id, parent);
-                    case 6 -> () -> family.reparentChild(running, id, parent);
-                    case 7 -> () -> family.renumberChild(running, id, other);
-                    default -> () -> family.deleteChild(running, id);
+                    case 0, 1, 2 -> () -> tables.insertParent(running, id);
+                    case 3 -> () -> tables.deleteParent(running, id);
+                    case 4 -> () -> tables.updateParentKey(running, id, other);
+                    case 5 -> () -> tables.insertChild(running, id, parent);
+                    case 6 -> () -> tables.reparentChild(running, id, parent);
+                    case 7 -> () -> tables.renumberChild(running, id, other);
+                    default -> () -> tables.deleteChild(running, id);
                 };
             }
 

@@ -1,9 +1,5 @@
 package org.tarndb.txn;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
-
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +17,9 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 /** Tests that adding a foreign key online resumes after a crash or a clean shutdown. */
 class OnlineForeignKeyRecoveryTest {
@@ -35,7 +34,7 @@ class OnlineForeignKeyRecoveryTest {
                 name -> heldBuilds && name.startsWith("tarn-build"));
     }
 
-    private static ForeignKeyFixture family(TestDatabase db) {
+    private static ForeignKeyFixture tables(TestDatabase db) {
         return ForeignKeyFixture.withoutKey(ForeignKeyFixture.KeyOptions.noAction(true), db);
     }
 
@@ -46,12 +45,12 @@ class OnlineForeignKeyRecoveryTest {
     }
 
     /** Indexes the referencing column, so that the foreign key starts in the {@code VALIDATING} state. */
-    private static void createIndex(TestDatabase db, ForeignKeyFixture family) {
+    private static void createIndex(TestDatabase db, ForeignKeyFixture tables) {
         db.run("CREATE INDEX", () -> {
             Transaction transaction = db.begin();
             transaction.execute("CREATE INDEX", Cancellation.never(), s -> {
                 IndexSpec spec = new IndexSpec("I", List.of(new IndexColumn(1, false, false)), false, false);
-                return s.schema().createIndex(family.table(ForeignKeyFixture.CHILD), spec);
+                return s.schema().createIndex(tables.table(ForeignKeyFixture.CHILD), spec);
             });
             transaction.commit();
         });
@@ -70,18 +69,18 @@ class OnlineForeignKeyRecoveryTest {
     })
     void resumesBuildAfterRestart(ForeignKeyState reached, boolean crash, boolean orphan) {
         TestDatabase db = open(true);
-        ForeignKeyFixture family = family(db);
-        family.load(new long[] {1, 2}, new long[][] {{10, 1}, {11, orphan ? 7 : 2}});
+        ForeignKeyFixture tables = tables(db);
+        tables.load(new long[] {1, 2}, new long[][] {{10, 1}, {11, orphan ? 7 : 2}});
         if (reached == ForeignKeyState.VALIDATING) {
-            createIndex(db, family);
+            createIndex(db, tables);
         }
         db.run(
                 "ADD FOREIGN KEY",
                 () -> db.database
                         .builds()
                         .startForeignKey(
-                                family.table(ForeignKeyFixture.CHILD),
-                                family.foreignKey(),
+                                tables.table(ForeignKeyFixture.CHILD),
+                                tables.foreignKey(),
                                 new TreeMap<>(),
                                 Cancellation.never()));
         if (reached == ForeignKeyState.PUBLIC) {
@@ -107,7 +106,7 @@ class OnlineForeignKeyRecoveryTest {
             reopened.scheduler.runUntilIdle();
         }
         reopened.checkInvariants();
-        ForeignKeyFixture after = family(reopened);
+        ForeignKeyFixture after = tables(reopened);
         if (orphan) {
             assertNull(state(reopened), "the foreign key must be removed");
             assertFalse(after.table(ForeignKeyFixture.CHILD).indexes().stream().anyMatch(IndexDef::constraint));

@@ -1,11 +1,5 @@
 package org.tarndb.txn;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.tarndb.txn.ForeignKeyFixture.assertFailed;
-
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -31,6 +25,11 @@ import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.isolation.IsolationLevel;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tarndb.txn.ForeignKeyFixture.assertFailed;
 
 /**
  * Tests adding a foreign key online: validation of existing rows, transactions that write before the key is enforced
@@ -40,7 +39,7 @@ class OnlineForeignKeyTest {
     /** The outcome of a prepared transaction. */
     enum Outcome {
         CONFIRMED,
-        REFUSED_BY_THE_JOURNAL
+        JOURNAL_ERROR
     }
 
     private static OnlineForeignKeyFixture fixture(boolean toUnique) {
@@ -52,8 +51,8 @@ class OnlineForeignKeyTest {
                 new ForeignKeyFixture.KeyOptions(false, action, ReferentialAction.NO_ACTION, false));
     }
 
-    private static void decide(ForeignKeyFixture.Writer writer, Outcome fate) {
-        if (fate == Outcome.CONFIRMED) {
+    private static void decide(ForeignKeyFixture.Writer writer, Outcome outcome) {
+        if (outcome == Outcome.CONFIRMED) {
             writer.confirm();
         } else {
             writer.failJournalWrite();
@@ -64,14 +63,14 @@ class OnlineForeignKeyTest {
     @ValueSource(booleans = {false, true})
     void activatesKeyWhenAllRowsAreValid(boolean toUnique) {
         try (OnlineForeignKeyFixture f = fixture(toUnique)) {
-            f.family.load(new long[] {1, 2}, new long[][] {{10, 1}, {11, 2}});
-            f.commit(t -> f.family.insertChild(t, 12, null));
+            f.tables.load(new long[] {1, 2}, new long[][] {{10, 1}, {11, 2}});
+            f.commit(t -> f.tables.insertChild(t, 12, null));
             f.register();
             f.prepareEnforcement();
             f.finish(BuildPhase.DONE);
-            ForeignKeyFixture.Writer late = f.family.writer(IsolationLevel.READ_COMMITTED);
+            ForeignKeyFixture.Writer late = f.tables.writer(IsolationLevel.READ_COMMITTED);
             assertFailed(
-                    ErrorCode.FOREIGN_KEY_VIOLATION, late.submit(() -> f.family.insertChild(late.transaction, 13, 9L)));
+                    ErrorCode.FOREIGN_KEY_VIOLATION, late.submit(() -> f.tables.insertChild(late.transaction, 13, 9L)));
             late.rollback();
         }
     }
@@ -79,19 +78,19 @@ class OnlineForeignKeyTest {
     @Test
     void enforcesKeyImmediatelyWithExistingIndex() {
         try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.family.load(new long[] {1}, new long[][] {{10, 1}});
+            f.tables.load(new long[] {1}, new long[][] {{10, 1}});
             f.commit(t -> t.execute("CREATE INDEX", Cancellation.never(), s -> {
                 IndexSpec spec = new IndexSpec("I", List.of(new IndexColumn(1, true, false)), false, false);
-                return s.schema().createIndex(f.family.table(ForeignKeyFixture.CHILD), spec);
+                return s.schema().createIndex(f.tables.table(ForeignKeyFixture.CHILD), spec);
             }));
             f.register();
             assertEquals(ForeignKeyState.VALIDATING, f.state(f.db.database.confirmedVersion()));
-            assertEquals(1, f.family.table(ForeignKeyFixture.CHILD).indexes().size());
+            assertEquals(1, f.tables.table(ForeignKeyFixture.CHILD).indexes().size());
             f.finish(BuildPhase.DONE);
             f.assertFails(
                     ErrorCode.OBJECT_NOT_IN_STATE,
                     t -> t.execute("DROP INDEX I", Cancellation.never(), s -> {
-                        s.schema().dropIndex(new TableName("PUBLIC", "I"));
+                        s.schema().dropIndex(new TableName("public", "I"));
                         return 0;
                     }));
         }
@@ -101,32 +100,32 @@ class OnlineForeignKeyTest {
     @ValueSource(booleans = {false, true})
     void orphanFailsBuild(boolean toUnique) {
         try (OnlineForeignKeyFixture f = fixture(toUnique)) {
-            f.family.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
+            f.tables.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
             f.register();
             f.finishWithOrphan(11, toUnique ? "(P) = (107)" : "(P) = (7)");
-            assertEquals(Map.of(10L, 1L, 11L, 7L), f.family.children());
+            assertEquals(Map.of(10L, 1L, 11L, 7L), f.tables.children());
         }
     }
 
     @ParameterizedTest
     @EnumSource(Outcome.class)
-    void waitsForPreparedRepairOfOrphan(Outcome fate) {
+    void waitsForPreparedRepairOfOrphan(Outcome outcome) {
         for (int repair = 0; repair < 3; repair++) {
             try (OnlineForeignKeyFixture f = fixture(false)) {
-                f.family.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
+                f.tables.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
                 f.register();
                 f.enforce();
-                ForeignKeyFixture.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
+                ForeignKeyFixture.Writer t = f.tables.writer(IsolationLevel.READ_COMMITTED);
                 switch (repair) {
-                    case 0 -> t.execute(() -> f.family.deleteChild(t.transaction, 11));
-                    case 1 -> t.execute(() -> f.family.reparentChild(t.transaction, 11, 1L));
-                    default -> t.execute(() -> f.family.insertParent(t.transaction, 7));
+                    case 0 -> t.execute(() -> f.tables.deleteChild(t.transaction, 11));
+                    case 1 -> t.execute(() -> f.tables.reparentChild(t.transaction, 11, 1L));
+                    default -> t.execute(() -> f.tables.insertParent(t.transaction, 7));
                 }
                 t.prepare();
                 f.run();
                 assertEquals(BuildPhase.VALIDATING, f.build().status().phase());
-                decide(t, fate);
-                if (fate == Outcome.CONFIRMED) {
+                decide(t, outcome);
+                if (outcome == Outcome.CONFIRMED) {
                     f.finish(BuildPhase.DONE);
                 } else {
                     f.finishWithOrphan(11, "(P) = (7)");
@@ -138,10 +137,10 @@ class OnlineForeignKeyTest {
     @Test
     void doesNotWaitForInProgressRepairOfOrphan() {
         try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.family.load(new long[] {1}, new long[][] {{11, 7}});
+            f.tables.load(new long[] {1}, new long[][] {{11, 7}});
             f.register();
-            ForeignKeyFixture.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
-            t.execute(() -> f.family.deleteChild(t.transaction, 11));
+            ForeignKeyFixture.Writer t = f.tables.writer(IsolationLevel.READ_COMMITTED);
+            t.execute(() -> f.tables.deleteChild(t.transaction, 11));
             f.finishWithOrphan(11, "(P) = (7)");
             t.commitAndConfirm();
         }
@@ -150,11 +149,11 @@ class OnlineForeignKeyTest {
     @Test
     void allowsUpdatingExistingOrphan() {
         try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.family.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
+            f.tables.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
             f.register();
             f.enforce();
-            f.commit(t -> f.family.reparentChild(t, 11, 7L));
-            f.commit(t -> f.family.renumberChild(t, 11, 5));
+            f.commit(t -> f.tables.reparentChild(t, 11, 7L));
+            f.commit(t -> f.tables.renumberChild(t, 11, 5));
             f.finishWithOrphan(5, "(P) = (7)");
         }
     }
@@ -163,15 +162,15 @@ class OnlineForeignKeyTest {
     @Test
     void findsOrphanThatMovesDuringValidation() {
         try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.family.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
+            f.tables.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
             f.register();
             f.enforce();
-            ForeignKeyFixture.Writer repairer = f.family.writer(IsolationLevel.READ_COMMITTED);
-            repairer.execute(() -> f.family.insertParent(repairer.transaction, 7));
+            ForeignKeyFixture.Writer repairer = f.tables.writer(IsolationLevel.READ_COMMITTED);
+            repairer.execute(() -> f.tables.insertParent(repairer.transaction, 7));
             repairer.prepare();
             f.run();
-            ForeignKeyFixture.Writer mover = f.family.writer(IsolationLevel.READ_COMMITTED);
-            mover.execute(() -> f.family.renumberChild(mover.transaction, 11, 5));
+            ForeignKeyFixture.Writer mover = f.tables.writer(IsolationLevel.READ_COMMITTED);
+            mover.execute(() -> f.tables.renumberChild(mover.transaction, 11, 5));
             mover.prepare();
             repairer.failJournalWrite();
             f.confirmAll();
@@ -183,37 +182,37 @@ class OnlineForeignKeyTest {
     @EnumSource(IsolationLevel.class)
     void checksWritesFromBeforeEnforcementAtCommit(IsolationLevel isolation) {
         try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.family.load(new long[] {1, 2}, new long[][] {{10, 1}});
-            ForeignKeyFixture.Writer orphan = f.family.writer(isolation);
-            orphan.execute(() -> f.family.insertChild(orphan.transaction, 11, 7L));
-            ForeignKeyFixture.Writer deleter = f.family.writer(isolation);
-            deleter.execute(() -> f.family.deleteParent(deleter.transaction, 1));
-            ForeignKeyFixture.Writer good = f.family.writer(isolation);
-            good.execute(() -> f.family.insertChild(good.transaction, 12, 2L));
+            f.tables.load(new long[] {1, 2}, new long[][] {{10, 1}});
+            ForeignKeyFixture.Writer orphan = f.tables.writer(isolation);
+            orphan.execute(() -> f.tables.insertChild(orphan.transaction, 11, 7L));
+            ForeignKeyFixture.Writer deleter = f.tables.writer(isolation);
+            deleter.execute(() -> f.tables.deleteParent(deleter.transaction, 1));
+            ForeignKeyFixture.Writer good = f.tables.writer(isolation);
+            good.execute(() -> f.tables.insertChild(good.transaction, 12, 2L));
             f.register();
             f.enforce();
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, orphan.submit(orphan.transaction::commit));
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, deleter.submit(deleter.transaction::commit));
             good.commitAndConfirm();
             f.finish(BuildPhase.DONE);
-            assertEquals(Map.of(10L, 1L, 12L, 2L), f.family.children());
+            assertEquals(Map.of(10L, 1L, 12L, 2L), f.tables.children());
         }
     }
 
     @ParameterizedTest
     @EnumSource(Outcome.class)
-    void validatesRowsPreparedBeforeEnforcement(Outcome fate) {
+    void validatesRowsPreparedBeforeEnforcement(Outcome outcome) {
         try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.family.load(new long[] {1}, new long[][] {{10, 1}});
+            f.tables.load(new long[] {1}, new long[][] {{10, 1}});
             f.register();
-            ForeignKeyFixture.Writer orphan = f.family.writer(IsolationLevel.READ_COMMITTED);
-            orphan.execute(() -> f.family.insertChild(orphan.transaction, 11, 7L));
+            ForeignKeyFixture.Writer orphan = f.tables.writer(IsolationLevel.READ_COMMITTED);
+            orphan.execute(() -> f.tables.insertChild(orphan.transaction, 11, 7L));
             orphan.prepare();
             f.run();
             assertEquals(
                     ForeignKeyState.VALIDATING, f.state(f.db.database.pipeline().tip()));
-            decide(orphan, fate);
-            if (fate == Outcome.CONFIRMED) {
+            decide(orphan, outcome);
+            if (outcome == Outcome.CONFIRMED) {
                 f.finishWithOrphan(11, "(P) = (7)");
             } else {
                 f.finish(BuildPhase.DONE); // The index activation also rolled back and is retried.
@@ -225,13 +224,13 @@ class OnlineForeignKeyTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void writesFromBeforeEnforcementConflictAtCommit(boolean childFirst) {
-        for (Outcome fate : Outcome.values()) {
+        for (Outcome outcome : Outcome.values()) {
             try (OnlineForeignKeyFixture f = fixture(false)) {
-                f.family.load(new long[] {1, 2}, new long[][] {{10, 2}});
-                ForeignKeyFixture.Writer child = f.family.writer(IsolationLevel.READ_COMMITTED);
-                child.execute(() -> f.family.insertChild(child.transaction, 11, 1L));
-                ForeignKeyFixture.Writer parent = f.family.writer(IsolationLevel.READ_COMMITTED);
-                parent.execute(() -> f.family.deleteParent(parent.transaction, 1));
+                f.tables.load(new long[] {1, 2}, new long[][] {{10, 2}});
+                ForeignKeyFixture.Writer child = f.tables.writer(IsolationLevel.READ_COMMITTED);
+                child.execute(() -> f.tables.insertChild(child.transaction, 11, 1L));
+                ForeignKeyFixture.Writer parent = f.tables.writer(IsolationLevel.READ_COMMITTED);
+                parent.execute(() -> f.tables.deleteParent(parent.transaction, 1));
                 f.register();
                 f.enforce();
                 ForeignKeyFixture.Writer first = childFirst ? child : parent;
@@ -239,10 +238,12 @@ class OnlineForeignKeyTest {
                 first.prepare();
                 Call<?> commit = second.submit(second.transaction::commit);
                 assertTrue(commit.isBlocked(), "must wait for the first commit's outcome");
-                decide(first, fate);
+                decide(first, outcome);
                 f.confirmAll();
                 assertFailed(
-                        fate == Outcome.CONFIRMED ? ErrorCode.FOREIGN_KEY_VIOLATION : ErrorCode.DEPENDENCY_ROLLED_BACK,
+                        outcome == Outcome.CONFIRMED
+                                ? ErrorCode.FOREIGN_KEY_VIOLATION
+                                : ErrorCode.DEPENDENCY_ROLLED_BACK,
                         commit);
                 f.finish(BuildPhase.DONE);
             }
@@ -252,16 +253,16 @@ class OnlineForeignKeyTest {
     @Test
     void commitTimeCheckHoldsKeyLocksUntilPrepared() {
         try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.family.load(new long[] {1, 2}, new long[][] {});
-            ForeignKeyFixture.Writer children = f.family.writer(IsolationLevel.READ_COMMITTED);
-            children.execute(() -> f.family.insertChild(children.transaction, 11, 1L));
-            children.execute(() -> f.family.insertChild(children.transaction, 12, 2L));
-            ForeignKeyFixture.Writer parent = f.family.writer(IsolationLevel.READ_COMMITTED);
-            parent.execute(() -> f.family.deleteParent(parent.transaction, 1));
+            f.tables.load(new long[] {1, 2}, new long[][] {});
+            ForeignKeyFixture.Writer children = f.tables.writer(IsolationLevel.READ_COMMITTED);
+            children.execute(() -> f.tables.insertChild(children.transaction, 11, 1L));
+            children.execute(() -> f.tables.insertChild(children.transaction, 12, 2L));
+            ForeignKeyFixture.Writer parent = f.tables.writer(IsolationLevel.READ_COMMITTED);
+            parent.execute(() -> f.tables.deleteParent(parent.transaction, 1));
             f.register();
             f.enforce();
-            ForeignKeyFixture.Writer other = f.family.writer(IsolationLevel.READ_COMMITTED);
-            other.execute(() -> f.family.deleteParent(other.transaction, 2));
+            ForeignKeyFixture.Writer other = f.tables.writer(IsolationLevel.READ_COMMITTED);
+            other.execute(() -> f.tables.deleteParent(other.transaction, 2));
             Call<?> first = children.submit(children.transaction::commit);
             assertTrue(first.isBlocked(), "holds key 1 and waits for key 2");
             Call<?> second = parent.submit(parent.transaction::commit);
@@ -272,7 +273,7 @@ class OnlineForeignKeyTest {
             f.confirmAll();
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, second);
             f.finish(BuildPhase.DONE);
-            assertEquals(Map.of(11L, 1L, 12L, 2L), f.family.children());
+            assertEquals(Map.of(11L, 1L, 12L, 2L), f.tables.children());
         }
     }
 
@@ -283,28 +284,28 @@ class OnlineForeignKeyTest {
             names = {"CASCADE", "SET_NULL"})
     void missedReferentialActionCausesSerializationFailure(ReferentialAction action) {
         try (OnlineForeignKeyFixture f = onDelete(action)) {
-            f.family.load(new long[] {1, 2}, new long[][] {{10, 1}});
-            ForeignKeyFixture.Writer deleter = f.family.writer(IsolationLevel.READ_COMMITTED);
-            deleter.execute(() -> f.family.deleteParent(deleter.transaction, 1));
+            f.tables.load(new long[] {1, 2}, new long[][] {{10, 1}});
+            ForeignKeyFixture.Writer deleter = f.tables.writer(IsolationLevel.READ_COMMITTED);
+            deleter.execute(() -> f.tables.deleteParent(deleter.transaction, 1));
             f.register();
             f.enforce();
             assertFailed(ErrorCode.SERIALIZATION_FAILURE, deleter.submit(deleter.transaction::commit));
-            ForeignKeyFixture.Writer again = f.family.writer(IsolationLevel.READ_COMMITTED);
-            again.execute(() -> f.family.deleteParent(again.transaction, 1));
+            ForeignKeyFixture.Writer again = f.tables.writer(IsolationLevel.READ_COMMITTED);
+            again.execute(() -> f.tables.deleteParent(again.transaction, 1));
             again.commitAndConfirm();
             f.finish(BuildPhase.DONE);
-            assertEquals(action == ReferentialAction.CASCADE ? Map.of() : Map.of(10L, -1L), f.family.children());
+            assertEquals(action == ReferentialAction.CASCADE ? Map.of() : Map.of(10L, -1L), f.tables.children());
         }
     }
 
     @Test
     void actionsRunBeforeTheRowsAreValidated() {
         try (OnlineForeignKeyFixture f = onDelete(ReferentialAction.CASCADE)) {
-            f.family.load(new long[] {1, 2}, new long[][] {{10, 1}, {11, 1}, {12, 2}, {13, 7}});
+            f.tables.load(new long[] {1, 2}, new long[][] {{10, 1}, {11, 1}, {12, 2}, {13, 7}});
             f.register();
             f.enforce();
-            f.commit(t -> f.family.deleteParent(t, 1));
-            assertEquals(Map.of(12L, 2L, 13L, 7L), f.family.children());
+            f.commit(t -> f.tables.deleteParent(t, 1));
+            assertEquals(Map.of(12L, 2L, 13L, 7L), f.tables.children());
             f.finishWithOrphan(13, "(P) = (7)");
         }
     }
@@ -314,18 +315,18 @@ class OnlineForeignKeyTest {
     void checksDeferredKeyAtCommit(boolean wroteBefore) {
         try (OnlineForeignKeyFixture f = new OnlineForeignKeyFixture(new ForeignKeyFixture.KeyOptions(
                 true, ReferentialAction.NO_ACTION, ReferentialAction.NO_ACTION, true))) {
-            f.family.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
-            ForeignKeyFixture.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
+            f.tables.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
+            ForeignKeyFixture.Writer t = f.tables.writer(IsolationLevel.READ_COMMITTED);
             if (wroteBefore) {
-                t.execute(() -> f.family.insertChild(t.transaction, 12, 5L));
+                t.execute(() -> f.tables.insertChild(t.transaction, 12, 5L));
             }
             f.register();
             f.enforce();
             if (!wroteBefore) {
-                t.execute(() -> f.family.insertChild(t.transaction, 12, 5L));
+                t.execute(() -> f.tables.insertChild(t.transaction, 12, 5L));
             }
-            t.execute(() -> f.family.reparentChild(t.transaction, 11, 7L));
-            t.execute(() -> f.family.insertParent(t.transaction, 5));
+            t.execute(() -> f.tables.reparentChild(t.transaction, 11, 7L));
+            t.execute(() -> f.tables.insertParent(t.transaction, 5));
             t.commitAndConfirm();
             f.finishWithOrphan(11, "(P) = (107)");
         }
@@ -334,11 +335,11 @@ class OnlineForeignKeyTest {
     @Test
     void prepareDetectsKeyEnforcedAfterChecks() {
         try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.family.load(new long[] {1}, new long[][] {{10, 1}});
+            f.tables.load(new long[] {1}, new long[][] {{10, 1}});
             f.register();
             var before = f.db.database.pipeline().tip().catalog();
-            ForeignKeyFixture.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
-            t.execute(() -> f.family.insertChild(t.transaction, 11, 7L));
+            ForeignKeyFixture.Writer t = f.tables.writer(IsolationLevel.READ_COMMITTED);
+            t.execute(() -> f.tables.insertChild(t.transaction, 11, 7L));
             Changes changes = t.transaction.state().changes();
             f.enforce();
             assertThrows(
@@ -352,11 +353,11 @@ class OnlineForeignKeyTest {
     @Test
     void retriesActivationAfterCascadingRollback() {
         try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.family.load(new long[] {1}, new long[][] {{10, 1}});
+            f.tables.load(new long[] {1}, new long[][] {{10, 1}});
             f.register();
             f.enforce();
-            ForeignKeyFixture.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
-            t.execute(() -> f.family.insertChild(t.transaction, 11, 1L));
+            ForeignKeyFixture.Writer t = f.tables.writer(IsolationLevel.READ_COMMITTED);
+            t.execute(() -> f.tables.insertChild(t.transaction, 11, 1L));
             t.prepare();
             f.run();
             assertEquals(
@@ -378,7 +379,7 @@ class OnlineForeignKeyTest {
 
     private static OnlineForeignKeyFixture fixtureAt(Stage stage) {
         OnlineForeignKeyFixture f = fixture(false);
-        f.family.load(new long[] {1}, new long[][] {{10, 1}});
+        f.tables.load(new long[] {1}, new long[][] {{10, 1}});
         f.register();
         switch (stage) {
             case BUILDING -> {}
@@ -399,13 +400,13 @@ class OnlineForeignKeyTest {
             f.build().cancel("injected by test");
             f.run();
             f.finish(BuildPhase.CANCELED);
-            f.commit(t -> f.family.insertChild(t, 11, 7L));
+            f.commit(t -> f.tables.insertChild(t, 11, 7L));
         }
     }
 
     private static Call<?> dropKey(OnlineForeignKeyFixture f, ForeignKeyFixture.Writer ddl) {
         return ddl.submit(() -> ddl.transaction.execute("DROP CONSTRAINT", Cancellation.never(), s -> {
-            s.schema().dropConstraint(f.family.table(ForeignKeyFixture.CHILD), "FK", false);
+            s.schema().dropConstraint(f.tables.table(ForeignKeyFixture.CHILD), "FK", false);
             return 0;
         }));
     }
@@ -413,9 +414,9 @@ class OnlineForeignKeyTest {
     @ParameterizedTest
     @EnumSource(Stage.class)
     void dropConstraintCancelsBuildOnlyWhenConfirmed(Stage stage) {
-        for (Outcome fate : Outcome.values()) {
+        for (Outcome outcome : Outcome.values()) {
             try (OnlineForeignKeyFixture f = fixtureAt(stage)) {
-                ForeignKeyFixture.Writer ddl = f.family.writer(IsolationLevel.READ_COMMITTED);
+                ForeignKeyFixture.Writer ddl = f.tables.writer(IsolationLevel.READ_COMMITTED);
                 Call<?> drop = dropKey(f, ddl);
                 if (drop.isBlocked()) {
                     f.confirmAll(); // The drop waits for earlier prepared commits.
@@ -426,7 +427,7 @@ class OnlineForeignKeyTest {
                 long csn = pending.get(pending.size() - 1);
                 f.run();
                 assertFalse(f.build().isEnded(), "the drop may still be rolled back");
-                if (fate == Outcome.CONFIRMED) {
+                if (outcome == Outcome.CONFIRMED) {
                     f.confirmAll();
                     commit.result();
                     f.run();
@@ -434,7 +435,7 @@ class OnlineForeignKeyTest {
                     assertEquals(
                             stage == Stage.PUBLIC_IN_THE_TIP ? BuildPhase.DONE : BuildPhase.CANCELED,
                             f.build().status().phase());
-                    f.commit(t -> f.family.insertChild(t, 11, 7L));
+                    f.commit(t -> f.tables.insertChild(t, 11, 7L));
                 } else {
                     pending.stream().filter(earlier -> earlier < csn).forEach(f.db.journal::acknowledge);
                     f.db.journal.reject(csn);
@@ -452,7 +453,7 @@ class OnlineForeignKeyTest {
         for (boolean parent : new boolean[] {false, true}) {
             try (OnlineForeignKeyFixture f = fixtureAt(stage)) {
                 f.confirmAll();
-                TableDef table = f.family.table(parent ? ForeignKeyFixture.PARENT : ForeignKeyFixture.CHILD);
+                TableDef table = f.tables.table(parent ? ForeignKeyFixture.PARENT : ForeignKeyFixture.CHILD);
                 if (parent) {
                     f.assertFails(ErrorCode.DEPENDENT_OBJECTS, t -> drop(t, table, false));
                 }
@@ -464,7 +465,7 @@ class OnlineForeignKeyTest {
                         isDone ? BuildPhase.DONE : BuildPhase.CANCELED,
                         f.build().status().phase());
                 if (parent) {
-                    f.commit(t -> f.family.insertChild(t, 11, 7L));
+                    f.commit(t -> f.tables.insertChild(t, 11, 7L));
                 }
             }
         }
@@ -480,18 +481,18 @@ class OnlineForeignKeyTest {
     @Test
     void earlierDropOfDependencyFailsAtCommit() {
         try (OnlineForeignKeyFixture f = fixture(true)) {
-            f.family.load(new long[] {1}, new long[][] {{10, 1}});
-            ForeignKeyFixture.Writer table = f.family.writer(IsolationLevel.READ_COMMITTED);
-            table.execute(() -> drop(table.transaction, f.family.table(ForeignKeyFixture.PARENT), false));
+            f.tables.load(new long[] {1}, new long[][] {{10, 1}});
+            ForeignKeyFixture.Writer table = f.tables.writer(IsolationLevel.READ_COMMITTED);
+            table.execute(() -> drop(table.transaction, f.tables.table(ForeignKeyFixture.PARENT), false));
             f.register();
             assertFailed(ErrorCode.SCHEMA_CHANGED, table.submit(table.transaction::commit));
             f.finish(BuildPhase.DONE);
         }
         try (OnlineForeignKeyFixture f = fixture(true)) {
-            f.family.load(new long[] {1}, new long[][] {{10, 1}});
-            ForeignKeyFixture.Writer unique = f.family.writer(IsolationLevel.READ_COMMITTED);
+            f.tables.load(new long[] {1}, new long[][] {{10, 1}});
+            ForeignKeyFixture.Writer unique = f.tables.writer(IsolationLevel.READ_COMMITTED);
             unique.execute(() -> unique.transaction.execute("DROP CONSTRAINT", Cancellation.never(), s -> {
-                s.schema().dropConstraint(f.family.table(ForeignKeyFixture.PARENT), "U_KEY", false);
+                s.schema().dropConstraint(f.tables.table(ForeignKeyFixture.PARENT), "U_KEY", false);
                 return 0;
             }));
             f.register();
@@ -499,12 +500,12 @@ class OnlineForeignKeyTest {
             f.finish(BuildPhase.DONE);
         }
         try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.family.load(new long[] {1}, new long[][] {{10, 1}});
-            ForeignKeyFixture.Writer column = f.family.writer(IsolationLevel.READ_COMMITTED);
+            f.tables.load(new long[] {1}, new long[][] {{10, 1}});
+            ForeignKeyFixture.Writer column = f.tables.writer(IsolationLevel.READ_COMMITTED);
             column.execute(() -> column.transaction.execute("DROP COLUMN", Cancellation.never(), s -> {
                 return s.schema()
                         .alterTable(
-                                f.family.table(ForeignKeyFixture.CHILD),
+                                f.tables.table(ForeignKeyFixture.CHILD),
                                 new TableAlteration.DropColumn(1, List.of(), false));
             }));
             f.register();
@@ -512,12 +513,12 @@ class OnlineForeignKeyTest {
             f.finish(BuildPhase.DONE);
         }
         try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.family.load(new long[] {1}, new long[][] {{10, 1}});
-            ForeignKeyFixture.Writer key = f.family.writer(IsolationLevel.READ_COMMITTED);
+            f.tables.load(new long[] {1}, new long[][] {{10, 1}});
+            ForeignKeyFixture.Writer key = f.tables.writer(IsolationLevel.READ_COMMITTED);
             key.execute(() -> key.transaction.execute("DROP PRIMARY KEY", Cancellation.never(), s -> {
                 return s.schema()
                         .alterTable(
-                                f.family.table(ForeignKeyFixture.PARENT),
+                                f.tables.table(ForeignKeyFixture.PARENT),
                                 new TableAlteration.ChangePrimaryKey(List.of(), "PARENT_PKEY"));
             }));
             f.register();
@@ -536,21 +537,21 @@ class OnlineForeignKeyTest {
                         ErrorCode.OBJECT_IN_USE,
                         t -> alter(
                                 t,
-                                f.family.table(ForeignKeyFixture.CHILD),
+                                f.tables.table(ForeignKeyFixture.CHILD),
                                 new TableAlteration.ChangePrimaryKey(List.of(), "CHILD_PKEY")));
             }
             ColumnDef added = new ColumnDef("Z", SqlType.INTEGER, true, null);
             f.commit(t -> alter(
-                    t, f.family.table(ForeignKeyFixture.PARENT), new TableAlteration.DropColumn(2, List.of(), false)));
+                    t, f.tables.table(ForeignKeyFixture.PARENT), new TableAlteration.DropColumn(2, List.of(), false)));
             f.commit(t -> alter(
                     t,
-                    f.family.table(ForeignKeyFixture.PARENT),
+                    f.tables.table(ForeignKeyFixture.PARENT),
                     new TableAlteration.ChangeColumn(0, new ColumnDef("NUMBER", SqlType.INTEGER, false, null))));
             f.commit(t -> t.execute("RENAME", Cancellation.never(), s -> {
-                s.schema().renameConstraint(f.family.table(ForeignKeyFixture.CHILD), "FK", "GK");
+                s.schema().renameConstraint(f.tables.table(ForeignKeyFixture.CHILD), "FK", "GK");
                 return 0;
             }));
-            f.commit(t -> alter(t, f.family.table(ForeignKeyFixture.CHILD), new TableAlteration.AddColumn(added, 5L)));
+            f.commit(t -> alter(t, f.tables.table(ForeignKeyFixture.CHILD), new TableAlteration.AddColumn(added, 5L)));
             f.finish(BuildPhase.DONE);
             ForeignKeyDef renamed = f.key(f.db.database.confirmedVersion());
             assertTrue(renamed != null && renamed.name().equals("GK"), () -> "renamed: " + renamed);
@@ -565,10 +566,10 @@ class OnlineForeignKeyTest {
     @Test
     void rejectsLockedOrDuplicateName() {
         try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.family.load(new long[] {1}, new long[][] {{10, 1}});
-            ForeignKeyFixture.Writer t = f.family.writer(IsolationLevel.READ_COMMITTED);
+            f.tables.load(new long[] {1}, new long[][] {{10, 1}});
+            ForeignKeyFixture.Writer t = f.tables.writer(IsolationLevel.READ_COMMITTED);
             t.execute(() -> t.transaction.execute("ADD FOREIGN KEY", Cancellation.never(), s -> {
-                s.schema().addForeignKey(f.family.table(ForeignKeyFixture.CHILD), f.family.foreignKey());
+                s.schema().addForeignKey(f.tables.table(ForeignKeyFixture.CHILD), f.tables.foreignKey());
                 return 0;
             }));
             TarnException inUse = assertThrows(TarnException.class, () -> start(f));
@@ -585,8 +586,8 @@ class OnlineForeignKeyTest {
         f.db.database
                 .builds()
                 .startForeignKey(
-                        f.family.table(ForeignKeyFixture.CHILD),
-                        f.family.foreignKey(),
+                        f.tables.table(ForeignKeyFixture.CHILD),
+                        f.tables.foreignKey(),
                         new java.util.TreeMap<>(),
                         Cancellation.never());
     }

@@ -52,7 +52,7 @@ class PublicationsTest {
     }
 
     private static TableName name(String name) {
-        return new TableName("PUBLIC", name);
+        return new TableName("public", name);
     }
 
     private static TableDef table(StatementScope scope, String name) {

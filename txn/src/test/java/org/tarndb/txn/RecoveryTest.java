@@ -71,7 +71,7 @@ class RecoveryTest {
         call.result();
     }
 
-    private static ManualBuild moves(TestDatabase db) {
+    private static ManualBuild manualBuild(TestDatabase db) {
         return new ManualBuild(db.database.pipeline(), BuildFixture.INDEX, ONE_ROW_STEPS, db.scheduler);
     }
 
@@ -90,7 +90,7 @@ class RecoveryTest {
         db.load(1, 10, 2, 20, 3, 30);
         db.startBuild("I", true);
         for (int i = 0; i < steps; i++) {
-            assertEquals(PREPARED, moves(db).step());
+            assertEquals(PREPARED, manualBuild(db).step());
         }
         Transaction t = db.begin();
         db.update(t, 1, 11L);
@@ -113,7 +113,7 @@ class RecoveryTest {
         TestDatabase db = open(DatabaseOptions.defaults(), BUILDS);
         db.load(1, 10, 2, 20);
         db.startBuild("I", true);
-        assertEquals(PREPARED, moves(db).step());
+        assertEquals(PREPARED, manualBuild(db).step());
         checkpoint(db);
         db.load(3, 30);
         db = crashAndOpen(db, name -> false);
@@ -217,12 +217,12 @@ class RecoveryTest {
         TestDatabase db = open(DatabaseOptions.defaults(), BUILDS);
         db.load(1, 10, 2, 20);
         db.startBuild("I", true);
-        assertEquals(PREPARED, moves(db).step());
-        assertEquals(PREPARED, moves(db).step());
+        assertEquals(PREPARED, manualBuild(db).step());
+        assertEquals(PREPARED, manualBuild(db).step());
         checkpoint(db);
         db = crashAndOpen(db, BUILDS);
         db.load(3, 30);
-        assertEquals(PREPARED, moves(db).step());
+        assertEquals(PREPARED, manualBuild(db).step());
         db.scheduler.background("tarn-build").unhold();
         close(db);
         db = open();
@@ -558,7 +558,7 @@ class RecoveryTest {
         Map<Long, Object> rows = db.rows();
         close(db);
         SimulatedFileSystem intact = files;
-        int refused = 0;
+        int rejected = 0;
         for (Path file : intact.allFiles()) {
             byte[] bytes = intact.contents(file);
             for (int i = 0; i < 40 && bytes.length > 0 && !file.toString().contains("lock"); i++) {
@@ -566,10 +566,10 @@ class RecoveryTest {
                 damaged[(int) ((long) bytes.length * i / 40)] ^= 0x10;
                 files = intact.kill();
                 files.setContents(file, damaged);
-                refused += openDamaged(file, rows) ? 1 : 0;
+                rejected += openDamaged(file, rows) ? 1 : 0;
             }
         }
-        assertTrue(refused > 100, "damage was found " + refused + " times");
+        assertTrue(rejected > 100, "damage was found " + rejected + " times");
     }
 
     /** Returns true if opening rejects the corrupt file. Otherwise asserts that no data was affected. */

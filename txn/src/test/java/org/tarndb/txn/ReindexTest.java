@@ -40,7 +40,7 @@ import org.tarndb.txn.indexbuild.IndexBuild;
 
 /** Tests that {@code REINDEX} repairs a corrupt index despite concurrent writes, DDL and failures. */
 class ReindexTest {
-    private static final TableName INDEX = new TableName("PUBLIC", "I");
+    private static final TableName INDEX = new TableName("public", "I");
     private static final BuildOptions ONE_ROW_STEPS = BuildOptions.DEFAULT.withStepRows(1);
 
     private TestDatabase db = new TestDatabase(1, ONE_ROW_STEPS);
@@ -274,7 +274,7 @@ class ReindexTest {
             return 0;
         }));
         assertNull(db.database.builds().find(INDEX));
-        assertEquals(build, db.database.builds().find(new TableName("PUBLIC", "J")));
+        assertEquals(build, db.database.builds().find(new TableName("public", "J")));
         finish(build, BuildPhase.DONE);
         assertEquals(Set.of("(10, 1)", "(20, 2)"), db.entries("J"));
         db.close();

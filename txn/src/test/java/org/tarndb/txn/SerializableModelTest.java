@@ -193,7 +193,7 @@ class SerializableModelTest {
     }
 
     private IndexDef index() {
-        return Objects.requireNonNull(database.confirmed().catalog().index(new TableName("PUBLIC", "I")));
+        return Objects.requireNonNull(database.confirmed().catalog().index(new TableName("public", "I")));
     }
 
     private byte[] encode(Row row) {

@@ -1,12 +1,5 @@
 package org.tarndb.txn;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -29,13 +22,19 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests which reads cause a {@code SERIALIZABLE} transaction to fail and which do not. */
 class SerializableTest {
     /** A row count above the thresholds for row-by-row validation and for applying changes under the commit latch. */
     private static final int MANY = 1000;
 
-    private static final TableName INDEX = new TableName("PUBLIC", "I");
+    private static final TableName INDEX = new TableName("public", "I");
 
     private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT);
 
@@ -134,7 +133,7 @@ class SerializableTest {
         db.insert(t, 11, 5L);
         update(10, 7);
         String message = assertFails(t);
-        assertTrue(message.contains("(A) = (10)") && message.contains("table T"), message);
+        assertTrue(message.contains("(A) = (10)") && message.contains("table \"T\""), message);
         assertFalse(t.isActive());
     }
 
@@ -313,7 +312,7 @@ class SerializableTest {
         update(5000, 77);
         if (read < 3) {
             String message = assertFails(t);
-            assertTrue(message.contains("table T"), message);
+            assertTrue(message.contains("table \"T\""), message);
         } else {
             assertTrue(assertFails(t).contains("(B) = (77)"), "the row changed, its entry did not");
         }
@@ -377,7 +376,7 @@ class SerializableTest {
 
     /** Creates table U with the same columns as T. */
     private TableDef createOther() {
-        TableName name = new TableName("PUBLIC", "U");
+        TableName name = new TableName("public", "U");
         execute(scope ->
                 scope.schema().createTable(new TableSpec(name, db.table().columns(), List.of(0), "U_PKEY", List.of())));
         TableDef other = db.database.confirmed().catalog().table(name);
@@ -398,7 +397,7 @@ class SerializableTest {
         db.insert(t, 11, 50L);
         execute(scope ->
                 scope.schema().alterTable(other, new TableAlteration.ChangeType(0, SqlType.BIGINT, ZoneOffset.UTC)));
-        assertTrue(assertFails(t).contains("table U"));
+        assertTrue(assertFails(t).contains("table \"U\""));
     }
 
     @Test
@@ -412,7 +411,7 @@ class SerializableTest {
             scope.schema().dropTable(other);
             return 0;
         });
-        assertTrue(assertFails(t).contains("table U"));
+        assertTrue(assertFails(t).contains("table \"U\""));
     }
 
     // Duplicate keys

@@ -28,7 +28,7 @@ import org.tarndb.txn.view.RowCursor;
 
 /** Tests statement atomicity, end-of-statement uniqueness checks, savepoints and transactional DDL. */
 class StatementTest {
-    private static final TableName U = new TableName("PUBLIC", "U");
+    private static final TableName U = new TableName("public", "U");
 
     private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT);
 
@@ -136,7 +136,7 @@ class StatementTest {
         TarnException e = assertFails(ErrorCode.UNIQUE_VIOLATION, () -> updateAll(t, a -> a, b -> 7));
         String message = e.getMessage();
         assertNotNull(message);
-        assertTrue(message.contains("index I") && message.contains("(B) = (7)"), message);
+        assertTrue(message.contains("index \"I\"") && message.contains("(B) = (7)"), message);
         assertFalse(t.hasChanges());
         t.rollback();
     }
@@ -286,7 +286,7 @@ class StatementTest {
         Transaction t1 = db.begin();
         Transaction t2 = db.begin();
         createTable(t1, U, List.of(0));
-        createTable(t2, new TableName("PUBLIC", "V"), List.of(0));
+        createTable(t2, new TableName("public", "V"), List.of(0));
         Call<?> same = db.scheduler.actor("T3").submit(() -> {
             Transaction t3 = db.begin();
             try {

@@ -49,7 +49,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
  */
 public final class TestDatabase implements AutoCloseable {
     public static final Path DIRECTORY = Path.of("/db").toAbsolutePath();
-    public static final TableName T = new TableName("PUBLIC", "T");
+    public static final TableName T = new TableName("public", "T");
     private static final ColumnDef INTEGER_B = new ColumnDef("B", SqlType.INTEGER, true, null);
 
     public final DeterministicScheduler scheduler;
@@ -303,7 +303,7 @@ public final class TestDatabase implements AutoCloseable {
     /** Returns the confirmed entries of an index, each formatted as "(b, a)". */
     public Set<String> entries(String indexName) {
         DatabaseVersion version = database.confirmedVersion();
-        IndexDef index = version.catalog().index(new TableName("PUBLIC", indexName));
+        IndexDef index = version.catalog().index(new TableName("public", indexName));
         assertTrue(index != null, "index " + indexName + " exists");
         TableDef table = version.catalog().table(index.tableId());
         TableVersion tableVersion = version.table(index.tableId());
@@ -321,7 +321,7 @@ public final class TestDatabase implements AutoCloseable {
     }
 
     public boolean indexExists(String indexName) {
-        return database.confirmedVersion().catalog().index(new TableName("PUBLIC", indexName)) != null;
+        return database.confirmedVersion().catalog().index(new TableName("public", indexName)) != null;
     }
 
     /** Checks CSN order, index contents and constraints in the confirmed version and in every prepared version. */

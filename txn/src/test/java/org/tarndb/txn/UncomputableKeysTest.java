@@ -50,17 +50,19 @@ class UncomputableKeysTest {
         String error = s.build().status().error();
         assertNotNull(error);
         assertTrue(
-                error.contains("index I") && error.contains("(A) = (" + a + ")") && error.contains("division by zero"),
+                error.contains("index \"I\"")
+                        && error.contains("(A) = (" + a + ")")
+                        && error.contains("division by zero"),
                 "names index, row and cause: " + error);
         assertFalse(s.db.indexExists(BuildFixture.INDEX.name()));
     }
 
     private static void assertRejected(BuildFixture s, Writer w, Runnable statement) {
-        TarnException refusal = w.submit(statement).failure(TarnException.class);
-        assertEquals(ErrorCode.DIVISION_BY_ZERO, refusal.code());
-        String message = String.valueOf(refusal.getMessage());
+        TarnException error = w.submit(statement).failure(TarnException.class);
+        assertEquals(ErrorCode.DIVISION_BY_ZERO, error.code());
+        String message = String.valueOf(error.getMessage());
         assertTrue(
-                message.contains("index I") && message.contains("(A) = (") && message.contains("division by zero"),
+                message.contains("index \"I\"") && message.contains("(A) = (") && message.contains("division by zero"),
                 "names index, row and cause: " + message);
     }
 

@@ -42,7 +42,7 @@ class BuildStatementEventsTest {
         THROTTLED,
         PAUSED,
         WAITING_FOR_DUPLICATE,
-        PUBLISHING;
+        ACTIVATING;
 
         boolean hasUndecided() {
             return this != THROTTLED && this != PAUSED;
@@ -110,7 +110,7 @@ class BuildStatementEventsTest {
         scheduler.runUntilIdle();
         boolean endsStatement = other == null;
         boolean cancelsBuild = event == Event.CANCEL || event == Event.TIMEOUT;
-        boolean isRegistered = stage == Stage.WAITING_FOR_DUPLICATE || stage == Stage.PUBLISHING;
+        boolean isRegistered = stage == Stage.WAITING_FOR_DUPLICATE || stage == Stage.ACTIVATING;
         if (cancelsBuild && isRegistered) {
             assertTrue(create.isBlocked(), "removing the index must wait for the undecided commit");
             scheduler.advance(SECOND);
@@ -157,7 +157,7 @@ class BuildStatementEventsTest {
             commitSynchronously("INSERT INTO t VALUES (2000, 1)");
         }
         String options = stage == Stage.THROTTLED || stage == Stage.PAUSED ? " WITH (max_rows_per_second = 1)" : "";
-        if (stage == Stage.PUBLISHING || stage == Stage.WAITING_FOR_DUPLICATE) {
+        if (stage == Stage.ACTIVATING || stage == Stage.WAITING_FOR_DUPLICATE) {
             return blockBehindUndecidedCommit(stage);
         }
         Call<?> create = create(options);
@@ -172,7 +172,7 @@ class BuildStatementEventsTest {
     private Call<?> blockBehindUndecidedCommit(Stage stage) {
         Call<?> create = create(" WITH (max_rows_per_second = 1)");
         commitSynchronously(
-                stage == Stage.PUBLISHING ? "INSERT INTO t VALUES (2000, 1)" : "INSERT INTO t VALUES (2000, 10)");
+                stage == Stage.ACTIVATING ? "INSERT INTO t VALUES (2000, 1)" : "INSERT INTO t VALUES (2000, 10)");
         removeRateLimit = scheduler
                 .actor("alter")
                 .submit(() -> db.connect().run("ALTER INDEX i SET (max_rows_per_second = DEFAULT)"));

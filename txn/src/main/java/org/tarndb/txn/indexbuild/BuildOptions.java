@@ -21,7 +21,7 @@ public record BuildOptions(long stepRows, int maxLatchedChanges, long sliceNanos
     public BuildOptions {
         if (maxLatchedChanges > RowGate.CHECK_ROWS) {
             throw new IllegalArgumentException(
-                    "latchedChanges exceeds the cancellation check interval: " + maxLatchedChanges);
+                    "maxLatchedChanges exceeds the cancellation check interval: " + maxLatchedChanges);
         }
     }
 

@@ -2,119 +2,238 @@ package org.tarndb.txn.indexbuild;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
-import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.index.RowGate;
 
-/** Paces a running build: as fast as its limit allows, until it is paused or stopped. Used by the build's thread. */
-final class BuildPacer implements StepControl {
-    /** How long a step reads at most: the version that it reads is kept for so long. */
-    static final long MOST_READING_NANOS = TimeUnit.MINUTES.toNanos(1);
+/**
+ * The control that stops or slows a build thread: cancellation, pausing, the rate limit and the CPU limit.
+ *
+ * <p>The rate limit splits each second's rows into n batches. A batch starts at least 1/n seconds after the previous
+ * one started, which spreads the rows evenly. It also starts at least a second after the n-th previous batch ended, so
+ * no one-second window exceeds the limit.
+ *
+ * <p>The CPU limit applies while this process saturates the processors and the database is in use. The build then
+ * alternates between working and sleeping. Sharing the CPU with other processes is left to the operating system.
+ *
+ * <p>Any thread may read or change the settings and the pause flag. Only the build thread may call the other methods.
+ */
+class BuildPacer implements RowGate {
+    /** The longest scan of one step, which bounds how long the step retains an old version. */
+    static final long MAX_SCAN_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /** The minimum work between sleeps, which amortizes the context switch. */
+    static final long MIN_WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(3);
+    /** The cap on each sleep, needed because the measured work time includes time spent descheduled. */
+    static final long MAX_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    /** The fraction of all processors that one build may use when they are saturated. */
+    private static final double CPU_SHARE = 0.15;
 
-    private final Clock clock;
-    private final Cancellation cancellation;
-    private final RateLimit limit;
-    private final BooleanSupplier paused;
-    private final LongSupplier sortMemory;
-    private final ProcessorShare processors;
+    private static final double SATURATED_LOAD = 0.9;
+    private static final int MAX_BATCHES_PER_SECOND = 20;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
+
+    private final Env env;
+    private final CommitPipeline pipeline;
     private final BuildProgress progress;
+    private final Cancellation cancellation;
+
+    private volatile BuildSettings settings = BuildSettings.DEFAULT;
+    private volatile boolean paused;
+    private volatile Signal wakeup = new Signal();
+
+    // Current scan
+    private long rowsBefore;
+    private long rowsTotal;
+    private long scanStartNanos;
+
+    // Rate limit. The end times of the last n batches form a ring buffer.
+    private long activeLimit;
+    private long[] batchEndNanos = new long[0];
+    private long batchCount;
+    private long batchStartNanos;
+    private long rowsLeftInBatch;
+    private boolean inBatch;
+
+    // CPU limit
+    private long workStartNanos;
+    private long lastSeenCsn;
+
+    BuildPacer(Env env, CommitPipeline pipeline, BuildProgress progress, Cancellation cancellation) {
+        this.env = env;
+        this.pipeline = pipeline;
+        this.progress = progress;
+        this.cancellation = cancellation;
+        this.workStartNanos = env.clock().nanoTime();
+        this.batchStartNanos = workStartNanos - NANOS_PER_SECOND; // The first batch is due immediately.
+        this.lastSeenCsn = pipeline.tip().csn();
+    }
+
+    Cancellation cancellation() {
+        return cancellation;
+    }
+
+    BuildSettings settings() {
+        return settings;
+    }
+
+    /** Applies new settings immediately, even to a wait that is in progress. */
+    void setSettings(BuildSettings newSettings) {
+        settings = newSettings;
+        setPaused(newSettings.paused());
+    }
+
+    boolean isPaused() {
+        return paused;
+    }
+
+    void setPaused(boolean newPaused) {
+        paused = newPaused;
+        wakeup.set();
+    }
+
+    /** Blocks while the build is paused. */
+    void awaitResume() {
+        while (paused) {
+            await(BuildWait.Reason.RESUME, Waits.NO_DEADLINE, () -> !paused);
+            progress.resetRate();
+            cancellation.throwIfCancelled();
+        }
+    }
+
+    /** Throws if the build is canceled, and sleeps if the CPU limit requires it. The commit latch must not be held. */
+    void check() {
+        check(0);
+    }
 
     /**
-     * @param paused whether the build is to stop reading for now
-     * @param sortMemory see {@link StepControl#sortMemoryBytes}
+     * Acts like {@link #check()} and returns the time slept in nanoseconds.
+     *
+     * @param minDutyCycle the fraction of time that the build must work; pass 1 when the commit latch may be held
      */
-    BuildPacer(
-            Clock clock,
-            Cancellation cancellation,
-            RateLimit limit,
-            BooleanSupplier paused,
-            LongSupplier sortMemory,
-            ProcessorShare processors,
-            BuildProgress progress) {
-        this.clock = clock;
-        this.cancellation = cancellation;
-        this.limit = limit;
-        this.paused = paused;
-        this.sortMemory = sortMemory;
-        this.processors = processors;
-        this.progress = progress;
-    }
-
-    @Override
-    public void check() {
-        checkInRound(0);
-    }
-
-    @Override
-    public long checkInRound(double leastShare) {
+    long check(double minDutyCycle) {
         cancellation.throwIfCancelled();
-        return processors.cede(leastShare);
-    }
-
-    @Override
-    public long sortMemoryBytes() {
-        return sortMemory.getAsLong();
-    }
-
-    @Override
-    public RowGate reading(long rowsBefore) {
-        processors.begin();
-        return new Reading(rowsBefore, clock.nanoTime());
-    }
-
-    private final class Reading implements RowGate {
-        private final long rowsBefore;
-        private final long startNanos;
-        /** Of the limit's batch. */
-        private long left;
-
-        Reading(long rowsBefore, long startNanos) {
-            this.rowsBefore = rowsBefore;
-            this.startNanos = startNanos;
-        }
-
-        @Override
-        public long admit(long read) {
-            check();
-            long now = clock.nanoTime();
-            progress.setRowsDone(rowsBefore + read, now);
-            boolean readsForLong = read > 0 && now - startNanos >= MOST_READING_NANOS;
-            if (left == 0 || limit.isChanged()) {
-                limit.endBatch();
-                left = readsForLong ? 0 : nextBatch();
-            }
-            if (readsForLong || paused.getAsBoolean()) {
-                limit.endBatch();
-                return 0;
-            }
-            long next = Math.min(left, CHECK_ROWS);
-            left -= next;
-            return next;
-        }
-
-        @Override
-        public void onSpill(long bytes) {
-            progress.recordSpill(bytes);
-        }
-
-        /** 0 when the build was paused meanwhile. */
-        private long nextBatch() {
-            while (!paused.getAsBoolean()) {
-                long rows = limit.tryNext();
-                if (rows > 0) {
-                    return rows;
-                }
-                progress.startWait(BuildWait.Reason.RATE_LIMIT, BuildWait.NO_CSN);
-                try {
-                    limit.await(cancellation, paused);
-                } finally {
-                    progress.endWait();
-                }
-                processors.begin();
-                check();
-            }
+        long now = env.clock().nanoTime();
+        long workNanos = now - workStartNanos;
+        if (workNanos < MIN_WORK_NANOS) {
             return 0;
+        }
+        workStartNanos = now;
+        double dutyCycle = Math.max(minDutyCycle, CPU_SHARE * env.processors().count());
+        if (isDatabaseInUse() && dutyCycle < 1 && env.processors().load() >= SATURATED_LOAD) {
+            sleep(new Signal(), now + Math.min(MAX_SLEEP_NANOS, (long) (workNanos * (1 - dutyCycle) / dutyCycle)));
+            workStartNanos = env.clock().nanoTime();
+        }
+        return workStartNanos - now;
+    }
+
+    /** Returns whether a transaction is in progress or has committed since the previous call. */
+    private boolean isDatabaseInUse() {
+        long previousCsn = lastSeenCsn;
+        lastSeenCsn = pipeline.tip().csn();
+        return lastSeenCsn != previousCsn || pipeline.activeTransactionCount() > 0;
+    }
+
+    /** Starts pacing the scan of a version with {@code rowsTotal} rows, of which {@code rowsBefore} are done. */
+    void startScan(long rowsBefore, long rowsTotal) {
+        this.rowsBefore = rowsBefore;
+        this.rowsTotal = rowsTotal;
+        scanStartNanos = env.clock().nanoTime();
+        workStartNanos = scanStartNanos;
+        rowsLeftInBatch = 0;
+    }
+
+    @Override
+    public long admit(long rowsRead) {
+        check();
+        long now = env.clock().nanoTime();
+        progress.setRows(rowsBefore + rowsRead, rowsTotal, now);
+        boolean expired = rowsRead > 0 && now - scanStartNanos >= MAX_SCAN_NANOS;
+        if (!expired && (rowsLeftInBatch == 0 || isLimitChanged())) {
+            endBatch();
+            rowsLeftInBatch = awaitBatch();
+        }
+        if (expired || paused) {
+            endBatch();
+            return 0;
+        }
+        long rows = Math.min(rowsLeftInBatch, CHECK_ROWS);
+        rowsLeftInBatch -= rows;
+        return rows;
+    }
+
+    @Override
+    public void onSpill(long bytes) {
+        progress.recordSpill(bytes);
+    }
+
+    private boolean isLimitChanged() {
+        return activeLimit != settings.maxRowsPerSecond();
+    }
+
+    /** Waits until the next batch is due and returns its row count, or 0 if the build is paused. */
+    private long awaitBatch() {
+        while (!paused) {
+            if (isLimitChanged()) {
+                activeLimit = settings.maxRowsPerSecond();
+                batchEndNanos = new long[(int) Math.min(activeLimit, MAX_BATCHES_PER_SECOND)];
+                batchCount = 0;
+            }
+            if (activeLimit == 0) {
+                return CHECK_ROWS;
+            }
+            int batches = batchEndNanos.length;
+            int slot = (int) (batchCount % batches);
+            long now = env.clock().nanoTime();
+            long delayNanos = batchStartNanos + NANOS_PER_SECOND / batches - now;
+            if (batchCount >= batches) {
+                delayNanos = Math.max(delayNanos, batchEndNanos[slot] + NANOS_PER_SECOND - now);
+            }
+            if (delayNanos <= 0) {
+                batchStartNanos = now;
+                inBatch = true;
+                // This rounding makes any n consecutive batches add up to exactly the limit.
+                return (slot + 1L) * activeLimit / batches - slot * activeLimit / batches;
+            }
+            await(BuildWait.Reason.RATE_LIMIT, now + delayNanos, () -> paused || isLimitChanged());
+            workStartNanos = env.clock().nanoTime();
+            check();
+        }
+        return 0;
+    }
+
+    private void endBatch() {
+        if (inBatch) {
+            inBatch = false;
+            batchEndNanos[(int) (batchCount++ % batchEndNanos.length)] =
+                    env.clock().nanoTime();
+        }
+    }
+
+    /** Waits for the deadline, a cancellation or a settings change, unless {@code ready} is already true. */
+    private void await(BuildWait.Reason reason, long deadlineNanos, BooleanSupplier ready) {
+        // Install the signal before testing the condition, so that a concurrent change is not missed.
+        Signal signal = new Signal();
+        wakeup = signal;
+        progress.startWait(reason, BuildWait.NO_CSN);
+        try {
+            if (!ready.getAsBoolean()) {
+                sleep(signal, deadlineNanos);
+            }
+        } finally {
+            progress.endWait();
+        }
+    }
+
+    private void sleep(Signal signal, long deadlineNanos) {
+        try (Cancellation.Registration registration = cancellation.onCancel(signal::set)) {
+            env.waits().await(signal, deadlineNanos);
+        } catch (InterruptedException e) {
+            throw new TarnException(ErrorCode.INTERRUPTED, "index build thread was interrupted", e);
         }
     }
 }

@@ -5,10 +5,13 @@ import org.tarndb.txn.progress.RateMeter;
 
 /** The monitoring counters of a build. Only the build thread writes them; any thread may read them. */
 final class BuildProgress {
+    /** Row counts from a single table version, so that concurrent writes cannot change their ratio. */
+    record Rows(long done, long total) {}
+
     private final RateMeter meter = new RateMeter();
     private volatile BuildPhase phase = BuildPhase.REGISTERING;
     private volatile @Nullable BuildWait wait;
-    private volatile long rowsDone;
+    private volatile @Nullable Rows rows;
     private final DurationHistogram latchHolds = new DurationHistogram();
     private volatile long rowsPerSecond;
     private volatile int restarts;
@@ -55,13 +58,15 @@ final class BuildProgress {
         wait = null;
     }
 
-    long rowsDone() {
-        return rowsDone;
+    /** Returns the scan's row counts, or null before the first scan. */
+    @Nullable
+    Rows rows() {
+        return rows;
     }
 
-    void setRowsDone(long rows, long nowNanos) {
-        rowsPerSecond = meter.update(rows, nowNanos);
-        rowsDone = rows;
+    void setRows(long done, long total, long nowNanos) {
+        rowsPerSecond = meter.update(done, nowNanos);
+        rows = new Rows(done, total);
         notifyListener();
     }
 

@@ -3,7 +3,6 @@ package org.tarndb.txn.indexbuild;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.env.Env;
-import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -44,11 +43,9 @@ final class BuildWorker implements Runnable {
         this.build = build;
         this.progress = build.progress();
         this.shutdown = shutdown;
-        this.stop = shutdown.newChild();
-        ProcessorShare processors = new ProcessorShare(env, pipeline, stop);
-        BuildPacer pacer = new BuildPacer(
-                env.clock(), stop, build.limit(), build::isPaused, build::sortMemoryBytes, processors, progress);
-        ForeignKeyTarget foreignKey = build.foreignKey();
+        BuildPacer pacer = build.pacer();
+        this.stop = pacer.cancellation();
+        ForeignKeyValidator.Target foreignKey = build.foreignKey();
         this.builder = new IndexBuilder(pipeline, build.index(), progress, options, sortSpace, env.clock(), pacer);
         this.foreignKeyValidator = foreignKey == null ? null : new ForeignKeyValidator(pipeline, foreignKey, pacer);
     }
@@ -59,9 +56,9 @@ final class BuildWorker implements Runnable {
             buildIndex();
             ForeignKeyValidator validator = foreignKeyValidator;
             while (validator != null && !validate(validator)) {
-                throwIfStopped();
+                stop.throwIfCancelled();
             }
-            progress.setRowsDone(build.status().rowsTotal(), env.clock().nanoTime());
+
             build.end(BuildPhase.DONE, null);
         } catch (TarnException e) {
             end(e);
@@ -71,23 +68,23 @@ final class BuildWorker implements Runnable {
     }
 
     private void buildIndex() {
-        ForeignKeyTarget foreignKey = build.foreignKey();
+        ForeignKeyValidator.Target foreignKey = build.foreignKey();
         ForeignKeyDef key = foreignKey == null ? null : foreignKey.find(pipeline.confirmed());
         if (key != null && key.isEnforced()) {
             return; // The supporting index is already complete.
         }
         progress.setPhase(BuildPhase.SCANNING);
         while (!advance()) {
-            throwIfStopped();
+            stop.throwIfCancelled();
         }
     }
 
     /** Advances foreign key validation. Returns true once the key's activation is confirmed. */
     private boolean validate(ForeignKeyValidator validator) {
-        if (build.isPaused()) {
+        if (build.pacer().isPaused()) {
             validator.reset();
         }
-        awaitResume();
+        build.pacer().awaitResume();
         progress.setPhase(BuildPhase.VALIDATING);
         StepOutcome outcome = validator.validate();
         while (outcome instanceof StepOutcome.Complete) {
@@ -102,21 +99,17 @@ final class BuildWorker implements Runnable {
         }
         if (outcome instanceof StepOutcome.WaitFor waitFor) {
             awaitDecided(BuildWait.Reason.REFERENCE, waitFor.csn());
-        } else if (outcome instanceof StepOutcome.Violation violation) {
-            throw violation.error();
+        } else if (outcome instanceof StepOutcome.Failed failed) {
+            throw failed.error();
         } else if (outcome instanceof StepOutcome.Dropped) {
             requireNotDropped();
         }
         return false;
     }
 
-    private void throwIfStopped() {
-        stop.throwIfCancelled();
-    }
-
     /** Runs a step, or activates the index if it is complete. Returns true once the activation is confirmed. */
     private boolean advance() {
-        awaitResume();
+        build.pacer().awaitResume();
         StepOutcome outcome = builder.step();
         if (outcome instanceof StepOutcome.Complete) {
             progress.setPhase(BuildPhase.ACTIVATING);
@@ -129,14 +122,14 @@ final class BuildWorker implements Runnable {
         if (outcome instanceof StepOutcome.WaitFor waitFor) {
             progress.setPhase(BuildPhase.WAITING_FOR_DUPLICATE);
             awaitDecided(BuildWait.Reason.DUPLICATE, waitFor.csn());
-        } else if (outcome instanceof StepOutcome.Failed duplicate) {
-            throw duplicate.error();
-        } else if (outcome instanceof StepOutcome.NoKey noKey) {
-            throw noKey.error();
+        } else if (outcome instanceof StepOutcome.Failed failed) {
+            throw failed.error();
         } else if (outcome instanceof StepOutcome.Dropped) {
             requireNotDropped();
         }
-        progress.setPhase(BuildPhase.SCANNING);
+        if (!(outcome instanceof StepOutcome.Prepared)) {
+            progress.setPhase(BuildPhase.SCANNING);
+        }
         return false;
     }
 
@@ -173,21 +166,6 @@ final class BuildWorker implements Runnable {
             commit.awaitDecided(env.waits(), Waits.NO_DEADLINE, cancellation);
         } finally {
             progress.endWait();
-        }
-    }
-
-    private void awaitResume() {
-        for (Signal resumed; (resumed = build.pauseSignal()) != null; ) {
-            progress.startWait(BuildWait.Reason.RESUME, BuildWait.NO_CSN);
-            try (Cancellation.Registration registration = stop.onCancel(resumed::set)) {
-                env.waits().await(resumed, Waits.NO_DEADLINE);
-            } catch (InterruptedException e) {
-                throw new TarnException(ErrorCode.INTERRUPTED, "the build's thread was interrupted", e);
-            } finally {
-                progress.endWait();
-                progress.resetRate();
-            }
-            throwIfStopped();
         }
     }
 

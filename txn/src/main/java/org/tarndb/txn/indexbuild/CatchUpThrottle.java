@@ -1,7 +1,9 @@
 package org.tarndb.txn.indexbuild;
 
+import java.util.function.DoubleToLongFunction;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.index.RowGate;
 
 /**
  * A throttle that slows writers just enough for a build to catch up with them. Not thread-safe.
@@ -12,7 +14,7 @@ import org.tarndb.txn.commit.CommitPipeline;
  * {@code s = 1 - 1 / (2 * load)} of the next round. Writers can commit only in the remaining time, so the rounds halve
  * again. The number of rounds is therefore logarithmic in the initial backlog.
  */
-final class CatchUpThrottle {
+final class CatchUpThrottle implements StepTree.Listener {
     /** The number of rounds after which the step is abandoned and retried with fewer rows. */
     private static final int MAX_ROUNDS = 40;
     /** The number of rows between clock reads, which amounts to a few microseconds of work. */
@@ -26,6 +28,9 @@ final class CatchUpThrottle {
     private final Clock clock;
     private final BuildProgress progress;
     private final long sliceNanos;
+    /** The build's {@link BuildPacer#check(double)} method. */
+    private final DoubleToLongFunction check;
+
     private int rounds;
     private int misses;
     private double load;
@@ -48,13 +53,15 @@ final class CatchUpThrottle {
     private boolean holding;
     private long switchAtNanos;
     private long heldSinceNanos;
-    private int ticks;
+    private long rowsProcessed;
 
-    CatchUpThrottle(CommitPipeline pipeline, Clock clock, BuildProgress progress, long sliceNanos) {
+    CatchUpThrottle(
+            CommitPipeline pipeline, Clock clock, BuildProgress progress, long sliceNanos, DoubleToLongFunction check) {
         this.pipeline = pipeline;
         this.clock = clock;
         this.progress = progress;
         this.sliceNanos = sliceNanos;
+        this.check = check;
     }
 
     /** Resets the throttle for a step whose scan started at {@code scanStartNanos}. */
@@ -92,7 +99,7 @@ final class CatchUpThrottle {
     }
 
     /** Starts a round. The caller must have just read the version to catch up with. */
-    StepTree.Listener startRound() {
+    void startRound() {
         long now = clock.nanoTime();
         writerNanos = Math.max(0, now - roundStartNanos - heldNanos);
         roundStartNanos = now;
@@ -100,21 +107,22 @@ final class CatchUpThrottle {
         idleNanos = 0;
         switchAtNanos = now;
         changes = 0;
-        return new RoundPace();
+        rowsProcessed = 0;
     }
 
-    private final class RoundPace implements StepTree.Listener {
-        @Override
-        public void onChangeApplied() {
-            changes++;
-            onKeyChecked();
-        }
+    @Override
+    public void onChangeApplied() {
+        changes++;
+        onRowProcessed();
+    }
 
-        @Override
-        public void onKeyChecked() {
-            if (sharePercent > 0 && ++ticks % CLOCK_INTERVAL == 0) {
-                toggleLatchIfDue();
-            }
+    @Override
+    public void onRowProcessed() {
+        if (rowsProcessed++ % RowGate.CHECK_ROWS == 0) {
+            recordSleep(check.applyAsLong(minDutyCycle()));
+        }
+        if (sharePercent > 0 && rowsProcessed % CLOCK_INTERVAL == 0) {
+            toggleLatchIfDue();
         }
     }
 

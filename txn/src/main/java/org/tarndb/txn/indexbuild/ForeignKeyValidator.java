@@ -2,19 +2,14 @@ package org.tarndb.txn.indexbuild;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.commit.ChangeApplier;
-import org.tarndb.txn.commit.Changes;
+import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.CommitPipeline;
-import org.tarndb.txn.commit.CommitRecord;
-import org.tarndb.txn.commit.KeyGuard;
-import org.tarndb.txn.commit.Preparation;
 import org.tarndb.txn.constraint.ReferenceScan;
 import org.tarndb.txn.constraint.SupportingIndex;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -30,17 +25,18 @@ import org.tarndb.txn.index.RowGate;
  */
 final class ForeignKeyValidator {
     private final CommitPipeline pipeline;
-    private final ForeignKeyTarget target;
-    private final StepControl control;
+    private final Target target;
+    private final BuildPacer pacer;
     private @Nullable ReferenceScan scan;
     private long rowsRead;
+    private long rowsTotal;
     /** Whether the scan stopped at an orphan row that must be rechecked. */
     private boolean needsRecheck;
 
-    ForeignKeyValidator(CommitPipeline pipeline, ForeignKeyTarget target, StepControl control) {
+    ForeignKeyValidator(CommitPipeline pipeline, Target target, BuildPacer pacer) {
         this.pipeline = pipeline;
         this.target = target;
-        this.control = control;
+        this.pacer = pacer;
     }
 
     /** Releases the version being scanned. The next attempt starts over with the newest confirmed version. */
@@ -57,7 +53,10 @@ final class ForeignKeyValidator {
         }
         ReferenceScan current = scan;
         if (current == null) {
-            current = ReferenceScan.of(pipeline.confirmed(), target.tableId(), target.keyId());
+            DatabaseVersion version = pipeline.confirmed();
+            TableVersion table = version.table(target.tableId());
+            rowsTotal = table == null ? 0 : table.rows().size();
+            current = ReferenceScan.of(version, target.tableId(), target.keyId());
             scan = current;
         }
         if (current == null) {
@@ -74,13 +73,13 @@ final class ForeignKeyValidator {
     }
 
     private StepOutcome scanRows(ReferenceScan current) {
-        RowGate gate = control.reading(rowsRead);
+        pacer.startScan(rowsRead, rowsTotal);
         long read = 0;
         long admitted = 0;
         StepOutcome outcome = null;
         while (outcome == null) {
             if (read == admitted) {
-                admitted += gate.admit(read);
+                admitted += pacer.admit(read);
             }
             if (read == admitted) {
                 outcome = new StepOutcome.Retry();
@@ -107,7 +106,7 @@ final class ForeignKeyValidator {
             return null;
         }
         return current.isMissingIn(tip)
-                ? new StepOutcome.Violation(current.violation(confirmed))
+                ? new StepOutcome.Failed(current.violation(confirmed))
                 : new StepOutcome.WaitFor(decidingCsn(current));
     }
 
@@ -123,63 +122,49 @@ final class ForeignKeyValidator {
 
     /** Prepares the commit that makes the foreign key public. */
     StepOutcome activate() {
-        return prepare(new KeyChange() {
-            @Override
-            List<CatalogChange> changes(TableDef table, ForeignKeyDef key) {
-                return List.of(new CatalogChange.ActivateForeignKey(table.id(), key.id()));
-            }
-        });
+        return prepare((table, key) -> List.of(new CatalogChange.ActivateForeignKey(table.id(), key.id())));
     }
 
     /** Prepares the commit that removes the foreign key and any index created for it. */
     StepOutcome abort() {
-        return prepare(new KeyChange() {
-            @Override
-            List<CatalogChange> changes(TableDef table, ForeignKeyDef key) {
-                List<CatalogChange> changes = new ArrayList<>();
-                changes.add(new CatalogChange.DropForeignKey(table.id(), key.id()));
-                IndexDef index = table.index(key.supportingIndexId());
-                if (index != null && SupportingIndex.isOwnedByForeignKey(index)) {
-                    changes.add(new CatalogChange.DropIndex(index));
-                }
-                return changes;
+        return prepare((table, key) -> {
+            List<CatalogChange> changes = new ArrayList<>();
+            changes.add(new CatalogChange.DropForeignKey(table.id(), key.id()));
+            IndexDef index = table.index(key.supportingIndexId());
+            if (index != null && SupportingIndex.isOwnedByForeignKey(index)) {
+                changes.add(new CatalogChange.DropIndex(index));
             }
+            return changes;
         });
     }
 
-    private StepOutcome prepare(KeyChange change) {
-        try {
-            return new StepOutcome.Prepared(pipeline.prepare(change, null));
-        } catch (StepCommit.AbandonedException e) {
-            return new StepOutcome.Dropped();
-        }
-    }
-
-    private abstract class KeyChange implements Preparation {
-        private Changes changes = Changes.NONE;
-
-        abstract List<CatalogChange> changes(TableDef table, ForeignKeyDef key);
-
-        @Override
-        public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
+    private StepOutcome prepare(BiFunction<TableDef, ForeignKeyDef, List<CatalogChange>> changes) {
+        CatalogCommit commit = new CatalogCommit(tip -> {
             TableDef table = tip.catalog().table(target.tableId());
             ForeignKeyDef key = target.find(tip);
             if (table == null || key == null) {
                 throw new StepCommit.AbandonedException(new StepCommit.Cause.Stale());
             }
-            changes = Changes.NONE;
-            for (CatalogChange each : changes(table, key)) {
-                changes = changes.with(each);
-            }
-            return ChangeApplier.apply(tip, changes, guard);
+            return changes.apply(table, key);
+        });
+        try {
+            return new StepOutcome.Prepared(pipeline.prepare(commit, null));
+        } catch (StepCommit.AbandonedException e) {
+            return new StepOutcome.Dropped();
+        }
+    }
+
+    /** The IDs of the foreign key being added and of its referencing table. */
+    record Target(long tableId, long keyId) {
+        /** Returns the key's definition in {@code version}, or null if it does not exist there. */
+        @Nullable
+        ForeignKeyDef find(DatabaseVersion version) {
+            TableDef table = version.catalog().table(tableId);
+            return table == null ? null : table.foreignKey(keyId);
         }
 
-        @Override
-        public JournalRecord record() {
-            if (changes.isEmpty()) {
-                throw TarnException.internal("a change of a foreign key is recorded before it is made");
-            }
-            return CommitRecord.encode(changes);
+        boolean existsIn(DatabaseVersion version) {
+            return find(version) != null;
         }
     }
 }

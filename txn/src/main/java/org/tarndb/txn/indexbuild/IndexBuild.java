@@ -1,11 +1,11 @@
 package org.tarndb.txn.indexbuild;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +26,7 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.LimboEntry;
 import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.status.TransactionId;
 
 /** A handle for monitoring and controlling a running or finished online build. Thread-safe. */
@@ -35,17 +36,16 @@ public final class IndexBuild {
     private final Clock clock;
     private final TableName table;
     private final IndexDef index;
-    private final @Nullable ForeignKeyTarget foreignKey;
+    private final ForeignKeyValidator.@Nullable Target foreignKey;
     private final Instant started;
     private final long startedNanos;
-    private final RateLimit limit;
+    private final BuildPacer pacer;
     private final BuildProgress progress = new BuildProgress();
     private final Cancellation cancellation = new Cancellation();
     private final Signal ended = new Signal();
     /** One entry per thread in {@link #await}, added before it reads the status so that it misses no update. */
     private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
 
-    private volatile BuildSettings settings;
     private volatile @Nullable Runnable endAction;
     /** The last milestone at which the build thread woke the waiting threads. */
     private @Nullable Milestone milestone;
@@ -53,23 +53,26 @@ public final class IndexBuild {
     private volatile @Nullable TarnException error;
     private volatile @Nullable FinalMetrics finalMetrics;
 
-    private record FinalMetrics(Instant at, long rowsTotal, long rowsPerSecond) {}
-
-    @GuardedBy("this")
-    private @Nullable Signal resumed;
+    private record FinalMetrics(Instant at, BuildProgress.Rows rows, long rowsPerSecond) {}
 
     IndexBuild(
-            CommitPipeline pipeline, Env env, TableDef table, IndexDef index, @Nullable ForeignKeyTarget foreignKey) {
+            CommitPipeline pipeline,
+            Env env,
+            Cancellation shutdown,
+            TableDef table,
+            IndexDef index,
+            ForeignKeyValidator.@Nullable Target foreignKey) {
         this.pipeline = pipeline;
         this.waits = env.waits();
         this.clock = env.clock();
         this.table = table.name();
         this.index = index;
         this.foreignKey = foreignKey;
-        this.settings = BuildSettings.of(index.options());
+
         this.started = clock.now();
         this.startedNanos = clock.nanoTime();
-        this.limit = new RateLimit(clock, waits, settings.maxRowsPerSecond());
+        this.pacer = new BuildPacer(env, pipeline, progress, shutdown.nested());
+        pacer.setSettings(BuildSettings.of(index.options()));
         progress.setListener(this::onProgress);
     }
 
@@ -82,13 +85,8 @@ public final class IndexBuild {
     }
 
     /** Returns the foreign key to validate once the index is complete, or null if the build adds none. */
-    @Nullable
-    ForeignKeyTarget foreignKey() {
+    ForeignKeyValidator.@Nullable Target foreignKey() {
         return foreignKey;
-    }
-
-    long sortMemoryBytes() {
-        return settings.memoryBytes();
     }
 
     /** Returns the current name of the index or foreign key, which can be renamed during the build. */
@@ -136,12 +134,12 @@ public final class IndexBuild {
         endAction = action;
     }
 
-    RateLimit limit() {
-        return limit;
+    BuildPacer pacer() {
+        return pacer;
     }
 
-    boolean isPaused() {
-        return pauseSignal() != null;
+    private boolean isPaused() {
+        return pacer.isPaused() && !isEnded();
     }
 
     /**
@@ -170,25 +168,24 @@ public final class IndexBuild {
                 current == null ? table : current.name(),
                 BuildKind.of(index),
                 index.unique(),
-                isPaused() && !isEnded() ? BuildPhase.PAUSED : progress.phase(),
-                metrics(confirmed),
+                isPaused() ? BuildPhase.PAUSED : progress.phase(),
+                metrics(),
                 wait == null ? null : wait.reason(),
                 wait == null || wait.csn() == BuildWait.NO_CSN ? List.of() : blockers(wait.csn()),
-                settings,
+                pacer.settings(),
                 error);
     }
 
-    private BuildStatus.Metrics metrics(DatabaseVersion confirmed) {
+    private BuildStatus.Metrics metrics() {
         FinalMetrics end = finalMetrics;
-        long done = progress.rowsDone();
-        long total = end == null ? tableRowCount(confirmed) : end.rowsTotal;
+        BuildProgress.Rows rows = rows();
         long speed = end == null ? progress.rowsPerSecond() : end.rowsPerSecond;
         return new BuildStatus.Metrics(
-                done,
-                total,
+                rows.done(),
+                rows.total(),
                 speed,
                 started,
-                end != null || speed == 0 || isPaused() ? null : estimatedEnd(total - done, speed),
+                end != null || speed == 0 || isPaused() ? null : estimatedEnd(rows.total() - rows.done(), speed),
                 end == null ? null : end.at,
                 progress.restarts(),
                 progress.spilledBytes(),
@@ -199,8 +196,14 @@ public final class IndexBuild {
                 progress.latchHolds().longestNanos());
     }
 
-    private long tableRowCount(DatabaseVersion confirmed) {
-        TableVersion version = confirmed.table(index.tableId());
+    private BuildProgress.Rows rows() {
+        FinalMetrics end = finalMetrics;
+        BuildProgress.Rows rows = end == null ? progress.rows() : end.rows;
+        return rows == null ? new BuildProgress.Rows(0, tableRowCount()) : rows;
+    }
+
+    private long tableRowCount() {
+        TableVersion version = pipeline.confirmed().table(index.tableId());
         return version == null ? 0 : version.rows().size();
     }
 
@@ -278,12 +281,12 @@ public final class IndexBuild {
 
     private Milestone milestone() {
         BuildWait wait = progress.currentWait();
-        long total = tableRowCount(pipeline.confirmed());
+        BuildProgress.Rows rows = rows();
         return new Milestone(
                 progress.phase(),
                 isPaused(),
                 wait == null ? null : wait.reason(),
-                total == 0 ? 0 : Math.min(100, progress.rowsDone() * 100 / total),
+                rows.total() == 0 ? 0 : rows.done() * 100 / rows.total(),
                 isEnded());
     }
 
@@ -295,11 +298,11 @@ public final class IndexBuild {
         Milestone now = milestone();
         if (!now.equals(milestone)) {
             milestone = now;
-            knock();
+            wakeWaiters();
         }
     }
 
-    private void knock() {
+    private void wakeWaiters() {
         waiters.forEach(Waiter::wake);
     }
 
@@ -337,14 +340,25 @@ public final class IndexBuild {
      */
     public void alter(UnaryOperator<BuildSettings> change, Cancellation waitCancellation) {
         if (foreignKey != null && !isIndexBuilding()) {
-            apply(change.apply(settings)); // Only an index that is being built can store settings.
+            apply(change.apply(pacer.settings())); // Only an index that is being built can store settings.
             return;
         }
-        SettingsChange preparation = new SettingsChange(index, change);
+        AtomicReference<BuildSettings> changed = new AtomicReference<>();
+        CatalogCommit preparation = new CatalogCommit(tip -> {
+            BuildState state = BuildState.find(tip, index);
+            if (state == null || state.isPublic()) {
+                throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, describe() + " is not being built")
+                        .withDetail(state == null ? "The object no longer exists." : "The build is complete.");
+            }
+            BuildSettings settings =
+                    change.apply(BuildSettings.of(state.definition().options()));
+            changed.set(settings);
+            return List.of(new CatalogChange.SetIndexOptions(index.tableId(), index.id(), settings.toOptions()));
+        });
         PendingCommit commit;
         do {
             commit = pipeline.prepare(preparation, null);
-            apply(preparation.settings());
+            apply(Objects.requireNonNull(changed.get()));
             commit.awaitDecided(waits, Waits.NO_DEADLINE, waitCancellation);
         } while (commit.isCascadingRollback() && pipeline.writeError() == null);
         commit.awaitConfirmed(waits);
@@ -356,13 +370,8 @@ public final class IndexBuild {
     }
 
     private void apply(BuildSettings changed) {
-        settings = changed;
-        limit.set(changed.maxRowsPerSecond());
-        if (changed.paused()) {
-            pause();
-        } else {
-            resume();
-        }
+        pacer.setSettings(changed);
+        wakeWaiters();
     }
 
     /**
@@ -370,22 +379,14 @@ public final class IndexBuild {
      * keep maintaining. Use {@link #alter} for a pause that survives a restart.
      */
     public void pause() {
-        synchronized (this) {
-            if (resumed != null || isEnded()) {
-                return;
-            }
-            resumed = new Signal();
-        }
-        limit.knock();
-        knock();
+        pacer.setPaused(true);
+        wakeWaiters();
     }
 
-    public synchronized void resume() {
-        if (resumed != null) {
-            resumed.set();
-            resumed = null;
-            knock();
-        }
+    /** Ends a pause without changing the stored settings. */
+    public void resume() {
+        pacer.setPaused(false);
+        wakeWaiters();
     }
 
     /** Cancels the build if its index or foreign key has been dropped from {@code confirmed}. */
@@ -418,20 +419,16 @@ public final class IndexBuild {
         return foreignKey != null ? foreignKey.existsIn(version) : BuildState.find(version, index) != null;
     }
 
-    synchronized @Nullable Signal pauseSignal() {
-        return resumed;
-    }
-
     void end(BuildPhase phase, @Nullable TarnException failure) {
         error = failure;
         long nanos = Math.max(1, clock.nanoTime() - startedNanos);
-        long done = progress.rowsDone();
-        long total = phase == BuildPhase.DONE ? done : Math.max(done, tableRowCount(pipeline.confirmed()));
-        finalMetrics = new FinalMetrics(clock.now(), total, Math.round(done * 1e9 / nanos));
+        long total = tableRowCount();
+        long done = phase == BuildPhase.DONE ? total : rows().done();
+        finalMetrics = new FinalMetrics(
+                clock.now(), new BuildProgress.Rows(done, Math.max(done, total)), Math.round(done * 1e9 / nanos));
         progress.setPhase(phase);
         ended.set();
-        resume();
-        knock();
+        wakeWaiters();
         Runnable action = endAction;
         if (action != null) {
             action.run();

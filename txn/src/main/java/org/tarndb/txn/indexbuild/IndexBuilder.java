@@ -1,25 +1,21 @@
 package org.tarndb.txn.indexbuild;
 
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.commit.ChangeApplier;
-import org.tarndb.txn.commit.Changes;
+import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.CommitPipeline;
-import org.tarndb.txn.commit.CommitRecord;
-import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.commit.PendingCommit;
-import org.tarndb.txn.commit.Preparation;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.IndexLoader;
 import org.tarndb.txn.index.RowGate;
@@ -42,8 +38,8 @@ final class IndexBuilder {
     private final SortSpace sortSpace;
     private final CatchUpThrottle throttle;
     private final Clock clock;
-    private final StepControl control;
-    private final ConflictJudge judge;
+    private final BuildPacer pacer;
+
     private long stepRows;
     /** The cursor at which the next step starts unless a step is rolled back. Null before the first step. */
     private @Nullable BuildCursor expectedCursor;
@@ -55,16 +51,16 @@ final class IndexBuilder {
             BuildOptions options,
             SortSpace sortSpace,
             Clock clock,
-            StepControl control) {
+            BuildPacer pacer) {
         this.pipeline = pipeline;
         this.index = index;
         this.progress = progress;
         this.options = options;
         this.sortSpace = sortSpace;
-        this.throttle = new CatchUpThrottle(pipeline, clock, progress, options.sliceNanos());
+        this.throttle = new CatchUpThrottle(pipeline, clock, progress, options.sliceNanos(), pacer::check);
         this.clock = clock;
-        this.control = control;
-        this.judge = new ConflictJudge(pipeline, index, progress);
+        this.pacer = pacer;
+
         this.stepRows = options.stepRows();
     }
 
@@ -84,32 +80,27 @@ final class IndexBuilder {
         KeyRange range = state.rangeTo(end);
         long rowCount = state.rows().count(range);
         Cursor<byte[]> cursor = state.rows().cursor(range);
+        progress.setPhase(BuildPhase.SCANNING);
+        pacer.startScan(state.rowsCovered(), state.rows().size());
         Tree<byte[]> tree;
         IndexLoader.Duplicate duplicate;
-        try (IndexLoader load = IndexLoader.read(
-                entries,
-                cursor,
-                rowCount,
-                sortSpace,
-                sortBytes(),
-                control.reading(state.rowsCovered()),
-                control::check)) {
+        try (IndexLoader load = IndexLoader.read(entries, cursor, rowCount, sortSpace, sortBytes(), pacer, pacer::check)) {
             if (load.rowsRead() < rowCount) {
                 if (load.rowsRead() == 0) {
                     return new StepOutcome.Retry();
                 }
                 end = BuildCursor.at(cursor.key());
             }
-            progress.setRowsDone(state.rowsCovered() + load.rowsRead(), clock.nanoTime());
+            progress.setRows(state.rowsCovered() + load.rowsRead(), state.rows().size(), clock.nanoTime());
             progress.setPhase(BuildPhase.SORTING);
             tree = load.mergeInto(state.index().entries());
             duplicate = load.duplicate();
         } catch (UncomputableKeyException e) {
-            return judge.resolveConflict(state, new Conflict.UncomputableKey(e.rowKey(), e.reason()));
+            return resolveConflict(state, new Conflict.UncomputableKey(e.rowKey(), e.reason()));
         }
-        control.check(); // A very small step may not have reached a cancellation check.
+        pacer.check(); // A very small step may not have reached a cancellation check.
         if (duplicate != null) {
-            return judge.resolveConflict(state, conflict(entries, duplicate));
+            return resolveConflict(state, conflict(entries, duplicate));
         }
         if (tree == null) {
             throw TarnException.internal("index load returned neither a tree nor a duplicate");
@@ -126,7 +117,7 @@ final class IndexBuilder {
     }
 
     private long sortBytes() {
-        long configured = control.sortMemoryBytes();
+        long configured = pacer.settings().memoryBytes();
         return configured == 0 ? options.sortMemoryBytes() : configured;
     }
 
@@ -146,7 +137,7 @@ final class IndexBuilder {
         progress.setPhase(BuildPhase.CATCHING_UP);
         throttle.startStep(scanStartNanos);
         while (throttle.nextRound()) {
-            control.checkInRound(1); // Sleeping here would only increase the backlog.
+            pacer.check(1); // Sleeping here would only increase the backlog.
             BuildState state = BuildState.find(pipeline.tip(), index);
             if (state == null || state.index().cursor() != from.index().cursor()) {
                 return new StepOutcome.Retry();
@@ -155,7 +146,7 @@ final class IndexBuilder {
             if (tree.countChanges(state.rows(), installThreshold) >= installThreshold) {
                 Conflict conflict = catchUp(tree, state);
                 if (conflict != null) {
-                    return judge.resolveConflict(state, conflict);
+                    return resolveConflict(state, conflict);
                 }
                 continue;
             }
@@ -165,7 +156,7 @@ final class IndexBuilder {
                 return new StepOutcome.Prepared(prepared);
             } catch (StepCommit.AbandonedException e) {
                 if (e.reason() instanceof StepCommit.Cause.Conflicting found) {
-                    return judge.resolveConflict(found.state(), found.conflict());
+                    return resolveConflict(found.state(), found.conflict());
                 }
                 if (e.reason() instanceof StepCommit.Cause.Stale) {
                     return new StepOutcome.Retry();
@@ -189,35 +180,12 @@ final class IndexBuilder {
     /** Runs one catch-up round. Returns the first conflict found, or null. */
     private @Nullable Conflict catchUp(StepTree tree, BuildState state) {
         progress.recordRound(throttle.sharePercent());
-        StepTree.Listener pace = checking(throttle.startRound());
+        throttle.startRound();
         try {
-            return tree.catchUp(state.entries(), state.rows(), pace);
+            return tree.catchUp(state.entries(), state.rows(), throttle);
         } finally {
             throttle.endRound();
         }
-    }
-
-    private StepTree.Listener checking(StepTree.Listener pace) {
-        long[] ticks = {0};
-        return new StepTree.Listener() {
-            @Override
-            public void onKeyChecked() {
-                check();
-                pace.onKeyChecked();
-            }
-
-            @Override
-            public void onChangeApplied() {
-                check();
-                pace.onChangeApplied();
-            }
-
-            private void check() {
-                if (ticks[0]++ % RowGate.CHECK_ROWS == 0) {
-                    throttle.recordSleep(control.checkInRound(throttle.minDutyCycle()));
-                }
-            }
-        };
     }
 
     /** Prepares the commit that makes the index public, provided that the index is complete in the tip. */
@@ -238,29 +206,77 @@ final class IndexBuilder {
     }
 
     private StepOutcome prepare(CatalogChange change, boolean mustBeComplete) {
-        Changes changes = Changes.ofCatalog(change);
-        JournalRecord record = CommitRecord.encode(changes);
+        CatalogCommit commit = new CatalogCommit(tip -> {
+            BuildState state = BuildState.find(tip, index);
+            if (state == null || (mustBeComplete && !state.index().isComplete())) {
+                throw new StepCommit.AbandonedException(new StepCommit.Cause.Stale());
+            }
+            return List.of(change);
+        });
         try {
-            return new StepOutcome.Prepared(pipeline.prepare(
-                    new Preparation() {
-                        @Override
-                        public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
-                            BuildState state = BuildState.find(tip, index);
-                            if (state == null
-                                    || (mustBeComplete && !state.index().isComplete())) {
-                                throw new StepCommit.AbandonedException(new StepCommit.Cause.Stale());
-                            }
-                            return ChangeApplier.apply(tip, changes, guard);
-                        }
-
-                        @Override
-                        public JournalRecord record() {
-                            return record;
-                        }
-                    },
-                    null));
+            return new StepOutcome.Prepared(pipeline.prepare(commit, null));
         } catch (StepCommit.AbandonedException e) {
             return BuildState.find(pipeline.tip(), index) == null ? new StepOutcome.Dropped() : new StepOutcome.Retry();
         }
+    }
+
+    /**
+     * Determines the outcome of a step that found conflicting rows in {@code state}. The build fails only if the rows
+     * are confirmed and unchanged in the tip. If they are merely prepared, the build must wait for their outcome.
+     */
+    private StepOutcome resolveConflict(BuildState state, Conflict conflict) {
+        BuildState tip = BuildState.find(pipeline.tip(), index);
+        if (tip == null) {
+            return new StepOutcome.Dropped();
+        }
+        if (!containsConflict(tip.version(), state, conflict)) {
+            progress.recordRestart();
+            return new StepOutcome.Retry();
+        }
+        if (containsConflict(pipeline.confirmed(), state, conflict)) {
+            return failure(state, conflict);
+        }
+        progress.recordRestart();
+        return new StepOutcome.WaitFor(decidingCsn(state, conflict));
+    }
+
+    /** Returns the CSN of the first prepared version that contains the conflicting rows. */
+    private long decidingCsn(BuildState state, Conflict conflict) {
+        for (DatabaseVersion version : pipeline.openVersions()) {
+            if (containsConflict(version, state, conflict)) {
+                return version.csn();
+            }
+        }
+        return pipeline.tip().csn();
+    }
+
+    private StepOutcome failure(BuildState state, Conflict conflict) {
+        IndexEntries entries = state.entries();
+        if (conflict instanceof Conflict.DuplicateKey duplicate) {
+            byte[] first = IndexEntries.join(duplicate.key(), duplicate.otherRowKey());
+            byte[] second = IndexEntries.join(duplicate.key(), duplicate.rowKey());
+            return new StepOutcome.Failed(
+                    index.isReplacement()
+                            ? IndexLoader.corruptionError(state.table(), entries, first, second)
+                            : IndexLoader.duplicateError(state.table(), entries, first, second));
+        }
+        Conflict.UncomputableKey uncomputable = (Conflict.UncomputableKey) conflict;
+        return new StepOutcome.Failed(
+                UncomputableKeyException.buildError(entries, uncomputable.rowKey(), uncomputable.reason()));
+    }
+
+    /** Returns whether {@code version} contains the conflicting rows exactly as they are in {@code state}. */
+    private boolean containsConflict(DatabaseVersion version, BuildState state, Conflict conflict) {
+        if (conflict instanceof Conflict.DuplicateKey duplicate) {
+            return containsRow(version, state, duplicate.rowKey())
+                    && containsRow(version, state, duplicate.otherRowKey());
+        }
+        return containsRow(version, state, ((Conflict.UncomputableKey) conflict).rowKey());
+    }
+
+    private boolean containsRow(DatabaseVersion version, BuildState state, byte[] rowKey) {
+        TableVersion table = version.table(index.tableId());
+        byte[] row = state.rows().get(rowKey);
+        return table != null && row != null && table.rows().get(rowKey) == row;
     }
 }

@@ -85,8 +85,8 @@ public final class IndexBuilds implements AutoCloseable {
                 if (!key.isPublic()) {
                     resume(
                             table,
-                            ForeignKeyRegistration.indexOrPlaceholder(table, key),
-                            new ForeignKeyTarget(table.id(), key.id()));
+                            Registration.OfForeignKey.indexOrPlaceholder(table, key),
+                            new ForeignKeyValidator.Target(table.id(), key.id()));
                 }
             }
             for (IndexDef index : table.indexes()) {
@@ -101,12 +101,10 @@ public final class IndexBuilds implements AutoCloseable {
         return table.foreignKeys().stream().anyMatch(key -> key.supportingIndexId() == index.id());
     }
 
-    private void resume(TableDef table, IndexDef index, @Nullable ForeignKeyTarget foreignKey) {
-        IndexBuild build = new IndexBuild(pipeline, env, table, index, foreignKey);
+    private void resume(TableDef table, IndexDef index, ForeignKeyValidator.@Nullable Target foreignKey) {
+        IndexBuild build = new IndexBuild(pipeline, env, shutdown, table, index, foreignKey);
         build.progress().setPhase(BuildPhase.SCANNING);
-        if (BuildSettings.of(index.options()).paused()) {
-            build.pause();
-        }
+
         launch(build);
     }
 
@@ -152,7 +150,7 @@ public final class IndexBuilds implements AutoCloseable {
     public IndexBuild startForeignKey(
             TableDef table, ForeignKeySpec spec, SortedMap<String, String> options, Cancellation cancellation) {
         return start(
-                new ForeignKeyRegistration(table, spec, objectIds.getAsLong(), objectIds.getAsLong(), options),
+                new Registration.OfForeignKey(table, spec, objectIds.getAsLong(), objectIds.getAsLong(), options),
                 cancellation);
     }
 
@@ -167,7 +165,7 @@ public final class IndexBuilds implements AutoCloseable {
      */
     public IndexBuild startReindex(
             TableDef table, IndexDef index, SortedMap<String, String> options, Cancellation cancellation) {
-        return start(new ReindexRegistration(table, index, objectIds.getAsLong(), options), cancellation);
+        return start(new Registration.OfReindex(table, index, objectIds.getAsLong(), options), cancellation);
     }
 
     private IndexBuild start(Registration registration, Cancellation cancellation) {
@@ -238,7 +236,7 @@ public final class IndexBuilds implements AutoCloseable {
             return previous;
         }
         IndexBuild build = new IndexBuild(
-                pipeline, env, registration.plannedTable(), registration.index(), registration.foreignKey());
+                pipeline, env, shutdown, registration.plannedTable(), registration.index(), registration.foreignKey());
         if (previous != null) { // The rollback changed which index supports the foreign key.
             TarnException canceled = previous.cancellation().reason();
             if (canceled != null) {
@@ -260,7 +258,7 @@ public final class IndexBuilds implements AutoCloseable {
      */
     private PendingCommit prepare(Registration registration, Cancellation cancellation) {
         try {
-            return pipeline.prepare(registration, null);
+            return pipeline.prepare(new CatalogCommit(registration::changesFor), null);
         } catch (TarnException e) {
             PendingCommit pending = e.code() == ErrorCode.SCHEMA_CHANGED
                     ? pipeline.lastPendingUpTo(pipeline.tip().csn())

@@ -1,31 +1,34 @@
 package org.tarndb.txn.indexbuild;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.commit.ChangeApplier;
-import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.commit.CommitRecord;
-import org.tarndb.txn.commit.KeyGuard;
-import org.tarndb.txn.commit.Preparation;
+import org.tarndb.txn.constraint.ReferencedKey;
+import org.tarndb.txn.constraint.SupportingIndex;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
+import org.tarndb.txn.ddl.ForeignKeySpec;
+import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.lock.LockKey;
 
 /**
  * The catalog change that starts a build by adding the unfinished index or foreign key. It is recomputed from the tip
  * on every attempt, so it can be retried after a cascading rollback.
  */
-abstract class Registration implements Preparation {
+abstract class Registration {
     private final TableDef plannedTable;
-    private Changes changes = Changes.NONE;
 
     /** Creates a registration for the table definition that the statement was planned against. */
     Registration(TableDef plannedTable) {
@@ -46,7 +49,7 @@ abstract class Registration implements Preparation {
     abstract IndexDef index();
 
     /** Returns the foreign key to validate, or null if the build adds none. */
-    abstract @Nullable ForeignKeyTarget foreignKey();
+    abstract ForeignKeyValidator.@Nullable Target foreignKey();
 
     TableDef plannedTable() {
         return plannedTable;
@@ -56,8 +59,8 @@ abstract class Registration implements Preparation {
         return new TableName(plannedTable.name().schema(), name);
     }
 
-    @Override
-    public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
+    /** Returns the changes for {@code tip}, after checking that the table still matches the planned one. */
+    List<CatalogChange> changesFor(DatabaseVersion tip) {
         TableDef current = tip.catalog().table(plannedTable.id());
         if (current == null) {
             throw new TarnException(
@@ -67,11 +70,7 @@ abstract class Registration implements Preparation {
                 || !current.name().equals(plannedTable.name())) {
             throw schemaChanged();
         }
-        changes = Changes.NONE;
-        for (CatalogChange change : changes(tip.catalog(), current)) {
-            changes = changes.with(change);
-        }
-        return ChangeApplier.apply(tip, changes, guard);
+        return changes(tip.catalog(), current);
     }
 
     private TarnException schemaChanged() {
@@ -91,11 +90,6 @@ abstract class Registration implements Preparation {
                 throw schemaChanged();
             }
         }
-    }
-
-    @Override
-    public JournalRecord record() {
-        return CommitRecord.encode(changes);
     }
 
     void requireFreeIndexName(Catalog catalog, String name) {
@@ -139,10 +133,162 @@ abstract class Registration implements Preparation {
             }
 
             @Override
-            @Nullable
-            ForeignKeyTarget foreignKey() {
+            ForeignKeyValidator.@Nullable Target foreignKey() {
                 return null;
             }
         };
+    }
+
+    /**
+     * The registration for {@code ADD FOREIGN KEY ... ONLINE}. The key is enforced immediately if an existing index starts
+     * with the referencing columns; otherwise a supporting index is built first.
+     */
+    static final class OfForeignKey extends Registration {
+        private final ForeignKeySpec spec;
+        private final long keyId;
+        private final long indexId;
+        private final SortedMap<String, String> options;
+        private IndexDef index;
+
+        /** Creates the registration. {@code indexId} is used only if the key needs a new index. */
+        OfForeignKey(
+                TableDef plannedTable,
+                ForeignKeySpec spec,
+                long keyId,
+                long indexId,
+                SortedMap<String, String> options) {
+            super(plannedTable);
+            this.spec = spec;
+            this.keyId = keyId;
+            this.indexId = indexId;
+            this.options = options;
+            this.index = index(keyId, spec.columns());
+        }
+
+        private IndexDef index(long id, List<Integer> columns) {
+            return index(id, spec.name(), plannedTable().id(), columns).withOptions(options);
+        }
+
+        private static IndexDef index(long id, String name, long tableId, List<Integer> columns) {
+            IndexSpec indexSpec = SupportingIndex.spec(name, columns);
+            return new IndexDef(id, name, tableId, indexSpec.shape(), true, IndexState.BUILDING);
+        }
+
+        /** Returns the index created for {@code key}, or a placeholder if the key uses an existing index. */
+        static IndexDef indexOrPlaceholder(TableDef table, ForeignKeyDef key) {
+            IndexDef supporting = table.index(key.supportingIndexId());
+            return supporting != null && SupportingIndex.isOwnedByForeignKey(supporting)
+                    ? supporting
+                    : index(key.id(), key.name(), table.id(), key.columns());
+        }
+
+        @Override
+        List<LockKey> nameLocks() {
+            return List.of(CatalogLocks.ofConstraint(qualify(spec.name())), CatalogLocks.ofIndex(qualify(spec.name())));
+        }
+
+        @Override
+        List<CatalogChange> changes(Catalog catalog, TableDef table) {
+            requireFreeConstraintName(catalog, spec.name());
+            ReferencedKey referenced = ReferencedKey.find(catalog, table, spec);
+            OptionalLong supporting = SupportingIndex.find(table, referenced.columns());
+            List<CatalogChange> changes = new ArrayList<>();
+            if (supporting.isEmpty()) {
+                requireFreeIndexName(catalog, spec.name());
+                index = index(indexId, referenced.columns());
+                changes.add(new CatalogChange.CreateIndex(index));
+            } else {
+                index = index(keyId, referenced.columns());
+            }
+            changes.add(new CatalogChange.AddForeignKey(
+                    table.id(),
+                    new ForeignKeyDef(
+                            keyId,
+                            spec.name(),
+                            referenced.columns(),
+                            referenced.table().id(),
+                            referenced.indexId(),
+                            spec.onDelete(),
+                            spec.onUpdate(),
+                            spec.deferrable(),
+                            spec.initiallyDeferred(),
+                            supporting.orElse(indexId),
+                            supporting.isEmpty() ? ForeignKeyState.BUILDING : ForeignKeyState.VALIDATING)));
+            return changes;
+        }
+
+        @Override
+        IndexDef index() {
+            return index;
+        }
+
+        @Override
+        ForeignKeyValidator.Target foreignKey() {
+            return new ForeignKeyValidator.Target(plannedTable().id(), keyId);
+        }
+    }
+
+    /** The registration for {@code REINDEX ... ONLINE}. It adds a hidden copy of the index that reserves no name. */
+    static final class OfReindex extends Registration {
+        private final long id;
+        private final long replacedId;
+        private final SortedMap<String, String> options;
+        private IndexDef index;
+
+        OfReindex(TableDef plannedTable, IndexDef replaced, long id, SortedMap<String, String> options) {
+            super(plannedTable);
+            this.id = id;
+            this.replacedId = replaced.id();
+            this.options = options;
+            this.index = copyOf(replaced);
+        }
+
+        private IndexDef copyOf(IndexDef replaced) {
+            return new IndexDef(
+                    id,
+                    replaced.name(),
+                    replaced.tableId(),
+                    replaced.shape(),
+                    replaced.constraint(),
+                    IndexState.BUILDING,
+                    options,
+                    replacedId);
+        }
+
+        @Override
+        List<LockKey> nameLocks() {
+            return List.of();
+        }
+
+        @Override
+        List<CatalogChange> changes(Catalog catalog, TableDef table) {
+            IndexDef replaced = table.index(replacedId);
+            if (replaced == null) {
+                throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "index \"" + index.name() + "\" does not exist");
+            }
+            if (!replaced.isPublic()) {
+                throw new TarnException(
+                        ErrorCode.OBJECT_NOT_IN_STATE,
+                        "cannot reindex index \"" + replaced.name() + "\" while it is being built");
+            }
+            if (table.replacementOf(replacedId) != null) {
+                throw new TarnException(
+                                ErrorCode.OBJECT_IN_USE, "index \"" + replaced.name() + "\" is already being rebuilt")
+                        .withHint("Wait for the rebuild, or cancel it with ALTER INDEX " + replaced.name()
+                                + " CANCEL BUILD.");
+            }
+            index = copyOf(replaced);
+            return List.of(new CatalogChange.CreateIndex(index));
+        }
+
+        @Override
+        IndexDef index() {
+            return index;
+        }
+
+        @Override
+        ForeignKeyValidator.@Nullable Target foreignKey() {
+            return null;
+        }
     }
 }

@@ -87,18 +87,18 @@ final class StepCommit implements Preparation {
     }
 
     private DatabaseVersion install(DatabaseVersion tip, long startNanos) {
-        BuildState place = BuildState.find(tip, index);
-        if (place == null || place.index().cursor() != begin) {
+        BuildState state = BuildState.find(tip, index);
+        if (state == null || state.index().cursor() != begin) {
             throw new AbandonedException(new Cause.Stale());
         }
-        if (!tree.isAt(place.rows())) {
-            StepTree.Conflict conflict = tree.catchUp(place.entries(), place.rows(), new Budget(startNanos));
+        if (!tree.isAt(state.rows())) {
+            StepTree.Conflict conflict = tree.catchUp(state.entries(), state.rows(), new Budget(startNanos));
             if (conflict != null) {
-                throw new AbandonedException(new Cause.Conflicting(place, conflict));
+                throw new AbandonedException(new Cause.Conflicting(state, conflict));
             }
         }
         return tip.withTable(
-                index.tableId(), place.tableVersion().withIndex(new IndexVersion(index.id(), tree.entries(), end)));
+                index.tableId(), state.tableVersion().withIndex(new IndexVersion(index.id(), tree.entries(), end)));
     }
 
     /** A listener that abandons the installation when it exceeds its row or time budget. */
@@ -116,11 +116,11 @@ final class StepCommit implements Preparation {
             if (++changes >= options.maxLatchedChanges()) {
                 throw new AbandonedException(new Cause.TooFarBehind());
             }
-            onKeyChecked();
+            onRowProcessed();
         }
 
         @Override
-        public void onKeyChecked() {
+        public void onRowProcessed() {
             if (++ticks % CLOCK_INTERVAL == 0
                     && changes > MIN_LATCHED_CHANGES
                     && clock.nanoTime() - startNanos > options.sliceNanos()) {

@@ -20,10 +20,6 @@ sealed interface StepOutcome {
     /** Confirmed rows have a duplicate key, cause an error in an index expression, or violate the foreign key. */
     record Failed(TarnException error) implements StepOutcome {}
 
-    record NoKey(TarnException error) implements StepOutcome {}
-
-    record Violation(TarnException error) implements StepOutcome {}
-
     /** The index cannot be removed, because a foreign key added after its activation depends on it. */
     record InUse() implements StepOutcome {}
 

@@ -119,18 +119,17 @@ final class StepTree {
             if (other != null) {
                 return new Conflict.DuplicateKey(key, rowKey, other);
             }
-            listener.onKeyChecked();
+            listener.onRowProcessed();
         }
         return null;
     }
 
     /** A callback for pacing {@link #catchUp}. An exception from it stops the work and leaves the tree unchanged. */
-    @FunctionalInterface
     interface Listener {
-        void onKeyChecked();
+        /** Reports that a row was checked for a duplicate key. */
+        void onRowProcessed();
 
-        default void onChangeApplied() {
-            onKeyChecked();
-        }
+        /** Reports that a changed row was applied to the tree. */
+        void onChangeApplied();
     }
 }

@@ -1,8 +1,5 @@
 package org.tarndb.txn.indexbuild;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -19,6 +16,8 @@ import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.testkit.StubProcessors;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests how {@code BuildPacer} limits a build's CPU use when the processors are saturated. */
 class BuildPacerCpuTest {
@@ -28,9 +27,10 @@ class BuildPacerCpuTest {
     private final Cancellation cancellation = new Cancellation();
     private final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, null);
     private final StubProcessors processors = new StubProcessors();
-    private final ProcessorShare pacer = new ProcessorShare(
+    private final BuildPacer pacer = new BuildPacer(
             new Env(FileSystem.local(), scheduler, scheduler, scheduler, Entropy.system(), processors),
             pipeline,
+            new BuildProgress(),
             cancellation);
 
     @AfterEach
@@ -46,7 +46,7 @@ class BuildPacerCpuTest {
     private double measureDutyCycle(boolean withCommits, double minDutyCycle) {
         long start = scheduler.nanoTime();
         long workedNanos = 0;
-        pacer.begin();
+        pacer.startScan(0, 0);
         for (int i = 0; i < 2_000; i++) {
             scheduler.advance(500 * MICRO);
             workedNanos += 500 * MICRO;
@@ -54,7 +54,7 @@ class BuildPacerCpuTest {
                 commit();
             }
             long before = scheduler.nanoTime();
-            assertEquals(pacer.cede(minDutyCycle), scheduler.nanoTime() - before, "returns the sleep time");
+            assertEquals(pacer.check(minDutyCycle), scheduler.nanoTime() - before, "returns the sleep time");
         }
         return (double) workedNanos / (scheduler.nanoTime() - start);
     }
@@ -87,31 +87,31 @@ class BuildPacerCpuTest {
     @Test
     void boundsWorkAndSleepIntervals() {
         commit();
-        scheduler.advance(ProcessorShare.WORK_NANOS - 1);
-        assertEquals(0, pacer.cede(0));
+        scheduler.advance(BuildPacer.MIN_WORK_NANOS - 1);
+        assertEquals(0, pacer.check(0));
         scheduler.advance(1);
-        long sleepNanos = pacer.cede(0);
+        long sleepNanos = pacer.check(0);
         assertTrue(
-                Math.abs(sleepNanos - ProcessorShare.WORK_NANOS * 7 / 3) <= 1,
+                Math.abs(sleepNanos - BuildPacer.MIN_WORK_NANOS * 7 / 3) <= 1,
                 "expected a 30% duty cycle, but slept for " + sleepNanos);
         commit();
         scheduler.advance(TimeUnit.SECONDS.toNanos(10));
-        assertEquals(ProcessorShare.LONGEST_REST_NANOS, pacer.cede(0), "sleep time is capped");
+        assertEquals(BuildPacer.MAX_SLEEP_NANOS, pacer.check(0), "sleep time is capped");
     }
 
     @Test
     void ignoresTimeBeforeScanStarts() {
         commit();
         scheduler.advance(TimeUnit.SECONDS.toNanos(1));
-        pacer.begin();
-        assertEquals(0, pacer.cede(0));
+        pacer.startScan(0, 0);
+        assertEquals(0, pacer.check(0));
     }
 
     @Test
     void cancellationEndsSleep() {
         commit();
-        scheduler.advance(ProcessorShare.WORK_NANOS);
-        Call<Long> sleeping = scheduler.actor("build").call(() -> pacer.cede(0));
+        scheduler.advance(BuildPacer.MIN_WORK_NANOS);
+        Call<Long> sleeping = scheduler.actor("build").call(() -> pacer.check(0));
         assertTrue(sleeping.isBlocked());
         cancellation.cancel(new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "test request"));
         scheduler.runUntilIdle();

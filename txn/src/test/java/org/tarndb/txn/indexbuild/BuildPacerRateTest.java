@@ -26,35 +26,36 @@ import org.tarndb.txn.index.RowGate;
 
 /** Tests how {@code BuildPacer} limits the scan rate and reacts to pauses and cancellation. */
 class BuildPacerRateTest {
+    private static final long NO_LIMIT = 0;
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final DeterministicScheduler scheduler = new DeterministicScheduler(1);
     private final Cancellation cancellation = new Cancellation();
     private final BuildProgress progress = new BuildProgress();
-    private boolean paused;
 
     @AfterEach
     void close() {
         scheduler.close();
     }
 
-    private BuildPacer pacer(RateLimit limit) {
+    private BuildPacer pacer(long limit) {
         Env env = new Env(FileSystem.local(), scheduler, scheduler, scheduler, Entropy.system());
         CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, null);
-        ProcessorShare processors = new ProcessorShare(env, pipeline, cancellation);
-        return new BuildPacer(scheduler, cancellation, limit, () -> paused, () -> 0, processors, progress);
+        BuildPacer pacer = new BuildPacer(env, pipeline, progress, cancellation);
+        pacer.setSettings(BuildSettings.DEFAULT.withMaxRowsPerSecond(limit));
+        pacer.startScan(0, Long.MAX_VALUE);
+        return pacer;
     }
 
     /** Simulates a scan with a random cost per row and returns the time at which each row was read. */
-    private long[] read(RateLimit limit, int rows, int maxNanosPerRow, Random random) {
+    private long[] read(BuildPacer pacer, int rows, int maxNanosPerRow, Random random) {
         long[] times = new long[rows];
-        BuildPacer pacer = pacer(limit);
         int read = 0;
         while (read < rows) {
-            RowGate gate = pacer.reading(read);
+            pacer.startScan(read, rows);
             int before = read;
             long admitted;
-            while (read < rows && (admitted = gate.admit(read - before)) > 0) {
+            while (read < rows && (admitted = pacer.admit(read - before)) > 0) {
                 for (long i = 0; i < admitted && read < rows; i++) {
                     scheduler.advance(maxNanosPerRow == 0 ? 0 : random.nextInt(maxNanosPerRow));
                     times[read++] = scheduler.nanoTime();
@@ -71,7 +72,7 @@ class BuildPacerRateTest {
         int[] nanosPerRow = {0, (int) (SECOND / limit / 2), (int) (SECOND / limit * 2 - 1)};
         for (int max : nanosPerRow) {
             int rows = (int) Math.min(4 * limit + 3, 250_000);
-            long[] times = read(new RateLimit(scheduler, scheduler, limit), rows, Math.max(0, max), random);
+            long[] times = read(pacer(limit), rows, Math.max(0, max), random);
             for (int i = 0; i + limit < rows; i++) {
                 assertTrue(
                         times[i + (int) limit] - times[i] >= SECOND,
@@ -83,7 +84,7 @@ class BuildPacerRateTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 30, 1000, 54_321})
     void reachesLimitAtEvenRate(long limit) {
-        long[] times = read(new RateLimit(scheduler, scheduler, limit), (int) (3 * limit), 0, new Random(1));
+        long[] times = read(pacer(limit), (int) (3 * limit), 0, new Random(1));
         assertTrue(times[times.length - 1] - times[0] <= 3 * SECOND, "the scan should reach the rate limit");
         long tenth = Math.max(1, limit / 10);
         long max = 0;
@@ -98,17 +99,17 @@ class BuildPacerRateTest {
 
     @Test
     void doesNotWaitWithoutLimit() {
-        long[] times = read(new RateLimit(scheduler, scheduler, RateLimit.NONE), 100_000, 0, new Random(1));
+        long[] times = read(pacer(NO_LIMIT), 100_000, 0, new Random(1));
         assertEquals(0, Arrays.stream(times).max().orElseThrow());
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {RateLimit.NONE, 10, 1_000_000_000})
+    @ValueSource(longs = {NO_LIMIT, 10, 1_000_000_000})
     void checksCancellationRegularlyAtAnyLimit(long limit) {
-        RowGate gate = pacer(new RateLimit(scheduler, scheduler, limit)).reading(0);
+        BuildPacer pacer = pacer(limit);
         long read = 0;
         for (int i = 0; i < 100; i++) {
-            long next = gate.admit(read);
+            long next = pacer.admit(read);
             assertTrue(next > 0 && next <= RowGate.CHECK_ROWS, "rows until the next check: " + next);
             read += next;
         }
@@ -116,15 +117,14 @@ class BuildPacerRateTest {
         long done = read;
         assertEquals(
                 ErrorCode.INDEX_BUILD_CANCELED,
-                assertThrows(TarnException.class, () -> gate.admit(done)).code());
+                assertThrows(TarnException.class, () -> pacer.admit(done)).code());
     }
 
     /** Returns a call that is blocked on its second row by a limit of one row per second. */
-    private Call<Long> waiting(RateLimit limit) {
+    private Call<Long> blockedRead(BuildPacer pacer) {
         Actor reader = scheduler.actor("reader");
-        RowGate gate = pacer(limit).reading(0);
-        assertEquals(1L, reader.call(() -> gate.admit(0)).result());
-        Call<Long> second = reader.call(() -> gate.admit(1));
+        assertEquals(1L, reader.call(() -> pacer.admit(0)).result());
+        Call<Long> second = reader.call(() -> pacer.admit(1));
         assertTrue(second.isBlocked());
         BuildWait wait = progress.currentWait();
         assertTrue(wait != null && wait.reason() == BuildWait.Reason.RATE_LIMIT);
@@ -133,46 +133,44 @@ class BuildPacerRateTest {
 
     @Test
     void cancellationEndsWait() {
-        Call<Long> waiting = waiting(new RateLimit(scheduler, scheduler, 1));
+        Call<Long> blockedRead = blockedRead(pacer(1));
         cancellation.cancel(new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "test request"));
         scheduler.runUntilIdle();
         assertEquals(
                 ErrorCode.INDEX_BUILD_CANCELED,
-                waiting.failure(TarnException.class).code());
+                blockedRead.failure(TarnException.class).code());
         assertEquals(0, scheduler.nanoTime(), "no time should pass");
     }
 
     @Test
     void pauseEndsWaitAndScan() {
-        RateLimit limit = new RateLimit(scheduler, scheduler, 1);
-        Call<Long> waiting = waiting(limit);
-        paused = true;
-        limit.knock();
+        BuildPacer pacer = pacer(1);
+        Call<Long> blockedRead = blockedRead(pacer);
+        pacer.setPaused(true);
         scheduler.runUntilIdle();
-        assertEquals(0L, waiting.result());
+        assertEquals(0L, blockedRead.result());
         assertEquals(0, scheduler.nanoTime());
     }
 
     @Test
     void higherLimitShortensWait() {
-        RateLimit limit = new RateLimit(scheduler, scheduler, 1);
-        Call<Long> waiting = waiting(limit);
-        limit.set(1000);
+        BuildPacer pacer = pacer(1);
+        Call<Long> blockedRead = blockedRead(pacer);
+        pacer.setSettings(BuildSettings.DEFAULT.withMaxRowsPerSecond(1000));
         scheduler.runUntilIdle();
-        assertTrue(waiting.isBlocked(), "the next batch is not due yet");
+        assertTrue(blockedRead.isBlocked(), "the next batch is not due yet");
         scheduler.advance(SECOND / 20);
         scheduler.runUntilIdle();
-        assertEquals(50L, waiting.result());
+        assertEquals(50L, blockedRead.result());
     }
 
     @Test
     void lowerLimitDiscardsCurrentBatch() {
-        RateLimit limit = new RateLimit(scheduler, scheduler, 1_000_000);
-        RowGate gate = pacer(limit).reading(0);
-        long read = gate.admit(0);
-        limit.set(1);
+        BuildPacer pacer = pacer(1_000_000);
+        long read = pacer.admit(0);
+        pacer.setSettings(BuildSettings.DEFAULT.withMaxRowsPerSecond(1));
         long before = read;
-        Call<Long> next = scheduler.actor("reader").call(() -> gate.admit(before));
+        Call<Long> next = scheduler.actor("reader").call(() -> pacer.admit(before));
         assertTrue(next.isBlocked(), "the rest of the old batch must be discarded");
         scheduler.advance(SECOND);
         scheduler.runUntilIdle();
@@ -181,10 +179,9 @@ class BuildPacerRateTest {
 
     @Test
     void endsScanAfterOneMinute() {
-        RowGate gate =
-                pacer(new RateLimit(scheduler, scheduler, RateLimit.NONE)).reading(0);
-        assertTrue(gate.admit(0) > 0);
-        scheduler.advance(BuildPacer.MOST_READING_NANOS);
-        assertEquals(0, gate.admit(1));
+        BuildPacer pacer = pacer(NO_LIMIT);
+        assertTrue(pacer.admit(0) > 0);
+        scheduler.advance(BuildPacer.MAX_SCAN_NANOS);
+        assertEquals(0, pacer.admit(1));
     }
 }

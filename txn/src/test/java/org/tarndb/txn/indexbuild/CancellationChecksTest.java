@@ -1,11 +1,5 @@
 package org.tarndb.txn.indexbuild;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
@@ -23,8 +17,11 @@ import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.env.Entropy;
+import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.ManualClock;
 import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.ControlledJournal;
@@ -39,6 +36,11 @@ import org.tarndb.txn.index.RowGate;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.view.WriteSet;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * Tests that every loop of a build checks for cancellation at least once per {@link RowGate#CHECK_ROWS} rows, and that
@@ -49,7 +51,7 @@ class CancellationChecksTest {
     private static final long SLICE_NANOS = 1_000_000;
     private static final TableDef TABLE = new TableDef(
             1,
-            new TableName("PUBLIC", "T"),
+            new TableName("public", "T"),
             List.of(new ColumnDef("A", SqlType.INTEGER, false, null), new ColumnDef("B", SqlType.INTEGER, true, null)),
             List.of(0),
             "T_PKEY",
@@ -77,27 +79,36 @@ class CancellationChecksTest {
     private final CountingPacer pacer = new CountingPacer();
 
     /** A pacer that counts cancellation checks by phase. */
-    private final class CountingPacer implements StepControl {
-        private final Map<BuildPhase, Long> looks = new EnumMap<>(BuildPhase.class);
-        private Runnable onLook = () -> {};
+    private final class CountingPacer extends BuildPacer {
+        private final Map<BuildPhase, Long> checks = new EnumMap<>(BuildPhase.class);
+        private Runnable onCheck = () -> {};
 
-        @Override
-        public void check() {
-            looks.merge(progress.phase(), 1L, Long::sum);
-            onLook.run();
+        CountingPacer() {
+            super(
+                    new Env(
+                            files,
+                            new ManualClock(),
+                            Env.system().waits(),
+                            Env.system().threads(),
+                            Entropy.system()),
+                    pipeline,
+                    progress,
+                    Cancellation.never());
         }
 
         @Override
-        public RowGate reading(long rowsBefore) {
-            return RowGate.reporting(read -> check());
+        long check(double minDutyCycle) {
+            checks.merge(progress.phase(), 1L, Long::sum);
+            onCheck.run();
+            return 0;
         }
 
-        long looks(BuildPhase phase) {
-            return looks.getOrDefault(phase, 0L);
+        long checks(BuildPhase phase) {
+            return checks.getOrDefault(phase, 0L);
         }
 
-        long allLooks() {
-            return looks.values().stream().mapToLong(Long::longValue).sum();
+        long totalChecks() {
+            return checks.values().stream().mapToLong(Long::longValue).sum();
         }
     }
 
@@ -115,12 +126,12 @@ class CancellationChecksTest {
 
     /** Commits {@code count} rows {@code (a, a + offset)} with consecutive keys. */
     private void write(long first, long count, long offset) {
-        WriteSet delta = WriteSet.EMPTY;
+        WriteSet writeSet = WriteSet.EMPTY;
         for (long a = first; a < first + count; a++) {
             byte[] row = TABLE.layout().encode(new Object[] {a, a + offset});
-            delta = delta.put(TABLE.id(), TABLE.keyCodec().encode(a), row);
+            writeSet = writeSet.put(TABLE.id(), TABLE.keyCodec().encode(a), row);
         }
-        prepare(Changes.ofRows(delta));
+        prepare(Changes.ofRows(writeSet));
     }
 
     private IndexBuilder builder(BuildOptions options) {
@@ -133,14 +144,14 @@ class CancellationChecksTest {
     }
 
     private void step(IndexBuilder builder) {
-        pacer.looks.clear();
+        pacer.checks.clear();
         progress.setPhase(BuildPhase.SCANNING);
         assertInstanceOf(StepOutcome.Prepared.class, builder.step());
     }
 
-    private void assertLooks(BuildPhase phase, long rows) {
-        long looks = pacer.looks(phase);
-        assertTrue(looks >= rows / RowGate.CHECK_ROWS, looks + " checks in " + rows + " rows " + phase);
+    private void assertChecks(BuildPhase phase, long rows) {
+        long checks = pacer.checks(phase);
+        assertTrue(checks >= rows / RowGate.CHECK_ROWS, checks + " checks in " + rows + " rows " + phase);
     }
 
     @ParameterizedTest
@@ -148,8 +159,8 @@ class CancellationChecksTest {
     void checksWhileScanningAndLoading(long sortBytes) {
         write(0, ROWS, 0);
         step(builder(options(ROWS, sortBytes)));
-        assertLooks(BuildPhase.SCANNING, ROWS);
-        assertLooks(BuildPhase.SORTING, ROWS);
+        assertChecks(BuildPhase.SCANNING, ROWS);
+        assertChecks(BuildPhase.SORTING, ROWS);
     }
 
     @Test
@@ -158,7 +169,7 @@ class CancellationChecksTest {
         IndexBuilder builder = builder(options(ROWS, 64 << 20));
         step(builder);
         step(builder);
-        assertLooks(BuildPhase.SORTING, 2 * ROWS);
+        assertChecks(BuildPhase.SORTING, 2 * ROWS);
     }
 
     /** Expects one check for the insertions, one for the duplicate search and one after the load. */
@@ -167,7 +178,7 @@ class CancellationChecksTest {
         write(0, ROWS, 0);
         step(builder(options(ROWS - 100, 64 << 20)));
         step(builder(options(ROWS, 64 << 20)));
-        assertEquals(3, pacer.looks(BuildPhase.SORTING));
+        assertEquals(3, pacer.checks(BuildPhase.SORTING));
     }
 
     /** Each changed row counts twice: once when it is applied and once when its key is checked for duplicates. */
@@ -175,13 +186,13 @@ class CancellationChecksTest {
     void checksWhileCatchingUp() {
         write(0, ROWS, 0);
         int changes = 3 * RowGate.CHECK_ROWS;
-        pacer.onLook = () -> {
-            pacer.onLook = () -> {};
+        pacer.onCheck = () -> {
+            pacer.onCheck = () -> {};
             write(0, changes, ROWS);
         };
         step(builder(options(ROWS, 64 << 20)));
         assertEquals(1, progress.rounds());
-        assertLooks(BuildPhase.CATCHING_UP, 2L * changes);
+        assertChecks(BuildPhase.CATCHING_UP, 2L * changes);
     }
 
     /** Installation needs only one check, because the options limit the rows applied under the latch. */
@@ -189,7 +200,7 @@ class CancellationChecksTest {
     void checksBeforeInstalling() {
         write(0, 10, 0);
         step(builder(options(ROWS, 64 << 20)));
-        assertEquals(1, pacer.looks(BuildPhase.CATCHING_UP));
+        assertEquals(1, pacer.checks(BuildPhase.CATCHING_UP));
         assertThrows(
                 IllegalArgumentException.class,
                 () -> new BuildOptions(ROWS, RowGate.CHECK_ROWS + 1, SLICE_NANOS, 64 << 20));
@@ -200,10 +211,10 @@ class CancellationChecksTest {
         write(0, ROWS, 0);
         prepare(Changes.ofCatalog(new CatalogChange.AddForeignKey(TABLE.id(), KEY)));
         progress.setPhase(BuildPhase.VALIDATING);
-        ForeignKeyValidator validation =
-                new ForeignKeyValidator(pipeline, new ForeignKeyTarget(TABLE.id(), KEY.id()), pacer);
-        assertInstanceOf(StepOutcome.Complete.class, validation.validate());
-        assertLooks(BuildPhase.VALIDATING, ROWS);
+        ForeignKeyValidator validator =
+                new ForeignKeyValidator(pipeline, new ForeignKeyValidator.Target(TABLE.id(), KEY.id()), pacer);
+        assertInstanceOf(StepOutcome.Complete.class, validator.validate());
+        assertChecks(BuildPhase.VALIDATING, ROWS);
     }
 
     @Test
@@ -214,7 +225,7 @@ class CancellationChecksTest {
         boolean canceled = true;
         for (long cancelAt = 0; canceled; cancelAt++) {
             remaining[0] = cancelAt;
-            pacer.onLook = () -> {
+            pacer.onCheck = () -> {
                 if (remaining[0]-- == 0) {
                     throw new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "test request");
                 }
@@ -231,6 +242,6 @@ class CancellationChecksTest {
             assertEquals(List.of(), files.allFiles());
             assertEquals(0, memory.transactionBytes());
         }
-        assertEquals(pacer.allLooks() - 1, lastCanceled);
+        assertEquals(pacer.totalChecks() - 1, lastCanceled);
     }
 }

@@ -35,7 +35,8 @@ class CatchUpThrottleTest {
     private final WorkClock clock = new WorkClock();
     private final BuildProgress progress = new BuildProgress();
     private final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, null);
-    private final CatchUpThrottle throttle = new CatchUpThrottle(pipeline, clock, progress, SLICE_NANOS);
+    private final CatchUpThrottle throttle =
+            new CatchUpThrottle(pipeline, clock, progress, SLICE_NANOS, minDutyCycle -> 0);
 
     private int rounds(double load) {
         return rounds(load, 1);
@@ -52,14 +53,14 @@ class CatchUpThrottleTest {
         clock.nanos += READ_NANOS;
         double work = load * READ_NANOS;
         for (int round = 1; throttle.nextRound(); round++) {
-            StepTree.Listener pace = throttle.startRound();
+            throttle.startRound();
             double next = 0;
             for (double done = 0; done < work; done += CHANGE_NANOS) {
                 if (!throttle.holdsLatch()) {
                     next += load * CHANGE_NANOS;
                 }
                 clock.nanos += CHANGE_NANOS;
-                pace.onChangeApplied();
+                throttle.onChangeApplied();
                 double share = Math.max(dutyCycle, throttle.minDutyCycle());
                 long sleepNanos = (long) (CHANGE_NANOS * (1 - share) / share);
                 assertTrue(sleepNanos == 0 || !throttle.holdsLatch(), "must not sleep while holding the latch");
@@ -146,10 +147,10 @@ class CatchUpThrottleTest {
     void releasesLatchAtEndOfRound() {
         throttle.startStep(clock.nanos);
         throttle.recordFailedInstall();
-        StepTree.Listener pace = throttle.startRound();
+        throttle.startRound();
         while (!throttle.holdsLatch()) {
             clock.nanos += CHANGE_NANOS;
-            pace.onChangeApplied();
+            throttle.onChangeApplied();
         }
         throttle.endRound();
         assertFalse(throttle.holdsLatch());

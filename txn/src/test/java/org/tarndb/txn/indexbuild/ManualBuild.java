@@ -2,7 +2,12 @@ package org.tarndb.txn.indexbuild;
 
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableName;
-import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.env.Entropy;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.index.SortSpace;
 
@@ -22,13 +27,14 @@ public final class ManualBuild {
     private final CommitPipeline pipeline;
     private final TableName name;
     private final BuildOptions options;
-    private final Clock clock;
+    private final DeterministicScheduler scheduler;
 
-    public ManualBuild(CommitPipeline pipeline, TableName name, BuildOptions options, Clock clock) {
+    public ManualBuild(
+            CommitPipeline pipeline, TableName name, BuildOptions options, DeterministicScheduler scheduler) {
         this.pipeline = pipeline;
         this.name = name;
         this.options = options;
-        this.clock = clock;
+        this.scheduler = scheduler;
     }
 
     public Outcome step() {
@@ -57,8 +63,16 @@ public final class ManualBuild {
     }
 
     private IndexBuilder builder(IndexDef index, Runnable onCheck) {
-        return new IndexBuilder(
-                pipeline, index, new BuildProgress(), options, SortSpace.HEAP, clock, StepControl.checking(onCheck));
+        BuildProgress progress = new BuildProgress();
+        Env env = new Env(FileSystem.local(), scheduler, scheduler, scheduler, Entropy.system());
+        BuildPacer pacer = new BuildPacer(env, pipeline, progress, Cancellation.never()) {
+            @Override
+            long check(double minDutyCycle) {
+                onCheck.run();
+                return 0;
+            }
+        };
+        return new IndexBuilder(pipeline, index, progress, options, SortSpace.HEAP, scheduler, pacer);
     }
 
     private static Outcome toOutcome(StepOutcome outcome) {
@@ -71,11 +85,8 @@ public final class ManualBuild {
         if (outcome instanceof StepOutcome.WaitFor) {
             return Outcome.WAIT;
         }
-        if (outcome instanceof StepOutcome.Failed) {
-            return Outcome.DUPLICATE;
-        }
-        if (outcome instanceof StepOutcome.NoKey) {
-            return Outcome.UNCOMPUTABLE_KEY;
+        if (outcome instanceof StepOutcome.Failed failed) {
+            return failed.error().code() == ErrorCode.UNIQUE_VIOLATION ? Outcome.DUPLICATE : Outcome.UNCOMPUTABLE_KEY;
         }
         return outcome instanceof StepOutcome.Dropped ? Outcome.DROPPED : Outcome.RETRY;
     }

@@ -46,7 +46,7 @@ class StepCommitTest {
     private static final BuildOptions OPTIONS = new BuildOptions(Long.MAX_VALUE, LATCHED_CHANGES, SLICE_NANOS, 1 << 20);
     private static final TableDef TABLE = new TableDef(
             1,
-            new TableName("PUBLIC", "T"),
+            new TableName("public", "T"),
             List.of(
                     new ColumnDef("A", SqlType.INTEGER, false, null),
                     new ColumnDef("B", SqlType.INTEGER, true, null),

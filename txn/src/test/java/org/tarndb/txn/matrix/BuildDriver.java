@@ -20,21 +20,21 @@ import org.tarndb.txn.indexbuild.ManualBuild.Outcome;
  * the build's own thread for activation, failure or cancellation.
  */
 final class BuildDriver {
-    private final Simulation scene;
-    private final TableSetup setting;
+    private final Simulation simulation;
+    private final TableSetup setup;
     private final TestDatabase db;
-    private final ManualBuild moves;
+    private final ManualBuild manualBuild;
     private final ModelBuild model;
     private @Nullable Actor registrar;
     private @Nullable Call<IndexBuild> registering;
 
-    BuildDriver(Simulation scene, TableSetup setting, BuildOptions options) {
-        this.scene = scene;
-        this.setting = setting;
-        this.db = scene.db();
+    BuildDriver(Simulation simulation, TableSetup setup, BuildOptions options) {
+        this.simulation = simulation;
+        this.setup = setup;
+        this.db = simulation.db();
         db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
-        moves = new ManualBuild(db.pipeline(), Simulation.INDEX, options, db.scheduler);
-        model = new ModelBuild(scene.order(), setting.kind(), setting.unique(), setting.stepRows());
+        manualBuild = new ManualBuild(db.pipeline(), Simulation.INDEX, options, db.scheduler);
+        model = new ModelBuild(simulation.pipeline(), setup.kind(), setup.unique(), setup.stepRows());
     }
 
     private Actor thread() {
@@ -45,7 +45,7 @@ final class BuildDriver {
         registrar = db.scheduler.actor("CREATE INDEX");
         registrar.hold();
         registering = registrar.call(() ->
-                db.database.builds().start(db.table(), setting.kind().spec(Simulation.INDEX.name(), setting.unique())));
+                db.database.builds().start(db.table(), setup.kind().spec(Simulation.INDEX.name(), setup.unique())));
         model.register();
     }
 
@@ -56,14 +56,14 @@ final class BuildDriver {
         }
         ModelBuild.Step step = model.beginStep();
         boolean[] isDone = {false};
-        Outcome outcome = moves.step(() -> {
+        Outcome outcome = manualBuild.step(() -> {
             if (!isDone[0]) {
                 isDone[0] = true;
-                scene.playUntil(Event.STEP_PREPARED);
+                simulation.playUntil(Event.STEP_PREPARED);
             }
         });
         Set<Outcome> expected = model.outcomesOf(step);
-        scene.log(outcome.toString());
+        simulation.log(outcome.toString());
         assertTrue(expected.contains(outcome), () -> "expected step outcome " + expected + " but is " + outcome);
         if (outcome == Outcome.PREPARED && step != null) {
             model.install(step);
@@ -77,11 +77,11 @@ final class BuildDriver {
         if (model.isRunning() || !model.isStarted()) {
             return;
         }
-        if (model.isRegistered() && scene.order().tip().cursor.isEnd()) {
+        if (model.isRegistered() && simulation.pipeline().tip().cursor.isEnd()) {
             run();
         } else {
             Outcome expected = model.activate();
-            assertEquals(expected, moves.activate());
+            assertEquals(expected, manualBuild.activate());
         }
     }
 
@@ -110,7 +110,7 @@ final class BuildDriver {
         ifActive(build -> {
             build.cancel("scheduled event");
             model.cancel();
-            scene.settle();
+            simulation.settle();
         });
     }
 
@@ -146,13 +146,13 @@ final class BuildDriver {
             }
             boolean failed = real.status().phase() == BuildPhase.FAILED;
             assertTrue(
-                    !failed || scene.checker().duplicateSeen(),
+                    !failed || simulation.checker().duplicateSeen(),
                     () -> "build failed without a confirmed duplicate: " + real.status());
         }
     }
 
     /** Returns whether the build never started or has ended. */
-    boolean isQuiet() {
+    boolean isQuiescent() {
         return !model.isStarted() || model.finalPhase() != null;
     }
 

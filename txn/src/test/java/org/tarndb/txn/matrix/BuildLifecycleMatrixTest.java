@@ -15,62 +15,63 @@ import org.tarndb.txn.indexbuild.BuildPhase;
  * writer must not be affected.
  */
 class BuildLifecycleMatrixTest {
-    private static final List<WriterOutcome> FATES =
+    private static final List<WriterOutcome> OUTCOMES =
             List.of(WriterOutcome.CONFIRMED, WriterOutcome.LOG_ERROR, WriterOutcome.LIMBO_TIMEOUT);
     private static final List<Change> CHANGES = List.of(Change.INSERT, Change.UPDATE_OF_KEY, Change.MANY_ROWS);
 
-    static Stream<Arguments> moments() {
-        return FATES.stream().flatMap(fate -> Stream.of(2, 3, 4, 5, 6, 7).map(moment -> Arguments.of(fate, moment)));
+    static Stream<Arguments> stages() {
+        return OUTCOMES.stream()
+                .flatMap(outcome -> Stream.of(2, 3, 4, 5, 6, 7).map(stage -> Arguments.of(outcome, stage)));
     }
 
     @ParameterizedTest
-    @MethodSource("moments")
-    void cancellationDoesNotAffectWriter(WriterOutcome fate, int moment) {
+    @MethodSource("stages")
+    void cancellationDoesNotAffectWriter(WriterOutcome outcome, int stage) {
         for (Change change : CHANGES) {
-            new ScheduleRunner("canceled after " + moment + ", " + change + ", " + fate)
+            new ScheduleRunner("canceled after " + stage + ", " + change + ", " + outcome)
                     .runInterleavings(
                             new TableSetup(Change.ROWS, KeyKind.PLAIN, true, 2),
-                            fate.script("T", change, 4, 100L),
-                            BuildScripts.interrupted(moment, Event.CANCEL),
-                            fate == WriterOutcome.LIMBO_TIMEOUT ? 174 : 42,
-                            scene -> fate.begin(scene, "T"),
-                            scene -> checkWriter(scene, fate, change));
+                            outcome.script("T", change, 4, 100L),
+                            BuildScripts.interrupted(stage, Event.CANCEL),
+                            outcome == WriterOutcome.LIMBO_TIMEOUT ? 174 : 42,
+                            simulation -> outcome.begin(simulation, "T"),
+                            simulation -> checkWriter(simulation, outcome, change));
         }
     }
 
     @ParameterizedTest
-    @MethodSource("moments")
-    void pausedIndexIsMaintained(WriterOutcome fate, int moment) {
+    @MethodSource("stages")
+    void pausedIndexIsMaintained(WriterOutcome outcome, int stage) {
         for (Change change : CHANGES) {
-            new ScheduleRunner("paused after " + moment + ", " + change + ", " + fate)
+            new ScheduleRunner("paused after " + stage + ", " + change + ", " + outcome)
                     .runInterleavings(
-                            new TableSetup(Change.ROWS, KeyKind.PLAIN, moment % 2 == 0, 2),
-                            fate.script("T", change, 4, 100L),
-                            BuildScripts.interrupted(moment, Event.PAUSE, Event.RUN, Event.RESUME),
-                            fate == WriterOutcome.LIMBO_TIMEOUT ? 484 : 222,
-                            scene -> fate.begin(scene, "T"),
-                            scene -> {
-                                checkWriter(scene, fate, change);
-                                assertEquals(BuildPhase.DONE, scene.finalBuildPhase());
+                            new TableSetup(Change.ROWS, KeyKind.PLAIN, stage % 2 == 0, 2),
+                            outcome.script("T", change, 4, 100L),
+                            BuildScripts.interrupted(stage, Event.PAUSE, Event.RUN, Event.RESUME),
+                            outcome == WriterOutcome.LIMBO_TIMEOUT ? 484 : 222,
+                            simulation -> outcome.begin(simulation, "T"),
+                            simulation -> {
+                                checkWriter(simulation, outcome, change);
+                                assertEquals(BuildPhase.DONE, simulation.finalBuildPhase());
                             });
         }
     }
 
     /** The drop is prepared only after the in-progress writer has prepared or rolled back. */
     @ParameterizedTest
-    @MethodSource("moments")
-    void droppingTableNeverFailsBuild(WriterOutcome fate, int moment) {
+    @MethodSource("stages")
+    void droppingTableNeverFailsBuild(WriterOutcome outcome, int stage) {
         for (Change change : CHANGES) {
             for (Event dropOutcome : new Event[] {Event.DROP_LOGGED, Event.DROP_REJECTED}) {
-                new ScheduleRunner("table dropped after " + moment + ", " + dropOutcome + ", " + change + ", " + fate)
+                new ScheduleRunner("table dropped after " + stage + ", " + dropOutcome + ", " + change + ", " + outcome)
                         .runInterleavings(
                                 new TableSetup(Change.ROWS, KeyKind.PLAIN, true, 2),
-                                fate.script("T", change, 4, 100L),
-                                BuildScripts.interrupted(moment, Event.DROP_TABLE, dropOutcome),
-                                fate == WriterOutcome.LIMBO_TIMEOUT ? 318 : 78,
-                                scene -> fate.begin(scene, "T"),
-                                scene -> {
-                                    BuildPhase end = scene.finalBuildPhase();
+                                outcome.script("T", change, 4, 100L),
+                                BuildScripts.interrupted(stage, Event.DROP_TABLE, dropOutcome),
+                                outcome == WriterOutcome.LIMBO_TIMEOUT ? 318 : 78,
+                                simulation -> outcome.begin(simulation, "T"),
+                                simulation -> {
+                                    BuildPhase end = simulation.finalBuildPhase();
                                     assertTrue(end == null || end == BuildPhase.DONE || end == BuildPhase.CANCELED);
                                 });
             }
@@ -78,29 +79,29 @@ class BuildLifecycleMatrixTest {
     }
 
     @ParameterizedTest
-    @MethodSource("moments")
-    void droppingPublicIndexDoesNotAffectWriter(WriterOutcome fate, int moment) {
+    @MethodSource("stages")
+    void droppingPublicIndexDoesNotAffectWriter(WriterOutcome outcome, int stage) {
         for (Change change : CHANGES) {
             Script build = BuildScripts.FINISH.then(
                     new Script("B", List.of(Event.ALL_LOGGED, Event.DROP_INDEX, Event.DROP_LOGGED)));
-            new ScheduleRunner("index dropped, " + change + ", " + fate + ", part " + moment)
+            new ScheduleRunner("index dropped, " + change + ", " + outcome + ", part " + stage)
                     .runInterleavings(
-                            new TableSetup(Change.ROWS, KeyKind.PLAIN, moment % 2 == 0, 2),
-                            fate.script("T", change, 4, 100L),
+                            new TableSetup(Change.ROWS, KeyKind.PLAIN, stage % 2 == 0, 2),
+                            outcome.script("T", change, 4, 100L),
                             build,
-                            fate == WriterOutcome.LIMBO_TIMEOUT ? 4 * (241 + moment) : 6 * (53 + moment),
-                            scene -> fate.begin(scene, "T"),
-                            scene -> {
-                                checkWriter(scene, fate, change);
-                                assertEquals(BuildPhase.DONE, scene.finalBuildPhase());
+                            outcome == WriterOutcome.LIMBO_TIMEOUT ? 4 * (241 + stage) : 6 * (53 + stage),
+                            simulation -> outcome.begin(simulation, "T"),
+                            simulation -> {
+                                checkWriter(simulation, outcome, change);
+                                assertEquals(BuildPhase.DONE, simulation.finalBuildPhase());
                             });
         }
     }
 
-    private static void checkWriter(Simulation scene, WriterOutcome fate, Change change) {
+    private static void checkWriter(Simulation simulation, WriterOutcome outcome, Change change) {
         assertEquals(
-                Change.expectedRows(Change.ROWS, scene.isConfirmed("T") ? change.ops(4, 100L) : List.of()),
-                scene.rows(),
+                Change.expectedRows(Change.ROWS, simulation.isConfirmed("T") ? change.ops(4, 100L) : List.of()),
+                simulation.rows(),
                 "the writer is unaffected");
     }
 }

@@ -34,16 +34,16 @@ final class ConsistencyChecker {
     private record Snapshot(ReadView view, List<String> rows) {}
 
     private final TestDatabase db;
-    private final ModelPipeline order;
-    private final TableSetup setting;
+    private final ModelPipeline pipeline;
+    private final TableSetup setup;
     private final List<Snapshot> snapshots = new ArrayList<>();
     private final Map<ModelVersion, DatabaseVersion> checked = new IdentityHashMap<>();
     private boolean duplicateSeen;
 
-    ConsistencyChecker(TestDatabase db, ModelPipeline order, TableSetup setting) {
+    ConsistencyChecker(TestDatabase db, ModelPipeline pipeline, TableSetup setup) {
         this.db = db;
-        this.order = order;
-        this.setting = setting;
+        this.pipeline = pipeline;
+        this.setup = setup;
     }
 
     /** Returns whether two confirmed rows ever had the same key. */
@@ -52,18 +52,18 @@ final class ConsistencyChecker {
     }
 
     void check() {
-        duplicateSeen |= !order.confirmed()
-                .duplicates(setting.kind(), ModelVersion.Cursor.END)
+        duplicateSeen |= !pipeline.confirmed()
+                .duplicates(setup.kind(), ModelVersion.Cursor.END)
                 .isEmpty();
         List<DatabaseVersion> versions = db.pipeline().openVersions();
         assertEquals(
-                order.openVersions().size(),
+                pipeline.openVersions().size(),
                 versions.size(),
-                () -> "open versions; the model has " + order.openVersions());
+                () -> "open versions; the model has " + pipeline.openVersions());
         for (int i = 0; i < versions.size(); i++) {
             // Versions are immutable, so each is checked once. checkSnapshots() verifies that assumption.
-            if (checked.put(order.openVersions().get(i), versions.get(i)) != versions.get(i)) {
-                check(order.openVersions().get(i), versions.get(i));
+            if (checked.put(pipeline.openVersions().get(i), versions.get(i)) != versions.get(i)) {
+                check(pipeline.openVersions().get(i), versions.get(i));
             }
         }
         takeSnapshot();
@@ -106,7 +106,7 @@ final class ConsistencyChecker {
                     "the cursor, compared with row " + a + "; the model's is " + expected.cursor);
         }
         assertEquals(
-                IndexContents.expected(expected.rows.values(), row -> expected.cursor.covers(row.a), setting.kind()),
+                IndexContents.expected(expected.rows.values(), row -> expected.cursor.covers(row.a), setup.kind()),
                 IndexContents.actual(table, index, version),
                 "entries must match the rows up to " + expected.cursor);
     }
@@ -145,8 +145,8 @@ final class ConsistencyChecker {
             rows.add(WriterDriver.decode(table.table(), cursor.row()));
         }
         List<String> expected = rows.stream()
-                .filter(setting.kind()::contains)
-                .sorted(setting.kind().order())
+                .filter(setup.kind()::contains)
+                .sorted(setup.kind().order())
                 .map(Row::toString)
                 .toList();
         assertEquals(expected, scan(table, index), "index scan must match table scan");

@@ -19,13 +19,13 @@ import org.tarndb.txn.matrix.CrashSimulation.WriterStage;
  * must be present, changes that were only prepared must be absent, and the build must resume and finish.
  */
 class CrashMatrixTest {
-    static Stream<Arguments> moments() {
+    static Stream<Arguments> stages() {
         return Stream.of(WriterStage.values())
                 .flatMap(writer -> Stream.of(BuildStage.values()).map(build -> Arguments.of(writer, build)));
     }
 
     @ParameterizedTest
-    @MethodSource("moments")
+    @MethodSource("stages")
     void recoversAndResumesBuild(WriterStage writer, BuildStage build) {
         int number = writer.ordinal() + build.ordinal();
         for (Change change : Change.values()) {
@@ -48,25 +48,25 @@ class CrashMatrixTest {
         String name = change + " " + writer + (writerFirst ? " before " : " after ") + build + ", key " + key;
         Map<Long, @Nullable Long> before = Change.expectedRows(Change.ROWS, List.of());
         Map<Long, @Nullable Long> after = Change.expectedRows(Change.ROWS, change.ops(4, key));
-        try (CrashSimulation scene = new CrashSimulation(name.hashCode())) {
+        try (CrashSimulation simulation = new CrashSimulation(name.hashCode())) {
             if (writerFirst) {
-                scene.build(BuildStage.REGISTERED.compareTo(build) < 0 ? BuildStage.REGISTERED : build);
-                scene.write(writer, change.ops(4, key));
-                scene.build(build);
+                simulation.build(BuildStage.REGISTERED.compareTo(build) < 0 ? BuildStage.REGISTERED : build);
+                simulation.write(writer, change.ops(4, key));
+                simulation.build(build);
             } else {
-                scene.build(build);
-                scene.write(writer, change.ops(4, key));
+                simulation.build(build);
+                simulation.write(writer, change.ops(4, key));
             }
-            boolean refused = scene.isRejected();
-            scene.crashAndOpen(writerFirst);
-            Map<Long, @Nullable Long> found = scene.rows();
-            switch (refused ? WriterStage.IN_PROGRESS : writer) {
+            boolean rejected = simulation.isRejected();
+            simulation.crashAndOpen(writerFirst);
+            Map<Long, @Nullable Long> found = simulation.rows();
+            switch (rejected ? WriterStage.IN_PROGRESS : writer) {
                 case CONFIRMED, QUORUM_CONFIRMED -> assertEquals(after, found);
                 case RECORD_BEING_WRITTEN -> assertTrue(found.equals(before) || found.equals(after), found::toString);
                 default -> assertEquals(before, found);
             }
-            BuildPhase end = scene.finish();
-            if (build != BuildStage.NOT_BEGUN) {
+            BuildPhase end = simulation.finish();
+            if (build != BuildStage.NOT_STARTED) {
                 boolean isDuplicate = found.values().stream().distinct().count() < found.size();
                 assertEquals(isDuplicate ? BuildPhase.FAILED : BuildPhase.DONE, end);
             }

@@ -36,7 +36,7 @@ import org.tarndb.txn.view.TableView;
 final class CrashSimulation implements AutoCloseable {
     /** The build's stage at the time of the crash. */
     enum BuildStage {
-        NOT_BEGUN,
+        NOT_STARTED,
         REGISTERED,
         /** The second two-row step is scanning. */
         IN_A_STEP,
@@ -78,7 +78,7 @@ final class CrashSimulation implements AutoCloseable {
     private SimulatedFileSystem files = new SimulatedFileSystem();
     private LocalQuorum quorum = new LocalQuorum(1, 1);
     private TestDatabase db;
-    private BuildStage reached = BuildStage.NOT_BEGUN;
+    private BuildStage reached = BuildStage.NOT_STARTED;
     private @Nullable Call<?> commit;
     private @Nullable SimulatedFileSystem crashedInStep;
 
@@ -103,9 +103,9 @@ final class CrashSimulation implements AutoCloseable {
     }
 
     /** Advances the build to the given stage. */
-    void build(BuildStage moment) {
-        ManualBuild moves = new ManualBuild(db.pipeline(), Simulation.INDEX, STEPS, db.scheduler);
-        while (reached.compareTo(moment) < 0) {
+    void build(BuildStage stage) {
+        ManualBuild manualBuild = new ManualBuild(db.pipeline(), Simulation.INDEX, STEPS, db.scheduler);
+        while (reached.compareTo(stage) < 0) {
             reached = BuildStage.values()[reached.ordinal() + 1];
             switch (reached) {
                 case REGISTERED -> {
@@ -119,27 +119,27 @@ final class CrashSimulation implements AutoCloseable {
                     start.result();
                 }
                 case IN_A_STEP -> {
-                    moves.step();
-                    moves.step(() -> crashedInStep = moment == BuildStage.IN_A_STEP ? files.crash(seed) : null);
+                    manualBuild.step();
+                    manualBuild.step(() -> crashedInStep = stage == BuildStage.IN_A_STEP ? files.crash(seed) : null);
                 }
                 case AFTER_A_STEP -> crashedInStep = null;
                 case SCANNED -> {
                     for (int i = 0; i < 4; i++) {
-                        moves.step();
+                        manualBuild.step();
                     }
                 }
-                case ACTIVATION_PREPARED -> moves.activate();
+                case ACTIVATION_PREPARED -> manualBuild.activate();
                 case ACTIVATED -> journal().proceed();
-                case NOT_BEGUN -> throw new IllegalStateException();
+                case NOT_STARTED -> throw new IllegalStateException();
             }
             db.scheduler.runUntilIdle();
             db.checkInvariants();
         }
     }
 
-    void write(WriterStage moment, List<Op> ops) {
+    void write(WriterStage stage, List<Op> ops) {
         Transaction transaction = db.begin();
-        transaction.setCommitMode(new CommitMode(Durability.DEFAULT, moment.isSynchronous()));
+        transaction.setCommitMode(new CommitMode(Durability.DEFAULT, stage.isSynchronous()));
         Actor actor = db.scheduler.actor("T");
         Call<?> statements = actor.call(() -> {
             for (Op op : ops) {
@@ -149,8 +149,8 @@ final class CrashSimulation implements AutoCloseable {
                 });
             }
         });
-        Throwable refusal = statements.failure();
-        if (moment == WriterStage.IN_PROGRESS || refusal != null) {
+        Throwable error = statements.failure();
+        if (stage == WriterStage.IN_PROGRESS || error != null) {
             return;
         }
         Call<?> committing = actor.call(transaction::commit);
@@ -159,21 +159,21 @@ final class CrashSimulation implements AutoCloseable {
             committing.failure();
             return;
         }
-        if (moment == WriterStage.RECORD_BEING_WRITTEN) {
+        if (stage == WriterStage.RECORD_BEING_WRITTEN) {
             for (int turns = (int) Math.floorMod(seed, 4L); turns >= 0; turns--) {
                 journal().proceedOnce();
             }
-        } else if (moment != WriterStage.PREPARED) {
+        } else if (stage != WriterStage.PREPARED) {
             journal().proceed();
         }
-        if (moment == WriterStage.DECISION_NOT_WRITTEN || moment == WriterStage.QUORUM_CONFIRMED) {
+        if (stage == WriterStage.DECISION_NOT_WRITTEN || stage == WriterStage.QUORUM_CONFIRMED) {
             quorum.acknowledge(0, quorum.appendedCsn());
         }
-        if (moment == WriterStage.QUORUM_CONFIRMED) {
+        if (stage == WriterStage.QUORUM_CONFIRMED) {
             journal().proceed();
         }
         db.scheduler.runUntilIdle();
-        if (moment == WriterStage.CONFIRMED || moment == WriterStage.QUORUM_CONFIRMED) {
+        if (stage == WriterStage.CONFIRMED || stage == WriterStage.QUORUM_CONFIRMED) {
             committing.result();
         }
         db.checkInvariants();

@@ -1,8 +1,5 @@
 package org.tarndb.txn.matrix;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -14,48 +11,50 @@ import org.tarndb.txn.Transaction;
 import org.tarndb.txn.matrix.ModelVersion.Cursor;
 import org.tarndb.txn.matrix.ModelVersion.IndexState;
 import org.tarndb.txn.matrix.ModelVersion.Kind;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A driver that drops the index or the table in both the database and the model. */
 final class DropDriver {
-    private final Simulation scene;
+    private final Simulation simulation;
     private final TestDatabase db;
-    private final ModelPipeline order;
+    private final ModelPipeline pipeline;
     private @Nullable Actor actor;
     /** The model action of a drop that is not prepared yet, otherwise null. */
     private @Nullable Supplier<ModelVersion> pendingDrop;
 
     private @Nullable ModelVersion dropped;
 
-    DropDriver(Simulation scene) {
-        this.scene = scene;
-        this.db = scene.db();
-        this.order = scene.order();
+    DropDriver(Simulation simulation) {
+        this.simulation = simulation;
+        this.db = simulation.db();
+        this.pipeline = simulation.pipeline();
     }
 
     void dropTable() {
         if (canDrop()) {
-            begin(statement -> statement.schema().dropTable(db.table()), order::dropTable);
+            begin(statement -> statement.schema().dropTable(db.table()), pipeline::dropTable);
             proceedInModel();
         }
     }
 
     /** Drops the index if it is confirmed as public. This does not wait for writers. */
     void dropIndex() {
-        if (canDrop() && order.limbo().isEmpty() && order.tip().index == IndexState.PUBLIC) {
+        if (canDrop() && pipeline.limbo().isEmpty() && pipeline.tip().index == IndexState.PUBLIC) {
             begin(
                     statement -> statement.schema().dropIndex(Simulation.INDEX),
-                    () -> order.addIndex(Kind.DROPPED_INDEX, IndexState.ABSENT, Cursor.NOTHING));
+                    () -> pipeline.addIndex(Kind.DROPPED_INDEX, IndexState.ABSENT, Cursor.NOTHING));
             prepareInModel();
         }
     }
 
     /** Excludes drops that other writers could queue behind, because the model has no table lock queue. */
     private boolean canDrop() {
-        return actor == null && order.tip().hasTable && (scene.writers().size() == 1 || !hasActiveWriter());
+        return actor == null && pipeline.tip().hasTable && (simulation.writers().size() == 1 || !hasActiveWriter());
     }
 
     private boolean hasActiveWriter() {
-        return scene.writers().stream().anyMatch(writer -> writer.model.isWriting());
+        return simulation.writers().stream().anyMatch(writer -> writer.model.isWriting());
     }
 
     private void begin(Consumer<StatementScope> statement, Supplier<ModelVersion> inModel) {
@@ -99,14 +98,14 @@ final class DropDriver {
     void logWritten() {
         ModelVersion drop = dropped;
         if (drop != null) {
-            scene.journal().logUpTo(drop);
+            simulation.journal().logUpTo(drop);
         }
     }
 
     void logFailed() {
         ModelVersion drop = dropped;
         if (drop != null) {
-            scene.journal().reject(drop);
+            simulation.journal().reject(drop);
         }
     }
 

@@ -48,7 +48,7 @@ class DuplicateMatrixTest {
         }
     }
 
-    private static final List<WriterOutcome> FATES = List.of(
+    private static final List<WriterOutcome> OUTCOMES = List.of(
             WriterOutcome.CONFIRMED,
             WriterOutcome.LOG_ERROR,
             WriterOutcome.ROLLBACK,
@@ -56,13 +56,13 @@ class DuplicateMatrixTest {
             WriterOutcome.LIMBO_TIMEOUT,
             WriterOutcome.LIMBO_TIMEOUT_BEFORE_THE_LOG);
 
-    static Stream<Arguments> clashes() {
+    static Stream<Arguments> cases() {
         return Stream.of(DuplicateCase.values())
-                .flatMap(clash -> FATES.stream().map(fate -> Arguments.of(clash, fate)));
+                .flatMap(testCase -> OUTCOMES.stream().map(outcome -> Arguments.of(testCase, outcome)));
     }
 
-    private static int stride(WriterOutcome fate) {
-        return switch (fate) {
+    private static int stride(WriterOutcome outcome) {
+        return switch (outcome) {
             case QUORUM_CONFIRMED -> 298;
             case LIMBO_TIMEOUT -> 158;
             case LIMBO_TIMEOUT_BEFORE_THE_LOG, ROLLBACK -> 58;
@@ -71,31 +71,31 @@ class DuplicateMatrixTest {
     }
 
     @ParameterizedTest
-    @MethodSource("clashes")
-    void failsBuildOnlyOnConfirmedDuplicate(DuplicateCase clash, WriterOutcome fate) {
-        Script writer = fate.complete(Script.builder("T").statement(clash.ops.toArray(new Op[0])));
+    @MethodSource("cases")
+    void failsBuildOnlyOnConfirmedDuplicate(DuplicateCase testCase, WriterOutcome outcome) {
+        Script writer = outcome.complete(Script.builder("T").statement(testCase.ops.toArray(new Op[0])));
         for (long stepRows : new long[] {1, 2}) {
-            new ScheduleRunner(clash + ", " + fate + ", steps of " + stepRows)
+            new ScheduleRunner(testCase + ", " + outcome + ", steps of " + stepRows)
                     .runInterleavings(
-                            new TableSetup(clash.rows, KeyKind.PLAIN, true, stepRows),
+                            new TableSetup(testCase.rows, KeyKind.PLAIN, true, stepRows),
                             writer,
                             BuildScripts.FINISH,
-                            stride(fate),
-                            scene -> fate.begin(scene, "T"),
-                            scene -> checkEnd(scene, clash));
+                            stride(outcome),
+                            simulation -> outcome.begin(simulation, "T"),
+                            simulation -> checkEnd(simulation, testCase));
         }
     }
 
     /** Checks that the writer was atomic and that the build's outcome matches the presence of duplicates. */
-    private static void checkEnd(Simulation scene, DuplicateCase clash) {
-        Map<Long, @Nullable Long> rows = scene.rows();
-        assertEquals(Change.expectedRows(clash.rows, scene.isConfirmed("T") ? clash.ops : List.of()), rows);
+    private static void checkEnd(Simulation simulation, DuplicateCase testCase) {
+        Map<Long, @Nullable Long> rows = simulation.rows();
+        assertEquals(Change.expectedRows(testCase.rows, simulation.isConfirmed("T") ? testCase.ops : List.of()), rows);
         List<Long> keys = new ArrayList<>(new TreeMap<>(rows).values());
         keys.removeIf(key -> key == null);
         boolean duplicate = keys.stream().distinct().count() < keys.size();
-        BuildPhase end = scene.finalBuildPhase();
+        BuildPhase end = simulation.finalBuildPhase();
         assertTrue(end == BuildPhase.DONE || end == BuildPhase.FAILED, () -> "unexpected final phase: " + end);
-        if (clash.name().startsWith("D7")) {
+        if (testCase.name().startsWith("D7")) {
             assertTrue(
                     end == BuildPhase.FAILED || !duplicate, "the build may succeed only if the duplicate was repaired");
         } else {

@@ -7,15 +7,15 @@ import org.tarndb.txn.quorum.LocalQuorum;
 
 /** A driver that applies journal and quorum events to both the database and the model. */
 final class JournalDriver {
-    private final Simulation scene;
+    private final Simulation simulation;
     private final TestDatabase db;
-    private final ModelPipeline order;
+    private final ModelPipeline pipeline;
     private final LocalQuorum quorum;
 
-    JournalDriver(Simulation scene, LocalQuorum quorum) {
-        this.scene = scene;
-        this.db = scene.db();
-        this.order = scene.order();
+    JournalDriver(Simulation simulation, LocalQuorum quorum) {
+        this.simulation = simulation;
+        this.db = simulation.db();
+        this.pipeline = simulation.pipeline();
         this.quorum = quorum;
     }
 
@@ -36,7 +36,7 @@ final class JournalDriver {
     /** Makes the journal durable up to the build's newest record. */
     void logBuild() {
         ModelVersion last = null;
-        for (ModelVersion version : order.limbo()) {
+        for (ModelVersion version : pipeline.limbo()) {
             if (version.journaled && !version.durable && version.isBuildCommit()) {
                 last = version;
             }
@@ -49,46 +49,46 @@ final class JournalDriver {
     void logUpTo(ModelVersion commit) {
         if (commit.isPending() && !commit.durable) {
             db.journal.acknowledge(csnOf(commit));
-            order.markDurable(commit);
+            pipeline.markDurable(commit);
         }
     }
 
     void reject(ModelVersion commit) {
         if (commit.isPending() && !commit.durable) {
             db.journal.reject(csnOf(commit));
-            order.reject(commit);
+            pipeline.reject(commit);
             notifyRollback(commit);
         }
     }
 
     private long csnOf(ModelVersion commit) {
         List<DatabaseVersion> versions = db.pipeline().openVersions();
-        return versions.get(order.openVersions().indexOf(commit)).csn();
+        return versions.get(pipeline.openVersions().indexOf(commit)).csn();
     }
 
     private void notifyRollback(ModelVersion first) {
-        scene.writers().forEach(writer -> writer.model.onRollback(first));
+        simulation.writers().forEach(writer -> writer.model.onRollback(first));
     }
 
     void acknowledge() {
         quorum.acknowledge(0, quorum.appendedCsn());
-        order.acknowledge();
+        pipeline.acknowledge();
     }
 
     void logAll() {
         db.journal.acknowledgeAll();
-        order.markAllDurable();
+        pipeline.markAllDurable();
     }
 
     /** Advances time past the quorum timeout, which rolls back the oldest undecided commit and all later ones. */
     void timeOut() {
-        ModelVersion first = order.firstUndecided();
+        ModelVersion first = pipeline.firstUndecided();
         db.scheduler.advance(Simulation.LIMBO_TIMEOUT.toNanos());
         if (first != null) {
-            scene.writers().stream()
+            simulation.writers().stream()
                     .filter(writer -> writer.model.commit() == first)
                     .forEach(WriterDriver::proceed);
-            order.rollBackFrom(first);
+            pipeline.rollBackFrom(first);
             notifyRollback(first);
         }
     }

@@ -23,47 +23,48 @@ class ManyWritersMatrixTest {
 
     private static void play(long seed) {
         Random random = new Random(seed);
-        List<WriterOutcome> fates = new ArrayList<>();
+        List<WriterOutcome> outcomes = new ArrayList<>();
         List<List<Event>> scripts = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
-            WriterOutcome fate = pick(random, WriterOutcome.values());
-            fates.add(fate);
-            scripts.add(writer(random, "T" + i, fate).events());
+            WriterOutcome outcome = pick(random, WriterOutcome.values());
+            outcomes.add(outcome);
+            scripts.add(writer(random, "T" + i, outcome).events());
         }
         scripts.add(build(random).events());
-        TableSetup setting = new TableSetup(
+        TableSetup setup = new TableSetup(
                 rows(random), pick(random, KeyKind.values()), random.nextInt(4) > 0, 1 + random.nextInt(3));
         new ScheduleRunner("seed " + seed)
                 .run(
-                        setting,
+                        setup,
                         Interleaver.random(random, scripts),
                         "",
-                        scene -> {
-                            for (int i = 0; i < fates.size(); i++) {
-                                fates.get(i).begin(scene, "T" + (i + 1));
+                        simulation -> {
+                            for (int i = 0; i < outcomes.size(); i++) {
+                                outcomes.get(i).begin(simulation, "T" + (i + 1));
                             }
                         },
-                        scene -> {});
+                        simulation -> {});
     }
 
     /** Returns a script with one or two random changes and the given outcome. */
-    private static Script writer(Random random, String name, WriterOutcome fate) {
-        Script.Builder draft = Script.builder(name);
-        if (fate == WriterOutcome.CONFLICT) {
-            draft.snapshot();
+    private static Script writer(Random random, String name, WriterOutcome outcome) {
+        Script.Builder builder = Script.builder(name);
+        if (outcome == WriterOutcome.CONFLICT) {
+            builder.snapshot();
         }
-        change(random, draft);
-        if (fate == WriterOutcome.SAVEPOINT_ROLLBACK) {
-            draft.savepoint();
-            change(random, draft);
+        change(random, builder);
+        if (outcome == WriterOutcome.SAVEPOINT_ROLLBACK) {
+            builder.savepoint();
+            change(random, builder);
         } else if (random.nextInt(3) == 0) {
-            change(random, draft);
+            change(random, builder);
         }
-        return fate.complete(draft);
+        return outcome.complete(builder);
     }
 
-    private static void change(Random random, Script.Builder draft) {
-        pick(random, Change.values()).appendTo(draft, 2 + 2 * random.nextInt(4), KEYS.get(random.nextInt(KEYS.size())));
+    private static void change(Random random, Script.Builder builder) {
+        pick(random, Change.values())
+                .appendTo(builder, 2 + 2 * random.nextInt(4), KEYS.get(random.nextInt(KEYS.size())));
     }
 
     private static Script build(Random random) {

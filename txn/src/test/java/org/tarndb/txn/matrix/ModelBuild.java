@@ -19,7 +19,7 @@ final class ModelBuild {
     /** A step that is scanning version {@code from} up to the cursor {@code end}. */
     record Step(ModelVersion from, Cursor end) {}
 
-    private final ModelPipeline order;
+    private final ModelPipeline pipeline;
     private final KeyKind kind;
     private final boolean unique;
     private final long stepRows;
@@ -36,8 +36,8 @@ final class ModelBuild {
     private @Nullable BuildPhase pendingPhase;
     private @Nullable BuildPhase finalPhase;
 
-    ModelBuild(ModelPipeline order, KeyKind kind, boolean unique, long stepRows) {
-        this.order = order;
+    ModelBuild(ModelPipeline pipeline, KeyKind kind, boolean unique, long stepRows) {
+        this.pipeline = pipeline;
         this.kind = kind;
         this.unique = unique;
         this.stepRows = stepRows;
@@ -62,7 +62,7 @@ final class ModelBuild {
     }
 
     void register() {
-        registration = order.addIndex(Kind.REGISTRATION, IndexState.BUILDING, Cursor.NOTHING);
+        registration = pipeline.addIndex(Kind.REGISTRATION, IndexState.BUILDING, Cursor.NOTHING);
         proceed();
     }
 
@@ -92,7 +92,7 @@ final class ModelBuild {
     /** Starts a step. Returns null if the index is complete or dropped. */
     @Nullable
     Step beginStep() {
-        ModelVersion tip = order.tip();
+        ModelVersion tip = pipeline.tip();
         if (!tip.hasIndex() || tip.cursor.isEnd()) {
             return null;
         }
@@ -103,7 +103,7 @@ final class ModelBuild {
 
     /** Returns the allowed outcomes of a step. There can be several if the rows contain more than one duplicate. */
     Set<Outcome> outcomesOf(@Nullable Step step) {
-        ModelVersion tip = order.tip();
+        ModelVersion tip = pipeline.tip();
         if (step == null) {
             return EnumSet.of(tip.hasIndex() ? Outcome.COMPLETE : Outcome.DROPPED);
         }
@@ -121,14 +121,14 @@ final class ModelBuild {
     /** Returns the outcome for each duplicate pair. Only a confirmed, unchanged pair fails the build. */
     private Set<Outcome> classifyDuplicates(List<Row[]> pairs) {
         Set<Outcome> outcomes = EnumSet.noneOf(Outcome.class);
-        ModelVersion tip = order.tip();
+        ModelVersion tip = pipeline.tip();
         for (Row[] pair : pairs) {
             if (!tip.hasIndex()) {
                 outcomes.add(Outcome.DROPPED);
             } else if (!hasBoth(tip.rows, pair)) {
                 outcomes.add(Outcome.RETRY);
             } else {
-                outcomes.add(hasBoth(order.confirmed().rows, pair) ? Outcome.DUPLICATE : Outcome.WAIT);
+                outcomes.add(hasBoth(pipeline.confirmed().rows, pair) ? Outcome.DUPLICATE : Outcome.WAIT);
             }
         }
         return outcomes;
@@ -139,18 +139,18 @@ final class ModelBuild {
     }
 
     void install(Step step) {
-        order.addIndex(Kind.STEP, order.tip().index, step.end);
+        pipeline.addIndex(Kind.STEP, pipeline.tip().index, step.end);
     }
 
     Outcome activate() {
-        ModelVersion tip = order.tip();
+        ModelVersion tip = pipeline.tip();
         if (!tip.hasIndex()) {
             return Outcome.DROPPED;
         }
         if (!tip.cursor.isEnd()) {
             return Outcome.RETRY;
         }
-        activation = order.addIndex(Kind.ACTIVATION, IndexState.PUBLIC, Cursor.END);
+        activation = pipeline.addIndex(Kind.ACTIVATION, IndexState.PUBLIC, Cursor.END);
         return Outcome.PREPARED;
     }
 
@@ -202,7 +202,7 @@ final class ModelBuild {
      * attempt.
      */
     private void activateIfComplete() {
-        if (beginStep() == null && order.tip().hasIndex()) {
+        if (beginStep() == null && pipeline.tip().hasIndex()) {
             activate();
         }
     }
@@ -231,25 +231,25 @@ final class ModelBuild {
             }
             case DUPLICATE -> pendingPhase = BuildPhase.FAILED;
             case DROPPED -> {
-                if (order.limbo().isEmpty()) {
+                if (pipeline.limbo().isEmpty()) {
                     pendingPhase = BuildPhase.CANCELED;
                 } else {
-                    awaited = order.tip();
+                    awaited = pipeline.tip();
                 }
             }
-            default -> awaited = order.tip();
+            default -> awaited = pipeline.tip();
         }
         return true;
     }
 
     private boolean remove() {
-        if (order.tip().hasIndex()) {
-            awaited = order.addIndex(Kind.REMOVAL, IndexState.ABSENT, Cursor.NOTHING);
-        } else if (order.limbo().isEmpty()) {
+        if (pipeline.tip().hasIndex()) {
+            awaited = pipeline.addIndex(Kind.REMOVAL, IndexState.ABSENT, Cursor.NOTHING);
+        } else if (pipeline.limbo().isEmpty()) {
             finalPhase = pendingPhase;
             return false;
         } else {
-            awaited = order.tip();
+            awaited = pipeline.tip();
         }
         return true;
     }

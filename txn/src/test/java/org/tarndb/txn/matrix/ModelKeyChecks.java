@@ -39,11 +39,11 @@ final class ModelKeyChecks {
     }
 
     private void check(KeyClaim claim, boolean wasBuilding) {
-        Row row = writer.delta().get(claim.a);
+        Row row = writer.writeSet().get(claim.a);
         if (row == null || !claim.key.equals(writer.uniqueKey(row))) {
             return;
         }
-        for (Row own : writer.delta().values()) {
+        for (Row own : writer.writeSet().values()) {
             if (own != null && own.a != claim.a && claim.key.equals(writer.uniqueKey(own))) {
                 throw new StatementSignal.Failure(ErrorCode.UNIQUE_VIOLATION);
             }
@@ -59,7 +59,7 @@ final class ModelKeyChecks {
                 holder = writer.preparedHolder(tip, claim.key, claim.a);
             }
             if (holder == null) {
-                ModelVersion confirmed = writer.order.confirmed();
+                ModelVersion confirmed = writer.pipeline.confirmed();
                 if (confirmed.ordinal < tip.ordinal && findIndexedHolder(confirmed, claim) != null) {
                     writer.dependOn(tip);
                 }
@@ -82,7 +82,7 @@ final class ModelKeyChecks {
     }
 
     private boolean isConfirmed(Row row) {
-        return writer.order.confirmed().rows.get(row.a) == row;
+        return writer.pipeline.confirmed().rows.get(row.a) == row;
     }
 
     private @Nullable Row findIndexedHolder(ModelVersion version, KeyClaim claim) {
@@ -90,7 +90,7 @@ final class ModelKeyChecks {
             if (version.hasIndex()
                     && version.cursor.covers(other.a)
                     && other.a != claim.a
-                    && !writer.delta().containsKey(other.a)
+                    && !writer.writeSet().containsKey(other.a)
                     && claim.key.equals(writer.uniqueKey(other))) {
                 return other;
             }

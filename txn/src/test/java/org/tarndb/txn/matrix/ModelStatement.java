@@ -13,7 +13,7 @@ final class ModelStatement {
 
     private final ModelWriter writer;
     private final List<Op> ops;
-    private final NavigableMap<Long, @Nullable Row> deltaBefore;
+    private final NavigableMap<Long, @Nullable Row> writeSetBefore;
     private ModelVersion version;
     private NavigableMap<Long, Row> view;
     private int nextOp;
@@ -32,18 +32,18 @@ final class ModelStatement {
         this.ops = ops;
         this.checks = new ModelKeyChecks(writer);
         this.commitWait = new ModelWait(writer);
-        this.deltaBefore = new TreeMap<>(writer.delta());
+        this.writeSetBefore = new TreeMap<>(writer.writeSet());
         this.version = writer.versionToRead();
-        this.view = ModelPipeline.apply(version.rows, deltaBefore);
+        this.view = ModelPipeline.apply(version.rows, writeSetBefore);
     }
 
-    NavigableMap<Long, @Nullable Row> deltaBefore() {
-        return deltaBefore;
+    NavigableMap<Long, @Nullable Row> writeSetBefore() {
+        return writeSetBefore;
     }
 
     /** Runs or resumes the statement. Returns true if it finished and false if it is blocked. */
     boolean run() {
-        if (writer.isDoomed() && nextOp == 0 && !rowStarted) {
+        if (writer.isAborted() && nextOp == 0 && !rowStarted) {
             throw new StatementSignal.Failure(ErrorCode.DEPENDENCY_ROLLED_BACK);
         }
         try {
@@ -62,12 +62,12 @@ final class ModelStatement {
     }
 
     private void restart() {
-        if (writer.isDoomed()) {
+        if (writer.isAborted()) {
             throw new StatementSignal.Failure(ErrorCode.DEPENDENCY_ROLLED_BACK);
         }
-        writer.setDelta(new TreeMap<>(deltaBefore));
+        writer.setWriteSet(new TreeMap<>(writeSetBefore));
         version = writer.tip();
-        view = ModelPipeline.apply(version.rows, deltaBefore);
+        view = ModelPipeline.apply(version.rows, writeSetBefore);
         nextOp = 0;
         rowStarted = false;
         insertions.clear();
@@ -134,11 +134,12 @@ final class ModelStatement {
             return read;
         }
         lock(a);
-        NavigableMap<Long, @Nullable Row> delta = writer.delta();
-        if (delta.containsKey(a) != deltaBefore.containsKey(a) || delta.get(a) != deltaBefore.get(a)) {
+        NavigableMap<Long, @Nullable Row> writeSet = writer.writeSet();
+        if (writeSet.containsKey(a) != writeSetBefore.containsKey(a) || writeSet.get(a) != writeSetBefore.get(a)) {
             return null; // This statement has already changed the row.
         }
-        Row current = delta.containsKey(a) ? delta.get(a) : writer.tip().rows.get(a);
+        Row current =
+                writeSet.containsKey(a) ? writeSet.get(a) : writer.tip().rows.get(a);
         if (current != read) {
             throw writer.repeatableRead
                     ? new StatementSignal.Failure(ErrorCode.SERIALIZATION_FAILURE)
@@ -150,12 +151,12 @@ final class ModelStatement {
 
     private void put(@Nullable Row old, Row row) {
         lockKeys(old, row);
-        writer.delta().put(row.a, row);
+        writer.writeSet().put(row.a, row);
     }
 
     private void remove(Row old) {
         lockKeys(old, null);
-        writer.delta().put(old.a, null);
+        writer.writeSet().put(old.a, null);
     }
 
     private void insert(Row row) {
@@ -169,14 +170,14 @@ final class ModelStatement {
     }
 
     private void requireAbsent(Row row) {
-        if (writer.delta().get(row.a) != null) {
+        if (writer.writeSet().get(row.a) != null) {
             throw new StatementSignal.Failure(ErrorCode.UNIQUE_VIOLATION);
         }
-        while (!writer.delta().containsKey(row.a)) {
+        while (!writer.writeSet().containsKey(row.a)) {
             commitWait.await();
             ModelVersion tip = writer.tip();
             Row current = tip.rows.get(row.a);
-            Row confirmed = writer.order.confirmed().rows.get(row.a);
+            Row confirmed = writer.pipeline.confirmed().rows.get(row.a);
             if (current == null) {
                 if (writer.repeatableRead && version.rows.containsKey(row.a)) {
                     throw new StatementSignal.Failure(ErrorCode.SERIALIZATION_FAILURE);
@@ -215,7 +216,7 @@ final class ModelStatement {
             return;
         }
         awaitedLock = key;
-        if (writer.isDoomed()) {
+        if (writer.isAborted()) {
             cancelLockRequest();
             throw new StatementSignal.Failure(ErrorCode.DEPENDENCY_ROLLED_BACK);
         }

@@ -30,8 +30,8 @@ final class ModelWait {
         if (awaited == null) {
             return;
         }
-        if (writer.order.limbo().stream().anyMatch(version -> version.ordinal <= awaited.ordinal)) {
-            if (writer.isDoomed()) {
+        if (writer.pipeline.limbo().stream().anyMatch(version -> version.ordinal <= awaited.ordinal)) {
+            if (writer.isAborted()) {
                 throw new StatementSignal.Failure(ErrorCode.DEPENDENCY_ROLLED_BACK);
             }
             throw StatementSignal.Blocked.INSTANCE;

@@ -23,7 +23,7 @@ final class ModelWriter {
     }
 
     final String name;
-    final ModelPipeline order;
+    final ModelPipeline pipeline;
     final ModelLocks locks;
     final KeyKind kind;
     final boolean unique;
@@ -31,7 +31,7 @@ final class ModelWriter {
     final boolean synchronous;
 
     private State state = State.IDLE;
-    private NavigableMap<Long, @Nullable Row> delta = new TreeMap<>();
+    private NavigableMap<Long, @Nullable Row> writeSet = new TreeMap<>();
     private NavigableMap<Long, @Nullable Row> atSavepoint = new TreeMap<>();
     private @Nullable ModelStatement statement;
     private Deque<List<Op>> pending = new ArrayDeque<>();
@@ -39,20 +39,20 @@ final class ModelWriter {
     private @Nullable ModelVersion snapshot;
     private @Nullable ModelVersion baseVersion;
     private long newestOrdinal = -1;
-    private boolean doomed;
+    private boolean aborted;
     private boolean readOnly;
     private @Nullable ErrorCode error;
 
     ModelWriter(
             String name,
-            ModelPipeline order,
+            ModelPipeline pipeline,
             ModelLocks locks,
             KeyKind kind,
             boolean unique,
             boolean repeatableRead,
             boolean synchronous) {
         this.name = name;
-        this.order = order;
+        this.pipeline = pipeline;
         this.locks = locks;
         this.kind = kind;
         this.unique = unique;
@@ -81,12 +81,12 @@ final class ModelWriter {
         return version != null && !readOnly && version.confirmed;
     }
 
-    boolean isDoomed() {
-        return doomed;
+    boolean isAborted() {
+        return aborted;
     }
 
-    NavigableMap<Long, @Nullable Row> delta() {
-        return delta;
+    NavigableMap<Long, @Nullable Row> writeSet() {
+        return writeSet;
     }
 
     /** Returns the row's unique key, or null if uniqueness does not apply to the row. */
@@ -102,8 +102,8 @@ final class ModelWriter {
 
     /** Returns the tip and records the transaction's dependency on it. */
     ModelVersion tip() {
-        newestOrdinal = Math.max(newestOrdinal, order.tip().ordinal);
-        return order.tip();
+        newestOrdinal = Math.max(newestOrdinal, pipeline.tip().ordinal);
+        return pipeline.tip();
     }
 
     /** Returns the version for the next statement, taking the {@code REPEATABLE READ} snapshot on first use. */
@@ -111,14 +111,14 @@ final class ModelWriter {
         if (!repeatableRead) {
             return newestToRead();
         }
-        ModelVersion taken = snapshot == null ? order.confirmed() : snapshot;
+        ModelVersion taken = snapshot == null ? pipeline.confirmed() : snapshot;
         snapshot = taken;
         return taken;
     }
 
     private ModelVersion newestToRead() {
         ModelVersion prepared = baseVersion;
-        return prepared != null && prepared.ordinal > order.confirmed().ordinal ? prepared : order.confirmed();
+        return prepared != null && prepared.ordinal > pipeline.confirmed().ordinal ? prepared : pipeline.confirmed();
     }
 
     void dependOn(ModelVersion version) {
@@ -157,7 +157,7 @@ final class ModelWriter {
             } catch (StatementSignal.Failure e) {
                 error = e.code();
                 pending.clear();
-                delta = Objects.requireNonNull(statement).deltaBefore();
+                writeSet = Objects.requireNonNull(statement).writeSetBefore();
                 endStatement();
                 if (e.code().sqlState().startsWith("40")) {
                     end();
@@ -185,20 +185,20 @@ final class ModelWriter {
         running.cancelLockRequest();
         error = ErrorCode.QUERY_CANCELED;
         pending.clear();
-        delta = running.deltaBefore();
+        writeSet = running.writeSetBefore();
         endStatement();
     }
 
-    void setDelta(NavigableMap<Long, @Nullable Row> changed) {
-        delta = changed;
+    void setWriteSet(NavigableMap<Long, @Nullable Row> changed) {
+        writeSet = changed;
     }
 
     void setSavepoint() {
-        atSavepoint = new TreeMap<>(delta);
+        atSavepoint = new TreeMap<>(writeSet);
     }
 
     void rollbackToSavepoint() {
-        delta = new TreeMap<>(atSavepoint);
+        writeSet = new TreeMap<>(atSavepoint);
     }
 
     void rollback() {
@@ -214,15 +214,15 @@ final class ModelWriter {
     void prepare() {
         error = null;
         ModelVersion last = lastRead();
-        if (doomed) {
+        if (aborted) {
             error = ErrorCode.DEPENDENCY_ROLLED_BACK;
-        } else if (delta.isEmpty()) {
+        } else if (writeSet.isEmpty()) {
             readOnly = true;
             commit = last;
         } else if (isDuplicate()) {
             error = ErrorCode.UNIQUE_VIOLATION;
         } else {
-            commit = order.addRows(delta, synchronous);
+            commit = pipeline.addRows(writeSet, synchronous);
         }
         end();
         if (error == null && commit != null) {
@@ -234,7 +234,7 @@ final class ModelWriter {
     /** Returns the newest prepared version that the transaction depends on. A read-only commit waits for it. */
     private @Nullable ModelVersion lastRead() {
         ModelVersion last = null;
-        for (ModelVersion version : order.limbo()) {
+        for (ModelVersion version : pipeline.limbo()) {
             if (version.ordinal <= newestOrdinal) {
                 last = version;
             }
@@ -244,15 +244,15 @@ final class ModelWriter {
 
     /** Checks uniqueness at prepare time against the tip's index and the rows of prepared transactions. */
     private boolean isDuplicate() {
-        ModelVersion tip = order.tip();
+        ModelVersion tip = pipeline.tip();
         if (!tip.hasIndex()) {
             return false;
         }
-        NavigableMap<Long, Row> rows = ModelPipeline.apply(tip.rows, delta);
+        NavigableMap<Long, Row> rows = ModelPipeline.apply(tip.rows, writeSet);
         for (Row row : rows.values()) {
             Row old = tip.rows.get(row.a);
             Object key = uniqueKey(row);
-            if (delta.get(row.a) != row || key == null || (old != null && key.equals(uniqueKey(old)))) {
+            if (writeSet.get(row.a) != row || key == null || (old != null && key.equals(uniqueKey(old)))) {
                 continue;
             }
             boolean indexed = rows.values().stream()
@@ -270,11 +270,11 @@ final class ModelWriter {
         if (!tip.hasIndex() || tip.cursor.isEnd()) {
             return null;
         }
-        for (ModelVersion prepared : order.limbo()) {
+        for (ModelVersion prepared : pipeline.limbo()) {
             for (Row row : prepared.written.values()) {
                 if (row != null
                         && row.a != a
-                        && !delta.containsKey(row.a)
+                        && !writeSet.containsKey(row.a)
                         && tip.rows.get(row.a) == row
                         && key.equals(uniqueKey(row))) {
                     return row;
@@ -286,12 +286,12 @@ final class ModelWriter {
 
     /** Aborts the transaction if it depends on {@code first} or a later version, which were rolled back. */
     void onRollback(ModelVersion first) {
-        doomed |= (state == State.IDLE || state == State.IN_STATEMENT) && newestOrdinal >= first.ordinal;
+        aborted |= (state == State.IDLE || state == State.IN_STATEMENT) && newestOrdinal >= first.ordinal;
     }
 
     @Override
     public String toString() {
-        return name + " " + state + (doomed ? ", doomed" : "") + (error == null ? "" : ", " + error) + " "
-                + delta.keySet() + delta.values();
+        return name + " " + state + (aborted ? ", aborted" : "") + (error == null ? "" : ", " + error) + " "
+                + writeSet.keySet() + writeSet.values();
     }
 }

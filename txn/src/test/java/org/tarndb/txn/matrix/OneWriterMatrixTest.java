@@ -16,14 +16,14 @@ import org.tarndb.txn.indexbuild.BuildPhase;
  * build.
  */
 class OneWriterMatrixTest {
-    static Stream<Arguments> fates() {
+    static Stream<Arguments> outcomes() {
         return Stream.of(WriterOutcome.values())
-                .flatMap(fate -> Stream.of(Arguments.of(fate, true), Arguments.of(fate, false)));
+                .flatMap(outcome -> Stream.of(Arguments.of(outcome, true), Arguments.of(outcome, false)));
     }
 
     /** Returns the sampling interval for the default test budget. Longer scripts have more interleavings. */
-    private static int stride(WriterOutcome fate, boolean unique) {
-        int stride = switch (fate) {
+    private static int stride(WriterOutcome outcome, boolean unique) {
+        int stride = switch (outcome) {
             case QUORUM_CONFIRMED -> 283;
             case QUORUM_FASTER_THAN_THE_LOG -> 653;
             case LIMBO_TIMEOUT, SAVEPOINT_ROLLBACK, CONFLICT, STATEMENT_CANCELED -> 113;
@@ -34,25 +34,25 @@ class OneWriterMatrixTest {
     }
 
     @ParameterizedTest
-    @MethodSource("fates")
-    void buildSucceedsInEveryInterleaving(WriterOutcome fate, boolean unique) {
+    @MethodSource("outcomes")
+    void buildSucceedsInEveryInterleaving(WriterOutcome outcome, boolean unique) {
         for (Change change : Change.values()) {
-            TableSetup setting = new TableSetup(Change.ROWS, KeyKind.PLAIN, unique, 2);
-            Script writer = fate.script("T", change, 4, 100L);
+            TableSetup setup = new TableSetup(Change.ROWS, KeyKind.PLAIN, unique, 2);
+            Script writer = outcome.script("T", change, 4, 100L);
             Map<Long, Long> before = Change.expectedRows(Change.ROWS, List.of());
             Map<Long, Long> after = Change.expectedRows(Change.ROWS, change.ops(4, 100L));
-            new ScheduleRunner(change + ", " + fate + (unique ? ", unique" : ""))
+            new ScheduleRunner(change + ", " + outcome + (unique ? ", unique" : ""))
                     .runInterleavings(
-                            setting,
+                            setup,
                             writer,
                             BuildScripts.FINISH,
-                            stride(fate, unique),
-                            scene -> fate.begin(scene, "T"),
-                            scene -> {
-                                assertEquals(BuildPhase.DONE, scene.finalBuildPhase());
+                            stride(outcome, unique),
+                            simulation -> outcome.begin(simulation, "T"),
+                            simulation -> {
+                                assertEquals(BuildPhase.DONE, simulation.finalBuildPhase());
                                 assertEquals(
-                                        scene.isConfirmed("T") ? after : before,
-                                        scene.rows(),
+                                        simulation.isConfirmed("T") ? after : before,
+                                        simulation.rows(),
                                         "rows must match the writer's outcome");
                             });
         }

@@ -21,7 +21,7 @@ final class ScheduleRunner {
 
     /** Runs the interleavings of a writer and a build, or every {@code stride}-th one with the default budget. */
     void runInterleavings(
-            TableSetup setting,
+            TableSetup setup,
             Script writer,
             Script build,
             int stride,
@@ -30,7 +30,7 @@ final class ScheduleRunner {
         int[] index = {0};
         Interleaver.forEach(writer.events(), build.events(), schedule -> {
             if (BUDGET > 1 || (index[0] + sampleOffset) % stride == 0) {
-                run(setting, schedule, " #" + index[0], beginWriters, finalCheck);
+                run(setup, schedule, " #" + index[0], beginWriters, finalCheck);
             }
             index[0]++;
         });
@@ -39,7 +39,7 @@ final class ScheduleRunner {
 
     /** Runs one schedule unless the name filter excludes it. */
     void run(
-            TableSetup setting,
+            TableSetup setup,
             List<Event> schedule,
             String name,
             Consumer<Simulation> beginWriters,
@@ -49,11 +49,11 @@ final class ScheduleRunner {
             return;
         }
 
-        try (Simulation scene = new Simulation(setting)) {
-            beginWriters.accept(scene);
-            scene.play(schedule);
-            scene.finish();
-            finalCheck.accept(scene);
+        try (Simulation simulation = new Simulation(setup)) {
+            beginWriters.accept(simulation);
+            simulation.play(schedule);
+            simulation.finish();
+            finalCheck.accept(simulation);
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
                     "replay with -Dtarn.test.schedule='" + Pattern.quote(fullName) + "$': " + e.getMessage(), e);

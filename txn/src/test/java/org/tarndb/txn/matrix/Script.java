@@ -16,10 +16,10 @@ record Script(String name, List<Event> events) {
 
     record Builder(String writer, List<Event> events) {
         private Builder add(String description, java.util.function.BiConsumer<Simulation, WriterDriver> action) {
-            events.add(new Event(writer + ": " + description, scene -> {
-                WriterDriver driver = scene.writer(writer);
+            events.add(new Event(writer + ": " + description, simulation -> {
+                WriterDriver driver = simulation.writer(writer);
                 if (driver != null) {
-                    action.accept(scene, driver);
+                    action.accept(simulation, driver);
                 }
             }));
             return this;
@@ -28,56 +28,66 @@ record Script(String name, List<Event> events) {
         Builder statement(Op... ops) {
             return add(
                     List.of(ops).toString(),
-                    (scene, driver) -> scene.whenIdle(driver, () -> driver.execute(List.of(List.of(ops)))));
+                    (simulation, driver) -> simulation.whenIdle(driver, () -> driver.execute(List.of(List.of(ops)))));
         }
 
         /** Adds one event that runs each operation as a separate statement. */
         Builder statements(List<Op> ops) {
             return add(
                     "separate statements " + ops,
-                    (scene, driver) -> scene.whenIdle(
+                    (simulation, driver) -> simulation.whenIdle(
                             driver,
                             () -> driver.execute(ops.stream().map(List::of).toList())));
         }
 
         Builder savepoint() {
-            return add("savepoint", (scene, driver) -> scene.whenIdle(driver, driver::setSavepoint));
+            return add("savepoint", (simulation, driver) -> simulation.whenIdle(driver, driver::setSavepoint));
         }
 
         Builder rollbackToSavepoint() {
-            return add("rollback to savepoint", (scene, driver) -> scene.whenIdle(driver, driver::rollbackToSavepoint));
+            return add(
+                    "rollback to savepoint",
+                    (simulation, driver) -> simulation.whenIdle(driver, driver::rollbackToSavepoint));
         }
 
         Builder snapshot() {
-            return add("takes its snapshot", (scene, driver) -> scene.whenIdle(driver, driver::takeSnapshot));
+            return add("takes its snapshot", (simulation, driver) -> simulation.whenIdle(driver, driver::takeSnapshot));
         }
 
         Builder rollback() {
-            return add("rollback", (scene, driver) -> scene.whenIdle(driver, driver::rollback));
+            return add("rollback", (simulation, driver) -> simulation.whenIdle(driver, driver::rollback));
         }
 
         Builder prepare() {
-            return add("prepare", (scene, driver) -> scene.whenIdle(driver, driver::prepare));
+            return add("prepare", (simulation, driver) -> simulation.whenIdle(driver, driver::prepare));
         }
 
         Builder logWritten() {
-            return add("log written", (scene, driver) -> scene.journal().logWritten(driver));
+            return add(
+                    "log written", (simulation, driver) -> simulation.journal().logWritten(driver));
         }
 
         Builder logFailed() {
-            return add("log failed", (scene, driver) -> scene.journal().logFailed(driver));
+            return add(
+                    "log failed", (simulation, driver) -> simulation.journal().logFailed(driver));
         }
 
         Builder acknowledged() {
-            return add("quorum acknowledges", (scene, driver) -> scene.journal().acknowledge());
+            return add(
+                    "quorum acknowledges",
+                    (simulation, driver) -> simulation.journal().acknowledge());
         }
 
         Builder decisionWritten() {
-            return add("decision written", (scene, driver) -> scene.journal().logAll());
+            return add(
+                    "decision written",
+                    (simulation, driver) -> simulation.journal().logAll());
         }
 
         Builder timeOut() {
-            return add("quorum times out", (scene, driver) -> scene.journal().timeOut());
+            return add(
+                    "quorum times out",
+                    (simulation, driver) -> simulation.journal().timeOut());
         }
 
         Builder cancelStatement() {

@@ -25,15 +25,15 @@ import org.tarndb.txn.quorum.LocalQuorum;
 
 /** A harness that runs a schedule against a real database and the reference model, comparing them after each event. */
 final class Simulation implements AutoCloseable {
-    static final TableName INDEX = new TableName("PUBLIC", "I");
+    static final TableName INDEX = new TableName("public", "I");
     static final Duration LIMBO_TIMEOUT = Duration.ofSeconds(5);
     static final TableSpec TABLE = TestDatabase.table(column("B"), column("C"), column("D"));
     private static final DatabaseOptions OPTIONS =
             DatabaseOptions.defaults().withLockTimeout(Duration.ofDays(1)).withLimboTimeout(LIMBO_TIMEOUT);
 
-    private final TableSetup setting;
+    private final TableSetup setup;
     private final TestDatabase db;
-    private final ModelPipeline order;
+    private final ModelPipeline pipeline;
     private final ModelLocks locks = new ModelLocks();
     private final BuildDriver build;
     private final JournalDriver journal;
@@ -43,14 +43,14 @@ final class Simulation implements AutoCloseable {
     private final List<String> trace = new ArrayList<>();
     private Deque<Event> events = new ArrayDeque<>();
 
-    Simulation(TableSetup setting) {
-        this.setting = setting;
+    Simulation(TableSetup setup) {
+        this.setup = setup;
         LocalQuorum quorum = new LocalQuorum(1, 1);
-        BuildOptions options = BuildOptions.DEFAULT.withStepRows(setting.stepRows());
+        BuildOptions options = BuildOptions.DEFAULT.withStepRows(setup.stepRows());
         db = new TestDatabase(1, OPTIONS.withQuorum(quorum), options, TABLE);
-        order = new ModelPipeline(load());
-        checker = new ConsistencyChecker(db, order, setting);
-        build = new BuildDriver(this, setting, options);
+        pipeline = new ModelPipeline(load());
+        checker = new ConsistencyChecker(db, pipeline, setup);
+        build = new BuildDriver(this, setup, options);
         journal = new JournalDriver(this, quorum);
         drop = new DropDriver(this);
     }
@@ -61,9 +61,9 @@ final class Simulation implements AutoCloseable {
 
     private TreeMap<Long, Row> load() {
         TreeMap<Long, Row> rows = new TreeMap<>();
-        for (int i = 0; i < setting.rows().size(); i += 2) {
-            long b = setting.rows().get(i + 1);
-            Row row = new Row(setting.rows().get(i), b < 0 ? null : (Long) b, 0);
+        for (int i = 0; i < setup.rows().size(); i += 2) {
+            long b = setup.rows().get(i + 1);
+            Row row = new Row(setup.rows().get(i), b < 0 ? null : (Long) b, 0);
             rows.put(row.a, row);
         }
         db.insert(rows.values().stream().map(Row::values).toList());
@@ -74,8 +74,8 @@ final class Simulation implements AutoCloseable {
         return db;
     }
 
-    ModelPipeline order() {
-        return order;
+    ModelPipeline pipeline() {
+        return pipeline;
     }
 
     BuildDriver build() {
@@ -99,7 +99,7 @@ final class Simulation implements AutoCloseable {
     /** Begins a transaction in both the database and the model. */
     WriterDriver begin(String name, boolean repeatableRead, boolean synchronous) {
         WriterDriver writer = new WriterDriver(
-                db, new ModelWriter(name, order, locks, setting.kind(), setting.unique(), repeatableRead, synchronous));
+                db, new ModelWriter(name, pipeline, locks, setup.kind(), setup.unique(), repeatableRead, synchronous));
         writers.put(name, writer);
         return writer;
     }
@@ -114,7 +114,7 @@ final class Simulation implements AutoCloseable {
     }
 
     void whenIdle(WriterDriver writer, Runnable action) {
-        if (writer.isIdle() && order.tip().hasTable) {
+        if (writer.isIdle() && pipeline.tip().hasTable) {
             action.run();
         }
     }
@@ -135,11 +135,11 @@ final class Simulation implements AutoCloseable {
             }
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
-                    setting + "\n  " + String.join("\n  ", trace) + "\n  <- here; " + build + ", "
+                    setup + "\n  " + String.join("\n  ", trace) + "\n  <- here; " + build + ", "
                             + writers.values().stream()
                                     .map(w -> w.model.toString())
                                     .toList() + "\n  model: "
-                            + order.openVersions() + "\n" + e.getMessage(),
+                            + pipeline.openVersions() + "\n" + e.getMessage(),
                     e);
         }
     }
@@ -186,7 +186,7 @@ final class Simulation implements AutoCloseable {
     /** Confirms pending commits, rolls back open transactions, finishes the build and checks for leaks. */
     void finish() {
         playLast("build is resumed", build::resume);
-        for (int i = 0; i < 20 && !isQuiet(); i++) {
+        for (int i = 0; i < 20 && !isQuiescent(); i++) {
             playLast("quorum and journal acknowledge all records", () -> {
                 journal.acknowledge();
                 journal.logAll();
@@ -194,18 +194,18 @@ final class Simulation implements AutoCloseable {
             writers.values().stream().filter(WriterDriver::isIdle).forEach(WriterDriver::rollback);
             playLast("build continues", build::run);
         }
-        assertTrue(isQuiet(), () -> "all participants must finish: " + build + " " + writers.values());
+        assertTrue(isQuiescent(), () -> "all participants must finish: " + build + " " + writers.values());
         checker.checkSnapshots();
         db.checkNoLeaks();
     }
 
     private void playLast(String name, Runnable action) {
-        play(List.of(new Event(name, scene -> action.run())));
+        play(List.of(new Event(name, simulation -> action.run())));
     }
 
-    private boolean isQuiet() {
-        return order.limbo().isEmpty()
-                && build.isQuiet()
+    private boolean isQuiescent() {
+        return pipeline.limbo().isEmpty()
+                && build.isQuiescent()
                 && !drop.isWaiting()
                 && writers.values().stream().allMatch(writer -> writer.model.state() == ModelWriter.State.ENDED);
     }
@@ -219,7 +219,7 @@ final class Simulation implements AutoCloseable {
     /** Returns the confirmed rows as a map from column A to column B. */
     Map<Long, @Nullable Long> rows() {
         Map<Long, @Nullable Long> rows = new TreeMap<>();
-        order.confirmed().rows.forEach((a, row) -> rows.put(a, row.b));
+        pipeline.confirmed().rows.forEach((a, row) -> rows.put(a, row.b));
         return rows;
     }
 

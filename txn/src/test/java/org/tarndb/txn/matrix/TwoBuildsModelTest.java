@@ -105,7 +105,7 @@ class TwoBuildsModelTest {
                 event(random.nextInt(20));
                 settle();
             }
-            for (int i = 0; i < 40 && !isQuiet(); i++) {
+            for (int i = 0; i < 40 && !isQuiescent(); i++) {
                 confirmAll();
                 sessions.forEach(Session::rollbackIfIdle);
                 settle();
@@ -114,15 +114,15 @@ class TwoBuildsModelTest {
                 builds.forEach(Build::run);
                 settle();
             }
-            assertTrue(isQuiet(), "all participants must finish");
+            assertTrue(isQuiescent(), "all participants must finish");
             builds.forEach(Build::checkEnd);
             db.checkNoLeaks();
         }
 
-        private boolean isQuiet() {
+        private boolean isQuiescent() {
             return db.journal.pendingCsns().isEmpty()
                     && builds.stream().allMatch(Build::isEnded)
-                    && sessions.stream().allMatch(Session::isOver);
+                    && sessions.stream().allMatch(Session::isFinished);
         }
 
         private void event(int kind) {
@@ -168,7 +168,7 @@ class TwoBuildsModelTest {
                     builds.forEach(build -> build.check(version, table));
                 }
             }
-            builds.forEach(Build::noteDuplicates);
+            builds.forEach(Build::trackDuplicates);
         }
 
         /** A build that receives random events. */
@@ -176,7 +176,7 @@ class TwoBuildsModelTest {
             private final TableName name;
             private final KeyKind kind;
             private final boolean unique = random.nextInt(3) > 0;
-            private final ManualBuild moves;
+            private final ManualBuild manualBuild;
             private @Nullable Call<IndexBuild> start;
             private boolean threadRunning;
             private boolean isInStep;
@@ -184,9 +184,9 @@ class TwoBuildsModelTest {
             private boolean duplicateSeen;
 
             Build(String name, KeyKind kind) {
-                this.name = new TableName("PUBLIC", name);
+                this.name = new TableName("public", name);
                 this.kind = kind;
-                moves = new ManualBuild(db.pipeline(), this.name, STEPS, db.scheduler);
+                manualBuild = new ManualBuild(db.pipeline(), this.name, STEPS, db.scheduler);
             }
 
             private boolean isRegistered() {
@@ -253,7 +253,7 @@ class TwoBuildsModelTest {
                 }
                 boolean[] isDone = {false};
                 isInStep = true;
-                moves.step(() -> {
+                manualBuild.step(() -> {
                     if (!isDone[0]) {
                         isDone[0] = true;
                         Run.this.event(random.nextInt(20));
@@ -277,7 +277,7 @@ class TwoBuildsModelTest {
                 }
             }
 
-            void noteDuplicates() {
+            void trackDuplicates() {
                 DatabaseVersion confirmed = db.database.confirmedVersion();
                 TableDef table = Objects.requireNonNull(confirmed.catalog().table(TestDatabase.T));
                 List<Object> keys =
@@ -324,7 +324,7 @@ class TwoBuildsModelTest {
                 actor = db.scheduler.actor(name);
             }
 
-            boolean isOver() {
+            boolean isFinished() {
                 return call == null && (transaction == null || !transaction.isActive());
             }
 
@@ -332,7 +332,7 @@ class TwoBuildsModelTest {
                 if (call != null) {
                     return; // The previous call is still blocked.
                 }
-                if (isOver()) {
+                if (isFinished()) {
                     transaction = db.database.begin(
                             random.nextBoolean() ? IsolationLevel.READ_COMMITTED : IsolationLevel.REPEATABLE_READ,
                             false);

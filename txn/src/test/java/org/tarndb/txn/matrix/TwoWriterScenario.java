@@ -82,20 +82,20 @@ record TwoWriterScenario(
 
     static List<TwoWriterScenario> allPairs() {
         int changes = Change.values().length;
-        int fates = WriterOutcome.values().length;
-        int moments = BuildStage.values().length;
+        int outcomes = WriterOutcome.values().length;
+        int stages = BuildStage.values().length;
         return AllPairs.of(
                         changes,
                         changes,
-                        fates,
-                        fates,
+                        outcomes,
+                        outcomes,
                         3,
                         3,
                         Overlap.values().length,
-                        moments,
-                        moments,
-                        moments,
-                        moments,
+                        stages,
+                        stages,
+                        stages,
+                        stages,
                         2,
                         STEP_ROWS.length,
                         KeyKind.values().length,

@@ -15,7 +15,7 @@ import org.tarndb.txn.indexbuild.BuildPhase;
  */
 class TwoWritersMatrixTest {
     private static final int PARTS = 8;
-    private static final int DRAWN = 2 * ScheduleRunner.BUDGET;
+    private static final int RANDOM_ORDERS = 2 * ScheduleRunner.BUDGET;
 
     static IntStream parts() {
         return IntStream.range(0, PARTS);
@@ -24,39 +24,39 @@ class TwoWritersMatrixTest {
     @ParameterizedTest
     @MethodSource("parts")
     void pairwiseScenariosMatchModel(int part) {
-        List<TwoWriterScenario> casts = TwoWriterScenario.allPairs();
-        for (int i = part; i < casts.size(); i += PARTS) {
-            TwoWriterScenario cast = casts.get(i);
-            ScheduleRunner schedules = new ScheduleRunner("scenario " + i);
-            play(schedules, cast, cast.schedule(), "");
-            for (int seed = 0; seed < DRAWN; seed++) {
+        List<TwoWriterScenario> scenarios = TwoWriterScenario.allPairs();
+        for (int i = part; i < scenarios.size(); i += PARTS) {
+            TwoWriterScenario scenario = scenarios.get(i);
+            ScheduleRunner runner = new ScheduleRunner("scenario " + i);
+            play(runner, scenario, scenario.schedule(), "");
+            for (int seed = 0; seed < RANDOM_ORDERS; seed++) {
                 List<List<Event>> scripts = List.of(
-                        cast.first().events(),
-                        cast.second().events(),
-                        cast.build().events());
-                play(schedules, cast, Interleaver.random(new Random(seed), scripts), " seed " + seed);
+                        scenario.first().events(),
+                        scenario.second().events(),
+                        scenario.build().events());
+                play(runner, scenario, Interleaver.random(new Random(seed), scripts), " seed " + seed);
             }
         }
     }
 
-    private static void play(ScheduleRunner schedules, TwoWriterScenario cast, List<Event> schedule, String name) {
-        schedules.run(
-                cast.setup(),
+    private static void play(ScheduleRunner runner, TwoWriterScenario scenario, List<Event> schedule, String name) {
+        runner.run(
+                scenario.setup(),
                 schedule,
                 name,
-                scene -> {
-                    cast.outcome1().begin(scene, "T1");
-                    cast.outcome2().begin(scene, "T2");
+                simulation -> {
+                    scenario.outcome1().begin(simulation, "T1");
+                    scenario.outcome2().begin(simulation, "T2");
                 },
-                scene -> checkEnd(scene, cast));
+                simulation -> checkEnd(simulation, scenario));
     }
 
     /** Checks that the build failed or was canceled only if the scenario allows it. */
-    private static void checkEnd(Simulation scene, TwoWriterScenario cast) {
-        BuildPhase end = scene.finalBuildPhase();
-        boolean canFail = cast.unique();
-        boolean canBeCanceled = cast.variant() != TwoWriterScenario.BuildVariant.FINISH
-                && cast.variant() != TwoWriterScenario.BuildVariant.PAUSED;
+    private static void checkEnd(Simulation simulation, TwoWriterScenario scenario) {
+        BuildPhase end = simulation.finalBuildPhase();
+        boolean canFail = scenario.unique();
+        boolean canBeCanceled = scenario.variant() != TwoWriterScenario.BuildVariant.FINISH
+                && scenario.variant() != TwoWriterScenario.BuildVariant.PAUSED;
         assertTrue(
                 end == null
                         || end == BuildPhase.DONE

@@ -5,20 +5,21 @@ import org.jspecify.annotations.Nullable;
 
 /** The intended ending of a writer. Other events in the schedule can make it fail earlier. */
 enum WriterOutcome {
-    CONFIRMED(false, draft -> draft.prepare().logWritten()),
-    LOG_ERROR(false, draft -> draft.prepare().logFailed()),
+    CONFIRMED(false, builder -> builder.prepare().logWritten()),
+    LOG_ERROR(false, builder -> builder.prepare().logFailed()),
     ROLLBACK(false, Script.Builder::rollback),
     /** The writer rolls back to a savepoint and commits without the change. */
-    SAVEPOINT_ROLLBACK(false, draft -> draft.rollbackToSavepoint().prepare().logWritten()),
-    QUORUM_CONFIRMED(true, draft -> draft.prepare().logWritten().acknowledged().decisionWritten()),
+    SAVEPOINT_ROLLBACK(false, builder -> builder.rollbackToSavepoint().prepare().logWritten()),
+    QUORUM_CONFIRMED(
+            true, builder -> builder.prepare().logWritten().acknowledged().decisionWritten()),
     QUORUM_FASTER_THAN_THE_LOG(
-            true, draft -> draft.prepare().acknowledged().logWritten().decisionWritten()),
-    LIMBO_TIMEOUT(true, draft -> draft.prepare().logWritten().timeOut()),
-    LIMBO_TIMEOUT_BEFORE_THE_LOG(true, draft -> draft.prepare().timeOut()),
+            true, builder -> builder.prepare().acknowledged().logWritten().decisionWritten()),
+    LIMBO_TIMEOUT(true, builder -> builder.prepare().logWritten().timeOut()),
+    LIMBO_TIMEOUT_BEFORE_THE_LOG(true, builder -> builder.prepare().timeOut()),
     /** The writer takes a {@code REPEATABLE READ} snapshot first and fails if its row changes afterward. */
-    CONFLICT(false, draft -> draft.prepare().logWritten()),
+    CONFLICT(false, builder -> builder.prepare().logWritten()),
     /** The writer's statement is canceled if it is blocked. */
-    STATEMENT_CANCELED(false, draft -> draft.cancelStatement().prepare().logWritten());
+    STATEMENT_CANCELED(false, builder -> builder.cancelStatement().prepare().logWritten());
 
     final boolean synchronous;
     private final UnaryOperator<Script.Builder> events;
@@ -30,13 +31,13 @@ enum WriterOutcome {
 
     /** Returns the script of a writer that makes {@code change} and ends with this outcome. */
     Script script(String writer, Change change, long row, @Nullable Long key) {
-        Script.Builder draft = Script.builder(writer);
+        Script.Builder builder = Script.builder(writer);
         if (this == CONFLICT) {
-            draft.snapshot();
+            builder.snapshot();
         } else if (this == SAVEPOINT_ROLLBACK) {
-            draft.savepoint();
+            builder.savepoint();
         }
-        return complete(change.appendTo(draft, row, key));
+        return complete(change.appendTo(builder, row, key));
     }
 
     /** Completes a script with the events that lead to this outcome. */
@@ -44,7 +45,7 @@ enum WriterOutcome {
         return events.apply(builder).build();
     }
 
-    void begin(Simulation scene, String writer) {
-        scene.begin(writer, this == CONFLICT, synchronous);
+    void begin(Simulation simulation, String writer) {
+        simulation.begin(writer, this == CONFLICT, synchronous);
     }
 }
