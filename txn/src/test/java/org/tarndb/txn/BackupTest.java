@@ -128,10 +128,10 @@ class BackupTest {
 
     @Test
     void failedBackupCannotBeOpenedAndCanBeRetried() {
-        for (int passing = 0; passing < 12; passing++) {
+        for (int writesBeforeFault = 0; writesBeforeFault < 12; writesBeforeFault++) {
             SimulatedFileSystem files = new SimulatedFileSystem();
             try (TestDatabase db = database(files)) {
-                files.fail(Operation.WRITE, "/backups/**", passing, 1, Fault.DISK_FULL);
+                files.fail(Operation.WRITE, "/backups/**", writesBeforeFault, 1, Fault.DISK_FULL);
                 BackupResult result;
                 try {
                     result = backup(db);

@@ -1,5 +1,9 @@
 package org.tarndb.txn;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +24,6 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * Cuts the power at every file modification in a workload of commits, DDL, online builds and checkpoints. After

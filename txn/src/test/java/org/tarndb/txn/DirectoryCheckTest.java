@@ -178,7 +178,7 @@ class DirectoryCheckTest {
                 assertEquals(expected, rows(damaged), "opening " + opening + ", cut to " + length);
             }
             files.delete(last);
-            assertFalse(check(files).isSound(), "opening " + opening + ", deleted; of " + journal);
+            assertFalse(check(files).isSound(), "opening " + opening + ", deleted the last segment of " + journal);
             files.setContents(last, good);
         }
     }

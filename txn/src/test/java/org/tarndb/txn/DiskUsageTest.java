@@ -1,5 +1,7 @@
 package org.tarndb.txn;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -16,7 +18,6 @@ import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests that disk usage stays bounded under repeated updates. */
 class DiskUsageTest {

@@ -1,5 +1,10 @@
 package org.tarndb.txn;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tarndb.txn.ForeignKeyFixture.assertFailed;
+
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,10 +24,6 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.isolation.IsolationLevel;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.tarndb.txn.ForeignKeyFixture.assertFailed;
 
 /**
  * Races a transaction that references a parent key against one that removes it, in both orders, at every isolation
@@ -305,7 +306,7 @@ class ForeignKeyConcurrencyTest {
             tables.load(new long[] {1}, new long[][] {{10, 1}});
             ForeignKeyFixture.Writer dropping = tables.writer(IsolationLevel.READ_COMMITTED);
             dropping.execute(() -> dropping.transaction.execute("DROP", Cancellation.never(), s -> {
-                s.dropConstraint(tables.table(ForeignKeyFixture.CHILD), "FK", false);
+                s.schema().dropConstraint(tables.table(ForeignKeyFixture.CHILD), "FK", false);
                 return 0;
             }));
             dropping.commitAndConfirm();
@@ -313,17 +314,18 @@ class ForeignKeyConcurrencyTest {
             ForeignKeyFixture.Writer adding = tables.writer(IsolationLevel.READ_COMMITTED);
             removal.execute(() -> tables.deleteParent(removal.transaction, 1));
             Call<?> add = adding.submit(() -> adding.transaction.execute("ADD", Cancellation.never(), s -> {
-                s.addForeignKey(
-                        tables.table(ForeignKeyFixture.CHILD),
-                        new ForeignKeySpec(
-                                "FK",
-                                List.of(1),
-                                ForeignKeyFixture.PARENT,
-                                List.of(),
-                                ReferentialAction.NO_ACTION,
-                                ReferentialAction.NO_ACTION,
-                                false,
-                                false));
+                s.schema()
+                        .addForeignKey(
+                                tables.table(ForeignKeyFixture.CHILD),
+                                new ForeignKeySpec(
+                                        "FK",
+                                        List.of(1),
+                                        ForeignKeyFixture.PARENT,
+                                        List.of(),
+                                        ReferentialAction.NO_ACTION,
+                                        ReferentialAction.NO_ACTION,
+                                        false,
+                                        false));
                 return 0;
             }));
             assertTrue(add.isBlocked());
@@ -349,9 +351,11 @@ class ForeignKeyConcurrencyTest {
             writer.execute(() -> writer.transaction.execute(
                     "ALTER TABLE",
                     Cancellation.never(),
-                    statement -> statement.alterTable(
-                            tables.table(ForeignKeyFixture.PARENT),
-                            new TableAlteration.ChangeType(2, SqlType.SMALLINT, ZoneOffset.UTC))));
+                    statement -> statement
+                            .schema()
+                            .alterTable(
+                                    tables.table(ForeignKeyFixture.PARENT),
+                                    new TableAlteration.ChangeType(2, SqlType.SMALLINT, ZoneOffset.UTC))));
             if (deleted) {
                 assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, writer.submit(writer.transaction::commit));
             } else {

@@ -1,5 +1,7 @@
 package org.tarndb.txn;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +23,6 @@ import org.tarndb.txn.quorum.LocalQuorum;
 import org.tarndb.txn.recovery.Replays;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionStatus;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
  * One random schedule of synchronous and asynchronous commits, journal writes and failures, quorum acknowledgments and

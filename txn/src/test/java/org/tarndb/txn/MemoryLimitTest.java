@@ -1,5 +1,9 @@
 package org.tarndb.txn;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -18,9 +22,6 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class MemoryLimitTest {
     private static final int LIMIT = 1 << 20;

@@ -1,5 +1,9 @@
 package org.tarndb.txn;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +21,6 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
 /** Tests that adding a foreign key online resumes after a crash or a clean shutdown. */
 class OnlineForeignKeyRecoveryTest {

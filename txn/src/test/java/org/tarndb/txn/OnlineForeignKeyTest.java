@@ -1,5 +1,11 @@
 package org.tarndb.txn;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tarndb.txn.ForeignKeyFixture.assertFailed;
+
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -25,11 +31,6 @@ import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.isolation.IsolationLevel;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.tarndb.txn.ForeignKeyFixture.assertFailed;
 
 /**
  * Tests adding a foreign key online: validation of existing rows, transactions that write before the key is enforced
@@ -576,8 +577,8 @@ class OnlineForeignKeyTest {
             assertEquals(ErrorCode.OBJECT_IN_USE, inUse.code());
             t.rollback();
             f.register();
-            TarnException twice = assertThrows(TarnException.class, () -> start(f));
-            assertEquals(ErrorCode.DUPLICATE_OBJECT, twice.code());
+            TarnException duplicate = assertThrows(TarnException.class, () -> start(f));
+            assertEquals(ErrorCode.DUPLICATE_OBJECT, duplicate.code());
             f.finish(BuildPhase.DONE);
         }
     }

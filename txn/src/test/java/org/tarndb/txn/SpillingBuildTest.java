@@ -107,9 +107,9 @@ class SpillingBuildTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 3, 20})
-    void fullDiskFailsOnlyTheBuild(int passing) {
+    void fullDiskFailsOnlyTheBuild(int writesBeforeFault) {
         load();
-        files.fail(Operation.WRITE, TEMPORARY + "/*", passing, SimulatedFileSystem.ALWAYS, Fault.DISK_FULL);
+        files.fail(Operation.WRITE, TEMPORARY + "/*", writesBeforeFault, SimulatedFileSystem.ALWAYS, Fault.DISK_FULL);
         IndexBuild build = build(true);
         assertEquals(BuildPhase.FAILED, build.status().phase());
         TarnException error = assertThrows(TarnException.class, () -> build.await(Cancellation.never()));

@@ -166,6 +166,11 @@ class BuildPacer implements RowGate {
         return rows;
     }
 
+    /** Reports the scan's final row count, including the rows read since the last call to {@link #admit}. */
+    void endScan(long rowsRead) {
+        progress.setRows(rowsBefore + rowsRead, rowsTotal, env.clock().nanoTime());
+    }
+
     @Override
     public void onSpill(long bytes) {
         progress.recordSpill(bytes);

@@ -13,7 +13,6 @@ import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.constraint.ReferenceScan;
 import org.tarndb.txn.constraint.SupportingIndex;
 import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.index.RowGate;
 
 /**
  * The operations that validate, activate or remove a foreign key that is added online. Each is a single attempt that
@@ -91,6 +90,7 @@ final class ForeignKeyValidator {
                 needsRecheck = outcome != null;
             }
         }
+        pacer.endScan(read);
         rowsRead += read;
         return outcome;
     }

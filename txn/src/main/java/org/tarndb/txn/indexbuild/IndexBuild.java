@@ -71,7 +71,7 @@ public final class IndexBuild {
 
         this.started = clock.now();
         this.startedNanos = clock.nanoTime();
-        this.pacer = new BuildPacer(env, pipeline, progress, shutdown.nested());
+        this.pacer = new BuildPacer(env, pipeline, progress, shutdown.newChild());
         pacer.setSettings(BuildSettings.of(index.options()));
         progress.setListener(this::onProgress);
     }

@@ -18,7 +18,6 @@ import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.IndexLoader;
-import org.tarndb.txn.index.RowGate;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.index.UncomputableKeyException;
 import org.tarndb.txn.indexbuild.StepTree.Conflict;
@@ -84,14 +83,15 @@ final class IndexBuilder {
         pacer.startScan(state.rowsCovered(), state.rows().size());
         Tree<byte[]> tree;
         IndexLoader.Duplicate duplicate;
-        try (IndexLoader load = IndexLoader.read(entries, cursor, rowCount, sortSpace, sortBytes(), pacer, pacer::check)) {
+        try (IndexLoader load =
+                IndexLoader.read(entries, cursor, rowCount, sortSpace, sortBytes(), pacer, pacer::check)) {
             if (load.rowsRead() < rowCount) {
                 if (load.rowsRead() == 0) {
                     return new StepOutcome.Retry();
                 }
                 end = BuildCursor.at(cursor.key());
             }
-            progress.setRows(state.rowsCovered() + load.rowsRead(), state.rows().size(), clock.nanoTime());
+            pacer.endScan(load.rowsRead());
             progress.setPhase(BuildPhase.SORTING);
             tree = load.mergeInto(state.index().entries());
             duplicate = load.duplicate();

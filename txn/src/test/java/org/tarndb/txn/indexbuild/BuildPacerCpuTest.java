@@ -1,5 +1,8 @@
 package org.tarndb.txn.indexbuild;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -16,8 +19,6 @@ import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.testkit.StubProcessors;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests how {@code BuildPacer} limits a build's CPU use when the processors are saturated. */
 class BuildPacerCpuTest {

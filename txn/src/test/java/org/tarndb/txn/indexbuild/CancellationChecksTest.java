@@ -1,5 +1,11 @@
 package org.tarndb.txn.indexbuild;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
@@ -36,11 +42,6 @@ import org.tarndb.txn.index.RowGate;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.view.WriteSet;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * Tests that every loop of a build checks for cancellation at least once per {@link RowGate#CHECK_ROWS} rows, and that

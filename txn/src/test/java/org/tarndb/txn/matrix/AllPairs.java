@@ -16,18 +16,18 @@ final class AllPairs {
 
     private final int[] sizes;
     private final Set<Pair> uncovered = new HashSet<>();
-    private final List<Pair> inOrder = new ArrayList<>();
+    private final List<Pair> allPairs = new ArrayList<>();
 
     private AllPairs(int[] sizes) {
         this.sizes = sizes;
         for (int axis = 0; axis < sizes.length; axis++) {
             for (int other = axis + 1; other < sizes.length; other++) {
                 for (int i = 0; i < sizes[axis] * sizes[other]; i++) {
-                    inOrder.add(new Pair(axis, i / sizes[other], other, i % sizes[other]));
+                    allPairs.add(new Pair(axis, i / sizes[other], other, i % sizes[other]));
                 }
             }
         }
-        uncovered.addAll(inOrder);
+        uncovered.addAll(allPairs);
     }
 
     /** Returns test cases as one value index per axis, given the sizes of two or more axes. */
@@ -37,7 +37,7 @@ final class AllPairs {
 
     private List<int[]> choices() {
         List<int[]> choices = new ArrayList<>();
-        for (Pair pair : inOrder) {
+        for (Pair pair : allPairs) {
             if (uncovered.contains(pair)) {
                 choices.add(choiceWith(pair));
             }

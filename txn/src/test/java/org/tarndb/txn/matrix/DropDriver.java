@@ -1,5 +1,8 @@
 package org.tarndb.txn.matrix;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -11,8 +14,6 @@ import org.tarndb.txn.Transaction;
 import org.tarndb.txn.matrix.ModelVersion.Cursor;
 import org.tarndb.txn.matrix.ModelVersion.IndexState;
 import org.tarndb.txn.matrix.ModelVersion.Kind;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A driver that drops the index or the table in both the database and the model. */
 final class DropDriver {

@@ -62,16 +62,16 @@ final class Interleaver {
     /** Returns a uniformly random interleaving. */
     static <T> List<T> random(Random random, List<List<T>> sequences) {
         List<T> merged = new ArrayList<>();
-        int[] taken = new int[sequences.size()];
+        int[] consumed = new int[sequences.size()];
         int remaining = sequences.stream().mapToInt(List::size).sum();
         for (; remaining > 0; remaining--) {
             int choice = random.nextInt(remaining);
             int source = 0;
-            while (choice >= sequences.get(source).size() - taken[source]) {
-                choice -= sequences.get(source).size() - taken[source];
+            while (choice >= sequences.get(source).size() - consumed[source]) {
+                choice -= sequences.get(source).size() - consumed[source];
                 source++;
             }
-            merged.add(sequences.get(source).get(taken[source]++));
+            merged.add(sequences.get(source).get(consumed[source]++));
         }
         return merged;
     }

@@ -111,9 +111,9 @@ final class ModelWriter {
         if (!repeatableRead) {
             return newestToRead();
         }
-        ModelVersion taken = snapshot == null ? pipeline.confirmed() : snapshot;
-        snapshot = taken;
-        return taken;
+        ModelVersion version = snapshot == null ? pipeline.confirmed() : snapshot;
+        snapshot = version;
+        return version;
     }
 
     private ModelVersion newestToRead() {

@@ -28,8 +28,8 @@ final class OnlineBuilds {
     private OnlineBuilds() {}
 
     /**
-     * Checks that the session may run an online build. A build waits for open transactions, so a transaction that
-     * waited for the build would deadlock.
+     * Checks that the session may run an online build. A build commits on its own, so it cannot be part of a
+     * transaction.
      *
      * @throws TarnException ACTIVE_TRANSACTION inside a transaction; READ_ONLY_TRANSACTION in a read-only session
      */
