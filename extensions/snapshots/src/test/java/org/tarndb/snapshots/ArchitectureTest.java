@@ -5,26 +5,26 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.testkit.ArchitectureSuite;
 
-/** What snapshots may know. */
+/** Enforces the package dependencies of the module. */
 class ArchitectureTest extends ArchitectureSuite {
     ArchitectureTest() {
         super("org.tarndb.snapshots");
     }
 
     @Test
-    void objectStoresKnowNoManifests() {
+    void objectStoresDoNotDependOnManifests() {
         noClasses()
                 .that()
                 .resideInAPackage("org.tarndb.snapshots.objectstore..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.tarndb.snapshots.manifest..", "org.tarndb.snapshots.manifeststore..")
-                .because("any file may be an object")
+                .because("object stores hold arbitrary files")
                 .check(classes);
     }
 
     @Test
-    void theProtocolKnowsObjectsAndNothingElse() {
+    void protocolDependsOnlyOnObjectStores() {
         noClasses()
                 .that()
                 .resideInAPackage("org.tarndb.snapshots.manifest..")
@@ -38,12 +38,12 @@ class ArchitectureTest extends ArchitectureSuite {
                         "org.tarndb.storage.error..",
                         "org.jspecify..",
                         "com.google.errorprone..")
-                .because("it serves every store and every kind of table")
+                .because("the protocol is independent of store types and table formats")
                 .check(classes);
     }
 
     @Test
-    void jdbcIsKnownToManifestStoresAlone() {
+    void onlyManifestStoresUseJdbc() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage("org.tarndb.snapshots.manifeststore..")

@@ -9,15 +9,15 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What users of the module get: no Hadoop, neither its jars nor one of its classes in another jar. */
+/** Verifies that the run-time class path has no Hadoop classes. */
 class RunTimeClassPathTest {
     @Test
-    void thereIsNoHadoop() {
+    void excludesHadoop() {
         List<String> jars = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(path -> new File(path).getName())
                 .filter(name -> name.endsWith(".jar"))
                 .toList();
-        assertTrue(jars.stream().anyMatch(name -> name.startsWith("parquet-hadoop-")), "the jars are seen: " + jars);
+        assertTrue(jars.stream().anyMatch(name -> name.startsWith("parquet-hadoop-")), "class path: " + jars);
         assertEquals(
                 List.of(),
                 jars.stream()

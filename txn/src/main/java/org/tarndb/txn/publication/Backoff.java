@@ -3,20 +3,20 @@ package org.tarndb.txn.publication;
 import java.util.concurrent.TimeUnit;
 import org.tarndb.storage.env.Entropy;
 
-/** How long to wait after failures in a row: twice as long each time, and not in step with others. */
+/** Exponential backoff with jitter for retrying a failed publication. */
 final class Backoff {
     static final long FIRST_NANOS = TimeUnit.SECONDS.toNanos(1);
-    static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(5);
+    static final long MAX_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private Backoff() {}
 
     /**
-     * Between a half of the nominal time and all of it.
+     * Returns a random delay between half of the nominal delay and the full nominal delay.
      *
-     * @param failures at least 1
+     * @param failures the number of consecutive failures, at least 1
      */
     static long nanos(int failures, Entropy entropy) {
-        long nominal = failures > 20 ? LONGEST_NANOS : Math.min(LONGEST_NANOS, FIRST_NANOS << (failures - 1));
+        long nominal = failures > 20 ? MAX_NANOS : Math.min(MAX_NANOS, FIRST_NANOS << (failures - 1));
         return nominal / 2 + Long.remainderUnsigned(entropy.nextLong(), nominal / 2 + 1);
     }
 }

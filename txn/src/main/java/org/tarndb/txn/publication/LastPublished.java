@@ -15,106 +15,111 @@ import org.tarndb.txn.publication.PublishedNotes.Note;
 import org.tarndb.txn.snapshot.PublishedVersions;
 
 /**
- * The snapshots that this database has published last, one for each place. While the rows are in memory, those that were changed
- * since are held for nothing else; they are given up when memory is needed. What it takes to see that nothing has changed outlasts
- * that, and the process. Thread-safe.
+ * A cache of the table snapshot that this database last published to each location.
+ *
+ * <p>Each entry has two parts. The published rows stay in memory so that the next run can diff two trees; they are
+ * evicted under memory pressure. The CSN and the snapshot ID are also saved to a file, so an unchanged table is
+ * recognized after an eviction or a restart. Thread-safe.
  */
 public final class LastPublished implements PublishedVersions, Evictable {
-    /** Places beyond that are forgotten, those first that were published first. */
-    static final int MOST_PLACES = 1000;
+    /** The maximum number of entries. The least recently published location is evicted first. */
+    static final int MAX_PLACES = 1000;
 
     private static final Logger LOGGER = System.getLogger(LastPublished.class.getName());
 
     private final @Nullable PublishedNotes file;
 
     @GuardedBy("this")
-    private final Map<String, Note> notes = new LinkedHashMap<>();
+    private final Map<String, Note> entries = new LinkedHashMap<>();
 
     @GuardedBy("this")
-    private final Map<String, TableVersion> held = new LinkedHashMap<>();
+    private final Map<String, TableVersion> publishedRows = new LinkedHashMap<>();
 
     private LastPublished(@Nullable PublishedNotes file) {
         this.file = file;
     }
 
-    /** Of a database without files. */
+    /** Creates a cache that is not saved to a file. */
     public static LastPublished inMemory() {
         return new LastPublished(null);
     }
 
     /**
-     * Of a database that was recovered.
+     * Loads the cache of a recovered database. Must be called before the first commit.
      *
-     * @param csn the newest that was recovered
+     * @param csn the highest recovered CSN
      */
     public static LastPublished open(PublishedNotes file, long csn) {
-        LastPublished opened = new LastPublished(file);
-        List<Note> read = file.readUpTo(csn);
-        synchronized (opened) {
-            read.forEach(note -> opened.notes.put(note.location(), note));
+        LastPublished cache = new LastPublished(file);
+        List<Note> saved = file.readUpTo(csn);
+        synchronized (cache) {
+            saved.forEach(entry -> cache.entries.put(entry.location(), entry));
         }
-        return opened;
+        return cache;
     }
 
+    /** Returns the rows that were published as the snapshot, or null if they are not cached. */
     @Override
     public synchronized @Nullable TableVersion held(String location, long snapshotId) {
-        Note note = notes.get(location);
-        return note != null && note.snapshotId() == snapshotId ? held.get(location) : null;
+        Note entry = entries.get(location);
+        return entry != null && entry.snapshotId() == snapshotId ? publishedRows.get(location) : null;
     }
 
+    /** Returns whether the snapshot is known to contain exactly the table's rows in {@code version}. */
     @Override
     public synchronized boolean isUnchanged(String location, long snapshotId, long tableId, DatabaseVersion version) {
-        Note note = notes.get(location);
-        return note != null
-                && note.snapshotId() == snapshotId
-                && note.tableId() == tableId
-                && note.csn() <= version.csn()
-                && version.rowsCsn(tableId) <= note.csn();
+        Note entry = entries.get(location);
+        return entry != null
+                && entry.snapshotId() == snapshotId
+                && entry.tableId() == tableId
+                && entry.csn() <= version.csn()
+                && version.rowsCsn(tableId) <= entry.csn();
     }
 
+    /** Records that the snapshot contains the table's rows in {@code version}. */
     @Override
     public synchronized void published(String location, long snapshotId, long tableId, DatabaseVersion version) {
         TableVersion rows = version.table(tableId);
         if (rows != null) {
-            held.put(location, rows);
+            publishedRows.put(location, rows);
         }
         if (!isUnchanged(location, snapshotId, tableId, version)) {
-            notes.remove(location);
-            notes.put(location, new Note(location, tableId, version.csn(), snapshotId));
-            forgetSurplus();
+            entries.remove(location);
+            entries.put(location, new Note(location, tableId, version.csn(), snapshotId));
+            evictOldest();
             write();
         }
     }
 
     @GuardedBy("this")
-    private void forgetSurplus() {
-        for (Iterator<String> oldest = notes.keySet().iterator(); notes.size() > MOST_PLACES; ) {
-            held.remove(oldest.next());
+    private void evictOldest() {
+        for (Iterator<String> oldest = entries.keySet().iterator(); entries.size() > MAX_PLACES; ) {
+            publishedRows.remove(oldest.next());
             oldest.remove();
         }
     }
 
-    /** What is published is published, whether it can be noted or not. */
+    /** Saves the entries. A failure is only logged because the snapshot is already published. */
     @GuardedBy("this")
     private void write() {
         if (file == null) {
             return;
         }
         try {
-            file.write(List.copyOf(notes.values()));
+            file.write(List.copyOf(entries.values()));
         } catch (TarnException e) {
             LOGGER.log(
                     Logger.Level.WARNING,
-                    "What was published could not be noted; after the next opening all published files are compared",
+                    "could not save publication state; the first run after a restart will compare all published files",
                     e);
         }
     }
 
-    /** Gives up all: how much that is can't be told without looking at all rows. */
+    /** Evicts the rows of all entries, because measuring a single entry would require a full scan. */
     @Override
     public synchronized boolean evict(long bytes) {
-        boolean any = !held.isEmpty();
-        held.clear();
-        return any;
+        boolean evicted = !publishedRows.isEmpty();
+        publishedRows.clear();
+        return evicted;
     }
 }

@@ -17,7 +17,7 @@ import org.tarndb.txn.snapshot.SnapshotCall;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.SnapshotProvider;
 
-/** Publishes the tables of one publication once. */
+/** One run of a publication: publishing its tables and applying its retention policy. */
 final class PublicationRun {
     private final SnapshotProvider provider;
     private final Publisher publisher;
@@ -27,14 +27,14 @@ final class PublicationRun {
         this.publisher = publisher;
     }
 
-    /** @param version that was published */
+    /** The database version that was published and the statistics of the run. */
     record Result(DatabaseVersion version, PublicationStatus.Last last) {}
 
     /**
-     * Publishes what the newest confirmed version holds, and expires what need not be kept.
+     * Publishes the latest confirmed version and expires versions outside the retention policy.
      *
-     * @param orphansOlderThan where versions expire, older files go that no version uses; null: they stay
-     * @throws TarnException the provider's; a failure to expire is one, too, though the version is published
+     * @param orphansOlderThan the minimum age of orphan files to delete, or null to keep them
+     * @throws TarnException if publishing fails, or if expiry fails after the version was published
      */
     Result run(PublicationDef publication, SnapshotCall call, @Nullable Duration orphansOlderThan) {
         SnapshotLocation location = SnapshotLocation.of(publication);
@@ -65,7 +65,7 @@ final class PublicationRun {
         provider.expire(call, new SnapshotLocation(table.uri(), publication.options()), policy, orphansOlderThan);
     }
 
-    /** Lets a manifest store forget the tables of a publication that was dropped. */
+    /** Deletes the manifest store rows of a dropped publication. */
     void forget(PublicationDef publication, List<TableDef> tables, SnapshotCall call) {
         provider.forget(call, SnapshotLocation.of(publication), tables);
     }
@@ -75,22 +75,25 @@ final class PublicationRun {
         for (long tableId : publication.tableIds()) {
             TableDef table = catalog.table(tableId);
             if (table == null) {
-                throw TarnException.internal("publication " + publication.name() + " has a table that is not there");
+                throw TarnException.internal("publication \"" + publication.name() + "\" refers to a missing table");
             }
             tables.add(table);
         }
         return tables;
     }
 
-    /** Whether two versions hold the same definitions and rows of the tables; by reference, for what is untouched is shared. */
-    static boolean areSame(PublicationDef publication, @Nullable DatabaseVersion one, DatabaseVersion other) {
-        if (one == null) {
+    /**
+     * Returns whether the published tables are identical in both versions. Comparing references is sufficient because
+     * versions share unmodified state.
+     */
+    static boolean areSame(PublicationDef publication, @Nullable DatabaseVersion previous, DatabaseVersion current) {
+        if (previous == null) {
             return false;
         }
         for (long tableId : publication.tableIds()) {
-            TableVersion before = one.table(tableId);
-            TableVersion after = other.table(tableId);
-            if (one.catalog().table(tableId) != other.catalog().table(tableId)
+            TableVersion before = previous.table(tableId);
+            TableVersion after = current.table(tableId);
+            if (previous.catalog().table(tableId) != current.catalog().table(tableId)
                     || before == null
                     || after == null
                     || before.rows() != after.rows()) {

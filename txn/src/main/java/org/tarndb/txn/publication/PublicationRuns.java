@@ -9,13 +9,13 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 
-/** The runs that go on, and the last ones that ended. Thread-safe. */
+/** The active and recently finished publication runs. Thread-safe. */
 final class PublicationRuns {
     static final int ENDED_KEPT = 100;
 
     private final Clock clock;
 
-    /** In the order of their beginnings. */
+    /** Ordered by start time. */
     @GuardedBy("this")
     private final List<RunProgress> runs = new ArrayList<>();
 
@@ -26,19 +26,19 @@ final class PublicationRuns {
         this.clock = clock;
     }
 
-    /** @param publication null for a statement's run */
+    /** Registers a run. {@code publication} is null for a PUBLISH statement. */
     synchronized RunProgress begin(@Nullable String publication, SnapshotLocation to, List<TableDef> tables) {
         RunProgress run = new RunProgress(++lastId, publication, to, tables, clock);
         runs.add(run);
         return run;
     }
 
-    /** To be called when a run has ended: the oldest ended ones are forgotten when there are too many. */
+    /** Removes the oldest finished runs beyond the history limit. */
     synchronized void ended() {
         long surplus = runs.stream().filter(RunProgress::isEnded).count() - ENDED_KEPT;
-        for (Iterator<RunProgress> all = runs.iterator(); surplus > 0; ) {
-            if (all.next().isEnded()) {
-                all.remove();
+        for (Iterator<RunProgress> iterator = runs.iterator(); surplus > 0; ) {
+            if (iterator.next().isEnded()) {
+                iterator.remove();
                 surplus--;
             }
         }

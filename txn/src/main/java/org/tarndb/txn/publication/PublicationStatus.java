@@ -6,14 +6,13 @@ import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * How a publication is.
+ * The status of a publication: a row of {@code information_schema.tarn_publications}.
  *
- * @param last the last one that succeeded since the database was opened, or null
- * @param failures in a row, since
- * @param error of the last one of these, or null
- * @param warnings about what went wrong and did no harm, since the database was opened
- * @param lastWarning of these, or null
- * @param due when it publishes next, about; null while it publishes or is paused
+ * @param last the last successful run since the database was opened, or null
+ * @param failures the number of consecutive failures
+ * @param error the most recent of these failures, or null
+ * @param warnings the number of warnings since the database was opened
+ * @param due the approximate time of the next run, or null while publishing or paused
  */
 public record PublicationStatus(
         PublicationDef definition,
@@ -24,24 +23,24 @@ public record PublicationStatus(
         long warnings,
         @Nullable String lastWarning,
         @Nullable Instant due) {
-    /** What it does. */
+    /** The current activity of a publication. */
     public enum State {
         WAITING,
         PUBLISHING,
-        /** It has failed and waits before it tries again. */
+        /** Backing off after a failure. */
         RETRYING,
         PAUSED,
-        /** It was dropped, and its rows in a manifest store are being deleted. */
+        /** Dropped, but still deleting its manifest store rows. */
         DROPPING
     }
 
     /**
-     * A publication that succeeded.
+     * The statistics of a successful run.
      *
-     * @param csn of the database's version that was published
-     * @param files written for it
-     * @param rows of its tables
-     * @param bytes written for it
+     * @param csn the CSN of the published database version
+     * @param files the number of files written
+     * @param rows the total number of rows in the published tables
+     * @param bytes the number of bytes written
      */
     public record Last(Instant time, long csn, long files, long rows, long bytes) {}
 }

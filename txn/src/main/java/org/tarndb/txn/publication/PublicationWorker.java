@@ -21,12 +21,13 @@ import org.tarndb.txn.snapshot.SnapshotCall;
 import org.tarndb.txn.snapshot.SnapshotProvider;
 
 /**
- * Publishes one publication whenever it is due, in a thread of its own. Due is when the time between two publications has passed
- * since the last one began that ended by itself; the first time at once. Any thread may change its definition or stop it: a run
- * that is in progress then is cancelled, if its versions are not claimed yet.
+ * The background thread that runs one publication on its schedule.
+ *
+ * <p>The first run starts immediately. Each later run is due one interval after the start of the last successful run.
+ * Any thread may alter or stop the worker, which cancels the current run unless it has already claimed its versions.
  */
 final class PublicationWorker {
-    private static final long COLLECT_NANOS = TimeUnit.DAYS.toNanos(1);
+    private static final long COLLECTION_INTERVAL_NANOS = TimeUnit.DAYS.toNanos(1);
 
     private final Env env;
     private final Supplier<DatabaseVersion> confirmed;
@@ -39,7 +40,7 @@ final class PublicationWorker {
     @GuardedBy("this")
     private List<TableDef> tables;
 
-    /** Set when the definition is another one, or the worker is to end. */
+    /** Set when the publication is altered, dropped or stopped. */
     @GuardedBy("this")
     private Signal changed = new Signal();
 
@@ -52,19 +53,19 @@ final class PublicationWorker {
     @GuardedBy("this")
     private Cancellation running = new Cancellation();
 
-    private final StatusBoard board;
+    private final StatusBoard tracker;
 
-    /** What was published last; for the worker's thread. */
+    /** The last published version. This field and the following ones are confined to the worker thread. */
     private @Nullable DatabaseVersion published;
-    /** With which options; for the worker's thread. */
+
     private Map<String, String> publishedOptions = Map.of();
-    /** When the last run began that was not cut short; for the worker's thread. */
-    private long begunNanos;
+    /** The start time of the last successful run. */
+    private long lastStartNanos;
 
-    private boolean hasBegun;
+    private boolean hasRun;
 
-    /** When files that no version uses are deleted next: it takes a look at all files. For the worker's thread. */
-    private long collectsNanos;
+    /** The time of the next orphan collection, which runs rarely because it lists all files. */
+    private long nextCollectionNanos;
 
     PublicationWorker(
             Env env,
@@ -79,15 +80,15 @@ final class PublicationWorker {
         this.publisher = publisher;
         this.definition = definition;
         this.tables = tables;
-        this.collectsNanos = env.clock().nanoTime();
-        this.board = new StatusBoard(env.clock(), definition);
+        this.nextCollectionNanos = env.clock().nanoTime();
+        this.tracker = new StatusBoard(env.clock(), definition);
     }
 
-    /** @param ended called by the worker's thread as its last act */
-    void start(String database, Consumer<PublicationWorker> ended) {
+    /** Starts the thread, which calls {@code onExit} just before it exits. */
+    void start(String database, Consumer<PublicationWorker> onExit) {
         env.threads().start("tarn-publication-" + definition().name() + " of " + database, () -> {
             run();
-            ended.accept(this);
+            onExit.accept(this);
         });
     }
 
@@ -96,18 +97,18 @@ final class PublicationWorker {
     }
 
     PublicationStatus status() {
-        return board.status();
+        return tracker.status();
     }
 
-    /** Goes on with another definition; does nothing when it is the same. */
-    synchronized void change(PublicationDef other, List<TableDef> itsTables) {
-        tables = itsTables;
-        if (!other.equals(definition)) {
-            boolean mayDoNow = isResumed(definition, other) || isPublishedOtherwise(definition, other);
-            definition = other;
-            interrupt("publication " + other.name() + " was altered");
-            if (mayDoNow) {
-                board.forgiven();
+    /** Applies a new definition. An unchanged definition does not disturb the current run. */
+    synchronized void change(PublicationDef newDefinition, List<TableDef> newTables) {
+        tables = newTables;
+        if (!newDefinition.equals(definition)) {
+            boolean retryNow = isResumed(definition, newDefinition) || hasNewDestination(definition, newDefinition);
+            definition = newDefinition;
+            interrupt("publication \"" + newDefinition.name() + "\" was altered");
+            if (retryNow) {
+                tracker.forgiven();
             }
         }
     }
@@ -116,31 +117,31 @@ final class PublicationWorker {
         return before.paused() && !after.paused();
     }
 
-    /** What has failed so far need not fail like that. */
-    private static boolean isPublishedOtherwise(PublicationDef before, PublicationDef after) {
+    /** Returns whether the location or options changed, in which case earlier failures may not recur. */
+    private static boolean hasNewDestination(PublicationDef before, PublicationDef after) {
         return !before.location().equals(after.location()) || !before.options().equals(after.options());
     }
 
-    /** Ends the worker when it has deleted what a manifest store has of the publication; what runs is cancelled. */
+    /** Cancels the current run. The worker then deletes the publication's manifest store rows and exits. */
     synchronized void drop() {
         dropped = true;
-        board.dropped(); // also while the worker still ends what it does
-        interrupt("publication " + definition.name() + " was dropped");
+        tracker.dropped(); // visible immediately, even while the current run winds down
+        interrupt("publication \"" + definition.name() + "\" was dropped");
     }
 
-    /** Ends the worker: soon, for a store that is being talked to may take its time. */
-    synchronized void stop(String why) {
+    /** Asks the worker to exit, without waiting for a store request that is in flight. */
+    synchronized void stop(String reason) {
         stopped = true;
-        interrupt(why);
+        interrupt(reason);
     }
 
     @GuardedBy("this")
-    private void interrupt(String why) {
-        running.cancel(new TarnException(ErrorCode.QUERY_CANCELED, why));
+    private void interrupt(String reason) {
+        running.cancel(new TarnException(ErrorCode.QUERY_CANCELED, reason));
         changed.set();
     }
 
-    /** What the thread goes by until the next change. */
+    /** A consistent copy of the guarded fields, valid until {@code changed} is set. */
     private record Orders(
             PublicationDef definition,
             List<TableDef> tables,
@@ -148,7 +149,7 @@ final class PublicationWorker {
             Signal changed,
             Cancellation cancellation) {}
 
-    private synchronized @Nullable Orders orders() {
+    private synchronized @Nullable Orders task() {
         if (stopped) {
             return null;
         }
@@ -160,99 +161,100 @@ final class PublicationWorker {
     }
 
     private void run() {
-        boolean forgotten = false;
-        for (Orders orders; !forgotten && (orders = orders()) != null; ) {
-            if (orders.dropped()) {
-                forgotten = forget(orders);
-            } else if (awaitDue(orders)) {
-                publish(orders);
+        boolean unregistered = false;
+        for (Orders task; !unregistered && (task = task()) != null; ) {
+            if (task.dropped()) {
+                unregistered = unregister(task);
+            } else if (awaitDue(task)) {
+                publish(task);
             }
         }
     }
 
-    /** False when it must be tried again. */
-    private boolean forget(Orders orders) {
-        board.show(orders.definition(), State.DROPPING, Waits.NO_DEADLINE);
+    /** Deletes the manifest store rows. Backs off and returns false if the attempt must be retried. */
+    private boolean unregister(Orders task) {
+        tracker.show(task.definition(), State.DROPPING, Waits.NO_DEADLINE);
         try {
-            new PublicationRun(provider.get(), publisher).forget(orders.definition(), orders.tables(), call(orders));
+            new PublicationRun(provider.get(), publisher).forget(task.definition(), task.tables(), call(task));
             return true;
         } catch (TarnException e) {
             if (e.code() == ErrorCode.FEATURE_NOT_SUPPORTED) {
-                return true; // without the module nothing was published in this opening, nor can anything be deleted
+                return true; // the table format's module is missing, so a retry cannot succeed
             }
-            board.failed(e);
+            tracker.failed(e);
         } catch (RuntimeException e) {
-            board.failed(new TarnException(ErrorCode.INTERNAL_ERROR, "deleting its rows failed: " + e, e));
+            tracker.failed(
+                    new TarnException(ErrorCode.INTERNAL_ERROR, "could not delete manifest store rows: " + e, e));
         }
-        long next = env.clock().nanoTime() + Backoff.nanos(board.failures(), env.entropy());
-        board.show(orders.definition(), State.DROPPING, next);
-        env.waits().awaitUninterruptibly(orders.changed(), next);
+        long next = env.clock().nanoTime() + Backoff.nanos(tracker.failures(), env.entropy());
+        tracker.show(task.definition(), State.DROPPING, next);
+        env.waits().awaitUninterruptibly(task.changed(), next);
         return false;
     }
 
-    private SnapshotCall call(Orders orders) {
-        return new SnapshotCall(env, board::warned, orders.cancellation());
+    private SnapshotCall call(Orders task) {
+        return new SnapshotCall(env, tracker::warned, task.cancellation());
     }
 
-    /** False when the orders have changed meanwhile. */
-    private boolean awaitDue(Orders orders) {
-        PublicationDef publication = orders.definition();
+    /** Waits until the next run is due. Returns false if the publication was altered, dropped or stopped first. */
+    private boolean awaitDue(Orders task) {
+        PublicationDef publication = task.definition();
         if (publication.paused()) {
-            board.show(publication, State.PAUSED, Waits.NO_DEADLINE);
-            env.waits().awaitUninterruptibly(orders.changed());
+            tracker.show(publication, State.PAUSED, Waits.NO_DEADLINE);
+            env.waits().awaitUninterruptibly(task.changed());
             return false;
         }
-        int failures = board.failures();
+        int failures = tracker.failures();
         long due = dueNanos(publication, failures);
-        board.show(publication, failures > 0 ? State.RETRYING : State.WAITING, due);
-        if (due - env.clock().nanoTime() > 0 && env.waits().awaitUninterruptibly(orders.changed(), due)) {
+        tracker.show(publication, failures > 0 ? State.RETRYING : State.WAITING, due);
+        if (due - env.clock().nanoTime() > 0 && env.waits().awaitUninterruptibly(task.changed(), due)) {
             return false;
         }
-        return !orders.changed().isSet();
+        return !task.changed().isSet();
     }
 
     private long dueNanos(PublicationDef publication, int failures) {
         if (failures > 0) {
             return env.clock().nanoTime() + Backoff.nanos(failures, env.entropy());
         }
-        return hasBegun
-                ? begunNanos + TimeUnit.MILLISECONDS.toNanos(publication.everyMillis())
+        return hasRun
+                ? lastStartNanos + TimeUnit.MILLISECONDS.toNanos(publication.everyMillis())
                 : env.clock().nanoTime();
     }
 
-    private void publish(Orders orders) {
-        PublicationDef publication = orders.definition();
+    private void publish(Orders task) {
+        PublicationDef publication = task.definition();
         long nowNanos = env.clock().nanoTime();
         boolean isPublished = publication.options().equals(publishedOptions)
                 && PublicationRun.areSame(publication, published, confirmed.get());
         if (!isPublished) {
-            board.show(publication, State.PUBLISHING, Waits.NO_DEADLINE);
-            if (!publishNewest(orders)) {
+            tracker.show(publication, State.PUBLISHING, Waits.NO_DEADLINE);
+            if (!publishLatest(task)) {
                 return;
             }
             publishedOptions = publication.options();
         }
-        begunNanos = nowNanos;
-        hasBegun = true;
+        lastStartNanos = nowNanos;
+        hasRun = true;
     }
 
-    /** False when it has failed, or was cut short. */
-    private boolean publishNewest(Orders orders) {
+    /** Runs the publication. Returns false if the run failed or was canceled. */
+    private boolean publishLatest(Orders task) {
         long nowNanos = env.clock().nanoTime();
-        boolean collects = nowNanos - collectsNanos >= 0;
+        boolean collectOrphans = nowNanos - nextCollectionNanos >= 0;
         try {
             PublicationRun.Result result = new PublicationRun(provider.get(), publisher)
-                    .run(orders.definition(), call(orders), collects ? SnapshotProvider.ORPHAN_AGE : null);
+                    .run(task.definition(), call(task), collectOrphans ? SnapshotProvider.ORPHAN_AGE : null);
             published = result.version();
-            board.succeeded(result.last());
-            collectsNanos = collects ? nowNanos + COLLECT_NANOS : collectsNanos;
+            tracker.succeeded(result.last());
+            nextCollectionNanos = collectOrphans ? nowNanos + COLLECTION_INTERVAL_NANOS : nextCollectionNanos;
             return true;
         } catch (TarnException e) {
-            if (!orders.cancellation().isCancelled()) {
-                board.failed(e);
+            if (!task.cancellation().isCancelled()) {
+                tracker.failed(e);
             }
         } catch (RuntimeException e) {
-            board.failed(new TarnException(ErrorCode.INTERNAL_ERROR, "publishing failed: " + e, e));
+            tracker.failed(new TarnException(ErrorCode.INTERNAL_ERROR, "publishing failed: " + e, e));
         }
         return false;
     }

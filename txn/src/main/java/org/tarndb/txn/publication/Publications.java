@@ -21,8 +21,10 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.snapshot.SnapshotProvider;
 
 /**
- * The publications of a database: one worker for each that the newest confirmed catalog has. A thread compares the catalog with
- * the workers when it has changed; it is started with the first publication. Thread-safe.
+ * The scheduler of a database's publications, with one worker per publication in the confirmed catalog.
+ *
+ * <p>A supervisor thread, started when the first publication appears, starts, updates and stops workers as the catalog
+ * changes. Thread-safe.
  */
 public final class Publications implements AutoCloseable {
     private final String database;
@@ -34,28 +36,23 @@ public final class Publications implements AutoCloseable {
     @GuardedBy("this")
     private final Map<Long, PublicationWorker> workers = new TreeMap<>();
 
-    /** Of publications that were dropped, until they have deleted what a manifest store has of them. */
+    /** Workers of dropped publications that are still deleting their manifest store rows. */
     @GuardedBy("this")
-    private final List<PublicationWorker> leaving = new ArrayList<>();
+    private final List<PublicationWorker> dropping = new ArrayList<>();
 
-    /** Whether the thread has been started; written under the commit latch. */
+    /** Whether the supervisor thread has been started. Written under the commit latch. */
     private volatile boolean supervised;
 
     /** Written under the commit latch. */
-    private volatile @Nullable Catalog newest;
+    private volatile @Nullable Catalog lastCatalog;
 
-    /** Those that the thread has not seen, in their order: what came and went between two of its looks is seen, too. */
+    /** Catalogs awaiting the supervisor, queued so that even a short-lived publication is cleaned up. */
     private final Queue<Catalog> catalogs = new ConcurrentLinkedQueue<>();
 
     private volatile boolean closed;
-    /** Set when the catalog has changed, or this is closed. */
+    /** Set when a catalog is queued or the scheduler is closed. */
     private volatile Signal changed = new Signal();
 
-    /**
-     * @param database its name, for threads
-     * @param confirmed gives the newest confirmed version
-     * @param provider what publishes, looked for when the first publication runs
-     */
     public Publications(
             String database,
             Env env,
@@ -69,21 +66,19 @@ public final class Publications implements AutoCloseable {
         this.publisher = new Publisher(env, confirmed, provider, requests);
     }
 
-    /** A version has been confirmed. Called with the commit latch held: it only passes the word on. */
     public void confirmed(DatabaseVersion version) {
         Catalog catalog = version.catalog();
-        boolean concerns = supervised || !catalog.publications().isEmpty();
-        if (concerns && catalog != newest) {
-            newest = catalog;
+        boolean relevant = supervised || !catalog.publications().isEmpty();
+        if (relevant && catalog != lastCatalog) {
+            lastCatalog = catalog;
             catalogs.add(catalog);
             changed.set();
         }
-        if (concerns && !supervised) {
+        if (relevant && !supervised) {
             supervise();
         }
     }
 
-    /** Starts what the catalog of an opened database has. */
     public void start() {
         confirmed(confirmed.get());
     }
@@ -93,7 +88,7 @@ public final class Publications implements AutoCloseable {
             env.threads().start("tarn-publications of " + database, this::run);
             supervised = true;
         } catch (OutOfMemoryError e) {
-            supervised = false; // no commit fails for that; the next one tries again
+            supervised = false; // do not fail the commit; the next commit retries
         }
     }
 
@@ -101,72 +96,69 @@ public final class Publications implements AutoCloseable {
         while (!closed) {
             Signal signal = changed;
             if (signal.isSet()) {
-                changed = new Signal(); // before the look: what comes after it is seen next time
+                changed = new Signal(); // reset before draining so that no wakeup is lost
             } else {
                 env.waits().awaitUninterruptibly(signal);
                 continue;
             }
             for (Catalog catalog; (catalog = catalogs.poll()) != null; ) {
-                adjust(catalog);
+                reconcile(catalog);
             }
         }
     }
 
-    private synchronized void adjust(Catalog catalog) {
+    private synchronized void reconcile(Catalog catalog) {
         if (closed) {
             return;
         }
-        List<Long> gone = new ArrayList<>(workers.keySet());
+        List<Long> droppedIds = new ArrayList<>(workers.keySet());
         for (PublicationDef publication : catalog.publications().values()) {
             List<TableDef> tables = publication.tableIds().stream()
                     .map(catalog::table)
                     .filter(Objects::nonNull)
                     .toList();
-            gone.remove(publication.id());
+            droppedIds.remove(publication.id());
             PublicationWorker worker = workers.get(publication.id());
             if (worker == null) {
                 worker = new PublicationWorker(env, confirmed, provider, publisher, publication, tables);
                 workers.put(publication.id(), worker);
-                worker.start(database, this::ended);
+                worker.start(database, this::onWorkerExit);
             } else {
                 worker.change(publication, tables);
             }
         }
-        for (long id : gone) {
+        for (long id : droppedIds) {
             PublicationWorker worker = workers.remove(id);
             if (worker != null) {
-                leaving.add(worker);
+                dropping.add(worker);
                 worker.drop();
             }
         }
     }
 
-    private synchronized void ended(PublicationWorker worker) {
-        leaving.remove(worker);
+    private synchronized void onWorkerExit(PublicationWorker worker) {
+        dropping.remove(worker);
     }
 
-    /** How each is, in the order of their creation. */
     public synchronized List<PublicationStatus> statuses() {
-        return Stream.concat(workers.values().stream(), leaving.stream())
+        return Stream.concat(workers.values().stream(), dropping.stream())
                 .map(PublicationWorker::status)
                 .sorted(Comparator.comparingLong(status -> status.definition().id()))
                 .toList();
     }
 
-    /** Publishes once, and shows what runs. */
     public Publisher publisher() {
         return publisher;
     }
 
-    /** Ends all of it; waits for no store: a thread that talks to one ends when it is answered, and does nothing more. */
     @Override
     public void close() {
         closed = true;
         synchronized (this) {
-            leaving.addAll(workers.values());
+            dropping.addAll(workers.values());
             workers.clear();
-            leaving.forEach(worker -> worker.stop("the database " + database + " was closed"));
-            leaving.clear();
+            dropping.forEach(worker -> worker.stop("database \"" + database + "\" was closed"));
+            dropping.clear();
         }
         changed.set();
     }

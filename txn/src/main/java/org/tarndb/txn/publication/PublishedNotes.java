@@ -6,33 +6,32 @@ import java.util.List;
 import org.tarndb.storage.codec.ByteReader;
 import org.tarndb.storage.codec.ByteWriter;
 import org.tarndb.storage.env.FileHandle;
-import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
+import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.FileSection;
 import org.tarndb.storage.format.SectionType;
 
 /**
- * The file that says what was published last. It lies in the database's directory, so that a copy of the directory, or an earlier
- * state of it that is put back, has what it knew then: CSNs alone could be given twice. The format is in docs/FILE_FORMAT.md.
+ * The file that persists the last published snapshot of each location.
+ *
+ * <p>The file is kept in the database directory so that it is copied and restored together with the data. A CSN stored
+ * elsewhere would be ambiguous, because a restored database reuses CSNs. See docs/internals/file-format.md for the
+ * format.
  */
 public final class PublishedNotes {
-    /**
-     * A snapshot has the rows of a table.
-     *
-     * @param csn of a version in which the table has these rows
-     */
+    /** States that a snapshot contains the rows that a table had at {@code csn}. */
     record Note(String location, long tableId, long csn, long snapshotId) {}
 
-    private static final SectionType KIND = new SectionType("TARN-PUB", 1, "notes of what was published");
+    private static final SectionType KIND = new SectionType("TARN-PUB", 1, "publication state");
     private static final String NAME = "tarn.published";
 
     private final FileSystem files;
     private final Path directory;
     private final Path path;
 
-    /** @param directory of a database */
+    /** Uses the file in the specified database directory. */
     public PublishedNotes(FileSystem files, Path directory) {
         this.files = files;
         this.directory = directory;
@@ -40,57 +39,57 @@ public final class PublishedNotes {
     }
 
     /**
-     * Reads the notes. Where one is of a version that was lost in a crash, or the file is damaged, there are none, and the file is
-     * gone, durably, before a commit may get that version's CSN.
+     * Reads the entries. If the file is corrupted or refers to a commit that was lost in a crash, durably deletes the
+     * file and returns an empty list, because new commits will reuse the lost CSNs.
      *
-     * @param csn the newest that was recovered
+     * @param csn the highest recovered CSN
      */
     List<Note> readUpTo(long csn) {
         if (!files.exists(path)) {
             return List.of();
         }
-        List<Note> notes = new ArrayList<>();
+        List<Note> entries = new ArrayList<>();
         try {
-            read(notes);
+            read(entries);
         } catch (TarnException e) {
             if (e.code() != ErrorCode.FILE_CORRUPTED && e.code() != ErrorCode.FILE_FORMAT_UNKNOWN) {
                 throw e;
             }
-            notes.clear(); // what they say can be found out by reading what is published
+            entries.clear(); // the next run falls back to comparing the published files
         }
-        if (notes.isEmpty() || notes.stream().anyMatch(note -> note.csn() > csn)) {
+        if (entries.isEmpty() || entries.stream().anyMatch(entry -> entry.csn() > csn)) {
             files.delete(path);
             files.syncDirectory(directory);
             return List.of();
         }
-        return notes;
+        return entries;
     }
 
-    private void read(List<Note> notes) {
+    private void read(List<Note> entries) {
         try (FileHandle file = files.open(path, OpenMode.READ)) {
             int length = (int) Math.min(file.size(), Integer.MAX_VALUE - 8);
             byte[] body = new byte[Math.max(0, length - FileSection.OVERHEAD_BYTES)];
             FileSection.body(FileSection.read(KIND, path, file, 0, length)).get(body);
             ByteReader reader = new ByteReader(body, path.toString());
             for (int i = reader.getCount(); i > 0; i--) {
-                notes.add(new Note(reader.getString(), reader.getVarint(), reader.getVarint(), reader.getVarint()));
+                entries.add(new Note(reader.getString(), reader.getVarint(), reader.getVarint(), reader.getVarint()));
             }
             reader.requireEnd();
         }
     }
 
     /**
-     * Replaces the notes: written, not durable on return. A power cut may leave the earlier ones or a damaged file, and then published
-     * files are compared.
+     * Replaces the entries without syncing. A power failure may leave a stale or corrupted file, which only costs a
+     * comparison with the published files.
      */
-    void write(List<Note> notes) {
+    void write(List<Note> entries) {
         ByteWriter writer = new ByteWriter();
-        writer.putVarint(notes.size());
-        for (Note note : notes) {
-            writer.putString(note.location())
-                    .putVarint(note.tableId())
-                    .putVarint(note.csn())
-                    .putVarint(note.snapshotId());
+        writer.putVarint(entries.size());
+        for (Note entry : entries) {
+            writer.putString(entry.location())
+                    .putVarint(entry.tableId())
+                    .putVarint(entry.csn())
+                    .putVarint(entry.snapshotId());
         }
         byte[] section = FileSection.encode(KIND, writer.toBytes());
         Path temporary = directory.resolve(NAME + ".tmp");

@@ -15,9 +15,9 @@ import org.tarndb.txn.snapshot.SnapshotCall;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.SnapshotProvider;
 
-/** Publishes tables of one database once, for a publication or a statement, and shows how that goes. Thread-safe. */
+/** The executor of single runs, for both publications and PUBLISH statements. Tracks their progress. Thread-safe. */
 public final class Publisher {
-    /** Each time others have published a newer version meanwhile. */
+    /** Limits the retries when concurrent runs keep publishing newer database versions. */
     private static final int MAX_ATTEMPTS = 20;
 
     private final Supplier<DatabaseVersion> confirmed;
@@ -33,20 +33,15 @@ public final class Publisher {
         this.runs = new PublicationRuns(env.clock());
     }
 
-    /**
-     * What was published.
-     *
-     * @param version that the tables hold now
-     */
+    /** The published database version and the result for each table. */
     public record Published(DatabaseVersion version, List<PublishedTable> tables) {}
 
     /**
-     * Publishes what the newest confirmed version holds, in the calling thread: as one run, however often it begins again because
-     * others publish what is newer meanwhile. Durable on return.
+     * Publishes the latest confirmed version in the calling thread. Retries, as part of the same run, if a concurrent
+     * run publishes a newer version first. The snapshots are durable on return.
      *
-     * @param publication whose run it is; null for a statement's
-     * @param tables finds them in a version's catalog
-     * @throws TarnException the provider's
+     * @param publication the publication name, or null for a PUBLISH statement
+     * @param tables resolves the tables in the catalog of the version being published
      */
     public Published publishNewest(
             @Nullable String publication,
@@ -56,7 +51,7 @@ public final class Publisher {
         SnapshotProvider found = provider.get();
         DatabaseVersion first = confirmed.get();
         RunProgress run = runs.begin(publication, to, tables.apply(first.catalog()));
-        return watch(run, call, () -> {
+        return track(run, call, () -> {
             DatabaseVersion version = first;
             for (int attempt = 1; ; attempt++) {
                 try {
@@ -74,7 +69,7 @@ public final class Publisher {
         });
     }
 
-    private Published watch(RunProgress run, SnapshotCall call, Supplier<Published> work) {
+    private Published track(RunProgress run, SnapshotCall call, Supplier<Published> work) {
         try {
             Published published = work.get();
             run.done();
@@ -90,7 +85,7 @@ public final class Publisher {
         }
     }
 
-    /** The runs that go on and the last ones that ended, a row for each table, in the order of their beginnings. */
+    /** Returns one status per table for the active and recently finished runs, ordered by start time. */
     public List<RunStatus> runs() {
         return runs.statuses();
     }

@@ -14,7 +14,7 @@ import org.tarndb.txn.snapshot.PublishPhase;
 import org.tarndb.txn.snapshot.PublishProgress;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 
-/** How one run gets on: tables that are published together, by a publication or by a statement. Written by one thread at a time, read by all. */
+/** The progress of one run. Updated by one thread at a time and readable by any thread. */
 final class RunProgress implements PublishListener {
     private final long id;
     private final @Nullable String publication;
@@ -22,7 +22,7 @@ final class RunProgress implements PublishListener {
     private final Clock clock;
     private final Instant started;
     private final Map<Long, TableRun> tables = new LinkedHashMap<>();
-    private volatile @Nullable Ending ending;
+    private volatile @Nullable Ending completion;
 
     private record Ending(
             Instant at, PublishPhase phase, @Nullable TarnException failure) {}
@@ -45,46 +45,47 @@ final class RunProgress implements PublishListener {
     }
 
     void done() {
-        ending = new Ending(clock.now(), PublishPhase.DONE, null);
+        completion = new Ending(clock.now(), PublishPhase.DONE, null);
     }
 
-    void failed(TarnException why, boolean wasCanceled) {
-        ending = new Ending(clock.now(), wasCanceled ? PublishPhase.CANCELED : PublishPhase.FAILED, why);
+    void failed(TarnException reason, boolean wasCanceled) {
+        completion = new Ending(clock.now(), wasCanceled ? PublishPhase.CANCELED : PublishPhase.FAILED, reason);
     }
 
     boolean isEnded() {
-        return ending != null;
+        return completion != null;
     }
 
-    /** A row for each table, in the order in which they were named. */
+    /** Returns one status per table, in statement order. */
     List<RunStatus> statuses() {
-        Ending end = ending;
+        Ending end = completion;
         return tables.values().stream().map(table -> status(table, end)).toList();
     }
 
     private RunStatus status(TableRun table, @Nullable Ending end) {
-        PublishProgress at = table.last();
-        long speed = end == null ? table.rowsPerSecond() : overall(at.rowsDone(), end.at);
+        PublishProgress progress = table.last();
+        long speed = end == null ? table.rowsPerSecond() : averageRate(progress.rowsDone(), end.at);
         return new RunStatus(
                 id,
                 publication,
                 table.table(),
                 location.uri(),
-                end == null ? at.phase() : end.phase,
-                at.rowsDone(),
-                at.rowsTotal(),
+                end == null ? progress.phase() : end.phase,
+                progress.rowsDone(),
+                progress.rowsTotal(),
                 speed,
-                at.bytesWritten(),
+                progress.bytesWritten(),
                 table.restarts(),
                 started,
-                end != null || speed == 0 || at.rowsTotal() == PublishProgress.UNKNOWN
+                end != null || speed == 0 || progress.rowsTotal() == PublishProgress.UNKNOWN
                         ? null
-                        : clock.now().plusMillis(Math.max(0, at.rowsTotal() - at.rowsDone()) * 1000 / speed),
+                        : clock.now()
+                                .plusMillis(Math.max(0, progress.rowsTotal() - progress.rowsDone()) * 1000 / speed),
                 end == null ? null : end.at,
                 end == null ? null : end.failure);
     }
 
-    private long overall(long rows, Instant end) {
+    private long averageRate(long rows, Instant end) {
         long millis = Duration.between(started, end).toMillis();
         return millis <= 0 ? 0 : Math.round(rows * 1000.0 / millis);
     }

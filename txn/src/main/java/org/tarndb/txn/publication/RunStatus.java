@@ -7,19 +7,18 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.snapshot.PublishPhase;
 
 /**
- * One table of one run at one moment: a row of {@code information_schema.tarn_publication_runs}.
+ * The progress of one table in one run: a row of {@code information_schema.tarn_publication_runs}.
  *
- * @param runId the same for all tables that are published together
- * @param publication null for a statement's
- * @param location of the run: the table's own, or that which several tables have in common
- * @param rowsDone in the phase
- * @param rowsTotal of the phase; {@link org.tarndb.txn.snapshot.PublishProgress#UNKNOWN}
- * @param rowsPerSecond over the last seconds, or over the whole run when it is over; 0 when it is not known
- * @param restarts times that another publisher was first, and the table was made again from its version
- * @param started when the run began
- * @param estimatedEnd when the phase ends at this speed; null when that can't be said
- * @param ended null while it runs
- * @param failure why it failed or was canceled; null otherwise
+ * @param runId an ID shared by the tables that are published together
+ * @param publication the publication name, or null for a PUBLISH statement
+ * @param location the table's location, or the parent location of several tables
+ * @param rowsDone the rows processed in the current phase
+ * @param rowsTotal the total rows of the current phase, or -1 if unknown
+ * @param rowsPerSecond the recent rate, or the average of a finished run; 0 if unknown
+ * @param restarts the number of restarts caused by commit conflicts
+ * @param estimatedEnd the estimated end of the current phase, or null if unknown
+ * @param ended the end time, or null while the run is active
+ * @param failure the error of a failed or canceled run, otherwise null
  */
 public record RunStatus(
         long runId,

@@ -10,7 +10,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.publication.PublicationStatus.Last;
 import org.tarndb.txn.publication.PublicationStatus.State;
 
-/** What a publication's worker shows of itself. Thread-safe. */
+/** The mutable monitoring state of a worker. Thread-safe. */
 final class StatusBoard {
     private final Clock clock;
 
@@ -52,17 +52,17 @@ final class StatusBoard {
         return failures;
     }
 
-    /** @param dueNanos when it publishes next; {@link Waits#NO_DEADLINE} when that has no time */
-    synchronized void show(PublicationDef publication, State now, long dueNanos) {
-        if (state == State.DROPPING && now != State.DROPPING) {
-            return; // the worker has not heard of it
+    /** Sets the state and the time of the next run, which is {@link Waits#NO_DEADLINE} if none is scheduled. */
+    synchronized void show(PublicationDef publication, State newState, long dueNanos) {
+        if (state == State.DROPPING && newState != State.DROPPING) {
+            return; // the worker thread has not noticed the drop yet
         }
         definition = publication;
-        state = now;
+        state = newState;
         due = dueNanos == Waits.NO_DEADLINE ? null : clock.now().plusNanos(Math.max(0, dueNanos - clock.nanoTime()));
     }
 
-    /** No other state follows. */
+    /** Enters the terminal state. */
     synchronized void dropped() {
         state = State.DROPPING;
         due = null;
@@ -74,12 +74,12 @@ final class StatusBoard {
         error = null;
     }
 
-    synchronized void failed(TarnException why) {
+    synchronized void failed(TarnException reason) {
         failures++;
-        error = why;
+        error = reason;
     }
 
-    /** Forgets failures, which delay the next try no more. */
+    /** Clears the failures so that the next run starts without backoff. */
     synchronized void forgiven() {
         failures = 0;
         error = null;

@@ -5,7 +5,7 @@ import org.tarndb.txn.progress.RateMeter;
 import org.tarndb.txn.snapshot.PublishPhase;
 import org.tarndb.txn.snapshot.PublishProgress;
 
-/** How one table of a run gets on. Written by one thread at a time, read by all. */
+/** The progress of one table within a run. */
 final class TableRun {
     private final TableName table;
     private final RateMeter meter = new RateMeter();
@@ -26,7 +26,7 @@ final class TableRun {
         return last;
     }
 
-    /** 0 while it is not known. */
+    /** Returns the recent rate, or 0 if unknown. */
     long rowsPerSecond() {
         return rowsPerSecond;
     }
@@ -35,8 +35,7 @@ final class TableRun {
         return restarts;
     }
 
-    /** @param nowNanos on the scale of the clock that times the run */
-    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread at a time writes
+    @SuppressWarnings("NonAtomicVolatileUpdate") // there is only one writer at a time
     void progressed(PublishProgress progress, long nowNanos) {
         PublishPhase before = last.phase();
         if (progress.phase() != before) {

@@ -1,7 +1,7 @@
 /**
- * Publishes tables again and again, beside everything else: a thread for each publication, which waits for its time, publishes the
- * newest confirmed version, and lets go of versions that need not be kept. Nothing here holds a latch or a lock while a store
- * is talked to, and a store that does not answer delays nobody but its own publication.
+ * Scheduling and monitoring of publications. Each publication has a thread that periodically publishes the latest
+ * confirmed version and applies the retention policy. No latch or lock is held during store requests, so an
+ * unresponsive store delays only its own publication.
  */
 @NullMarked
 package org.tarndb.txn.publication;

@@ -3,11 +3,11 @@ package org.tarndb.txn.snapshot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values that a query wants of a column; NULL is not among them.
+ * A range predicate on a column. NULL never matches.
  *
- * @param column number among all columns of the table
- * @param low in internal form; null: no bound
- * @param high as low
+ * @param column the zero-based position in the table
+ * @param low the lower bound in internal representation, or null if unbounded
+ * @param high the upper bound in internal representation, or null if unbounded
  */
 public record ColumnRange(
         int column,

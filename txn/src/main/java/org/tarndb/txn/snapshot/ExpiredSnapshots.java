@@ -1,10 +1,10 @@
 package org.tarndb.txn.snapshot;
 
 /**
- * What was deleted.
+ * The result of expiring snapshots.
  *
- * @param files that only these versions used
- * @param bytes of these files
- * @param orphans files that no version ever used
+ * @param files the number of deleted files that only expired versions used
+ * @param bytes the total size of those files
+ * @param orphans the number of deleted files that no version referenced
  */
 public record ExpiredSnapshots(long versions, long files, long bytes, long orphans) {}

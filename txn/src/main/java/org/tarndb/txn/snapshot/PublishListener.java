@@ -1,13 +1,13 @@
 package org.tarndb.txn.snapshot;
 
 /**
- * Told how a publication goes on: by one thread at a time, which is the caller's or one of a library that writes for it. What it
- * throws ends the publication. Must be quick.
+ * A receiver of progress updates. It is called by one thread at a time, possibly a library thread, and must return
+ * quickly. An exception aborts the run.
  */
 @FunctionalInterface
 public interface PublishListener {
     PublishListener NONE = progress -> {};
 
-    /** Told at the beginning of each phase of a table, and every thousand rows or so. */
+    /** Reports progress at the start of each phase and about every thousand rows. */
     void progressed(PublishProgress progress);
 }

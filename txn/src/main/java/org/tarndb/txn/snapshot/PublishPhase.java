@@ -1,24 +1,24 @@
 package org.tarndb.txn.snapshot;
 
-/** Where the publication of a table is. */
+/** The phase of a table within a publication run. */
 public enum PublishPhase {
-    /** Other tables of the same publication are before it. */
+    /** Waiting for earlier tables of the same run. */
     WAITING,
-    /** What has changed since the last publication is looked for. */
+    /** Finding the changes since the previous snapshot. */
     COMPARING,
-    /** Rows are put into the order of data files, where that is not the row key's. */
+    /** Sorting rows by partition and sort order. */
     SORTING,
-    /** Rows are written to data files. */
+    /** Writing data files. */
     WRITING,
-    /** Where deleted rows lie in published files is looked for, and written. */
+    /** Locating deleted rows in published files and writing delete files. */
     DELETING,
-    /** Its version is claimed. */
+    /** Committing the new version. */
     COMMITTING,
     DONE,
     FAILED,
     CANCELED;
 
-    /** Whether nothing comes after it. */
+    /** Returns whether this is a terminal phase. */
     public boolean isEnd() {
         return this == DONE || this == FAILED || this == CANCELED;
     }

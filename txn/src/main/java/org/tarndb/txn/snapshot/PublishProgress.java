@@ -1,11 +1,11 @@
 package org.tarndb.txn.snapshot;
 
 /**
- * How far the publication of one table is.
+ * A progress update for one table.
  *
- * @param rowsDone in this phase: compared, written, or deleted
- * @param rowsTotal of this phase; {@link #UNKNOWN} where that is what the phase finds out
- * @param bytesWritten of data files and files of deletions
+ * @param rowsDone the rows processed in this phase
+ * @param rowsTotal the total rows of this phase, or {@link #UNKNOWN}
+ * @param bytesWritten the bytes written to data files and delete files
  */
 public record PublishProgress(long tableId, PublishPhase phase, long rowsDone, long rowsTotal, long bytesWritten) {
     public static final long UNKNOWN = -1;

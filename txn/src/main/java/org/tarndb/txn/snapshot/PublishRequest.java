@@ -7,17 +7,15 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.version.DatabaseVersion;
 
 /**
- * Tables to be published.
+ * A request to publish tables from one database version.
  *
- * @param call its cancellation is looked at for each row, until the versions are claimed
- * @param databaseId tells the database from all others
- * @param temporaryDirectory for files that are written before they go to the store; made when it is missing
- * @param version confirmed; what it holds is published
- * @param tables of its catalog, at least one
- * @param to the table's location; of several tables that of their parent, below which each has the location of its name in lower case
- * @param listener told by one thread at a time
- * @param newestCsn of the database, whose writers come first
- * @param published what the database has published so far; is told of what is published now
+ * @param call the context, whose cancellation is honored until the versions are claimed
+ * @param temporaryDirectory holds files before they are uploaded; created if missing
+ * @param version the confirmed version to publish
+ * @param tables one or more tables of that version
+ * @param to the table's location, or a parent under which each table uses its lower-case name
+ * @param newestCsn supplies the tip's CSN, which is used to detect active writers and yield the CPU to them
+ * @param published the cache of previous snapshots, updated on success
  */
 public record PublishRequest(
         SnapshotCall call,

@@ -1,12 +1,12 @@
 package org.tarndb.txn.snapshot;
 
 /**
- * One table's new version.
+ * The result of publishing one table.
  *
- * @param uri the table's location, to be read from
- * @param version of the published table, from 1; that of before when nothing has changed since
- * @param files written for it, data files and delete files
- * @param rows the table has in this version
- * @param bytes written for it
+ * @param uri the location to read the table from
+ * @param version the new version number, or the existing one if nothing changed; starts at 1
+ * @param files the number of data files and delete files written
+ * @param rows the number of rows in the table
+ * @param bytes the number of bytes written
  */
 public record PublishedTable(String table, String uri, long version, long files, long rows, long bytes) {}

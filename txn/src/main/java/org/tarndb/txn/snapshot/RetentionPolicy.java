@@ -4,15 +4,15 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which versions are kept: the newest ones and those of the last time; one of both is enough for a version to be kept.
+ * The published versions to retain. A version is retained if it meets either criterion.
  *
- * @param versions at least 1
- * @param age null: none by its age
+ * @param versions the number of most recent versions to retain, at least 1
+ * @param age the period for which all versions are retained, or null
  */
 public record RetentionPolicy(int versions, @Nullable Duration age) {
     public RetentionPolicy {
         if (versions < 1) {
-            throw new IllegalArgumentException("versions to keep: " + versions);
+            throw new IllegalArgumentException("number of retained versions must be positive: " + versions);
         }
     }
 }

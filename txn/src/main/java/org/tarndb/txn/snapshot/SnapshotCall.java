@@ -5,10 +5,9 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 
 /**
- * What every call of a provider runs in.
+ * The context of a call to a {@link SnapshotProvider}.
  *
- * @param warnings takes sentences about what went wrong and did no harm: the call succeeds all the same. Called by the calling
- *     thread; must neither block nor throw
- * @param cancellation ends the work until what it does has taken effect
+ * @param warnings receives messages about non-fatal failures in the calling thread; must not block or throw
+ * @param cancellation aborts the call unless it has already taken effect
  */
 public record SnapshotCall(Env env, Consumer<String> warnings, Cancellation cancellation) {}

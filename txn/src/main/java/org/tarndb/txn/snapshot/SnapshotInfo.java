@@ -4,12 +4,12 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A published version of one table.
+ * A published version of a table: a row of SHOW SNAPSHOTS.
  *
- * @param csn of the database's version
- * @param publicationId common to all tables that were published together
- * @param files that readers read
- * @param bytes of these files
+ * @param csn the CSN of the source database version
+ * @param publicationId an ID shared by the tables that were published together
+ * @param files the number of live data files and delete files
+ * @param bytes the total size of those files
  */
 public record SnapshotInfo(
         long version,

@@ -4,11 +4,11 @@ import java.util.Map;
 import org.tarndb.storage.catalog.PublicationDef;
 
 /**
- * Where tables are published.
+ * The location of published tables.
  *
- * @param uri of a table; a path without a scheme is one of this machine. Of several tables, that of their parent
- * @param options by their names in lower case: which manifest store, how the object store is reached
- * @param isParent a single table, too, is below the URI
+ * @param uri the URI or local path of a table, or of the parent of several tables
+ * @param options the store and layout options, keyed by lower-case name
+ * @param isParent whether {@code uri} is a parent even if only one table is published
  */
 public record SnapshotLocation(String uri, Map<String, String> options, boolean isParent) {
     public SnapshotLocation {
@@ -19,12 +19,12 @@ public record SnapshotLocation(String uri, Map<String, String> options, boolean 
         this(uri, options, false);
     }
 
-    /** Where a publication's tables are. */
+    /** Returns the destination of a publication. */
     public static SnapshotLocation of(PublicationDef publication) {
         return new SnapshotLocation(publication.location(), publication.options(), publication.isParent());
     }
 
-    /** The options may hold secrets. */
+    /** Returns only the URI, because the options may contain secrets. */
     @Override
     public String toString() {
         return uri;

@@ -7,96 +7,84 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
 
 /**
- * Publishes tables, and reads what was published. Locations may be on other machines: each call may take as long as the time-outs
- * of the stores allow, and throws OBJECT_STORE_FAILED or MANIFEST_STORE_FAILED when one does not answer; an outage is never "no
- * such snapshot". A call that is cancelled ends soon, with the cancellation's reason, or with PUBLICATION_OUTCOME_UNKNOWN when it
- * was about to commit. An option that is not known is an error. Thread-safe.
+ * The service provider interface for publishing and reading table snapshots.
+ *
+ * <p>Locations may be remote, so a call can block for as long as the store timeouts allow. An unreachable store raises
+ * OBJECT_STORE_FAILED or MANIFEST_STORE_FAILED and is never reported as a missing snapshot. A canceled call fails
+ * promptly with the cancellation reason, or with PUBLICATION_OUTCOME_UNKNOWN if it was committing. Unknown options are
+ * rejected. Implementations must be thread-safe.
  */
 public interface SnapshotProvider {
-    /** At this age a file that no version uses is taken for left behind, unless something else is said. */
+    /** The default minimum age at which an unreferenced file is treated as an orphan. */
     Duration ORPHAN_AGE = Duration.ofDays(3);
 
-    /**
-     * Publishes one more version of each table, all from one version of the database. When it returns they are durable and seen by
-     * every reader.
-     *
-     * @throws org.tarndb.storage.error.TarnException PUBLICATION_CONFLICT when others publish all the time;
-     *     PUBLICATION_OUTDATED when a newer version of the database is published already;
-     *     PUBLICATION_OUTCOME_UNKNOWN; the cancellation's, then nothing is published; INVALID_PARAMETER_VALUE
-     */
     List<PublishedTable> publish(PublishRequest request);
 
     /**
-     * Refuses options by which the tables, as they are now, can't be published; reaches no store.
+     * Validates the location and its options against the tables without contacting a store.
      *
-     * @param to as of {@link PublishRequest#to}
-     * @throws org.tarndb.storage.error.TarnException UNDEFINED_COLUMN, INVALID_PARAMETER_VALUE and others
+     * @throws org.tarndb.storage.error.TarnException if they are invalid, for example UNDEFINED_COLUMN or
+     *     INVALID_PARAMETER_VALUE
      */
     default void check(List<TableDef> tables, SnapshotLocation to) {}
 
     /**
-     * Refuses a location whose versions can't be expired; reaches no store.
+     * Checks that the location's table format supports expiry, without contacting a store.
      *
-     * @param location as of {@link PublishRequest#to}
-     * @throws org.tarndb.storage.error.TarnException FEATURE_NOT_SUPPORTED
+     * @throws org.tarndb.storage.error.TarnException FEATURE_NOT_SUPPORTED if it does not
      */
     default void checkExpirable(SnapshotLocation location) {}
 
     /**
-     * The published versions of a table, oldest first.
+     * Returns the published versions of a table, oldest first.
      *
-     * @throws org.tarndb.storage.error.TarnException SNAPSHOT_NOT_FOUND when nothing is published there
+     * @throws org.tarndb.storage.error.TarnException SNAPSHOT_NOT_FOUND if the location has no table
      */
     List<SnapshotInfo> list(SnapshotCall call, SnapshotLocation location);
 
     /**
-     * Opens one version for reading. It stays readable until it is closed or expired. The call's cancellation ends its scans, too.
+     * Opens a version for reading. It remains readable until it is closed or expires. Canceling the call also cancels
+     * its scans.
      *
-     * @throws org.tarndb.storage.error.TarnException SNAPSHOT_NOT_FOUND, SNAPSHOT_CORRUPTED
+     * @throws org.tarndb.storage.error.TarnException SNAPSHOT_NOT_FOUND or SNAPSHOT_CORRUPTED
      */
     SnapshotTable open(SnapshotCall call, SnapshotLocation location, VersionChoice version);
 
     /**
-     * Gives a version a name, which keeps it from being expired; a name that is there is moved.
+     * Creates or moves a tag. A tagged version does not expire.
      *
-     * @throws org.tarndb.storage.error.TarnException SNAPSHOT_NOT_FOUND
+     * @throws org.tarndb.storage.error.TarnException SNAPSHOT_NOT_FOUND if the version does not exist
      */
     void tag(SnapshotCall call, SnapshotLocation location, String tag, VersionChoice version);
 
     /**
-     * Takes a name away.
+     * Drops a tag.
      *
-     * @param ifExists nothing is done when there is none such
-     * @throws org.tarndb.storage.error.TarnException SNAPSHOT_NOT_FOUND; UNDEFINED_OBJECT when there is none such
+     * @throws org.tarndb.storage.error.TarnException SNAPSHOT_NOT_FOUND if the location has no table; UNDEFINED_OBJECT
+     *     if the tag does not exist and {@code ifExists} is false
      */
     void untag(SnapshotCall call, SnapshotLocation location, String tag, boolean ifExists);
 
     /**
-     * Deletes versions that need not be kept, and files that only they used; the latest version and tagged ones are kept. Then
-     * deletes what publications have left that were killed.
+     * Deletes the versions outside the retention policy, the files that only they use, and orphan files left by crashed
+     * runs. The latest version and tagged versions are always retained.
      *
-     * @param orphansOlderThan an age that no publication in progress reaches, an hour at least; null: they stay
-     * @throws org.tarndb.storage.error.TarnException SNAPSHOT_NOT_FOUND; INVALID_PARAMETER_VALUE for an age below an hour
+     * @param orphansOlderThan the minimum age of orphans to delete, which must exceed the duration of any run; null to
+     *     keep them
+     * @throws org.tarndb.storage.error.TarnException SNAPSHOT_NOT_FOUND; INVALID_PARAMETER_VALUE if the age is less
+     *     than one hour
      */
     ExpiredSnapshots expire(
             SnapshotCall call, SnapshotLocation location, RetentionPolicy policy, @Nullable Duration orphansOlderThan);
 
     /**
-     * Puts versions in their place that are claimed and not there yet. When it returns, the latest versions are found without
-     * their rows in a manifest store. Does nothing where there is no such store.
-     *
-     * @param tables published to the location; their places are those of a {@link PublishRequest}
+     * Finalizes versions that are claimed in a manifest store but not yet at their final path, so that readers can find
+     * them without that store. Does nothing if the location has no manifest store.
      */
     void settle(SnapshotCall call, SnapshotLocation to, List<TableDef> tables);
 
-    /** A database was closed: lets go of what was kept open for its next call, and for those of others with the same environment. */
+    /** Closes the store clients cached for an environment. Called when a database is closed. */
     default void release(Env env) {}
 
-    /**
-     * Settles tables that are published no more, and deletes their rows in a manifest store. What is published stays: it is read
-     * as before, and who publishes there again goes on from it. Can be repeated after an error.
-     *
-     * @param tables as in {@link #settle}
-     */
     void forget(SnapshotCall call, SnapshotLocation to, List<TableDef> tables);
 }

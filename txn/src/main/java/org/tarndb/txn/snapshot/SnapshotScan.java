@@ -2,14 +2,16 @@ package org.tarndb.txn.snapshot;
 
 import org.jspecify.annotations.Nullable;
 
-/** The rows of a published table, in no particular order; before the first one at the start. For one thread. */
+/**
+ * A cursor over the rows of a published table, in unspecified order. It starts before the first row. Not thread-safe.
+ */
 public interface SnapshotScan extends AutoCloseable {
     boolean next();
 
     /**
-     * A value of the current row in its internal form ({@link org.tarndb.storage.type.Representation}).
+     * Returns a value of the current row in its internal {@link org.tarndb.storage.type.Representation}.
      *
-     * @param column number among those that were asked for
+     * @param column the zero-based position among the requested columns
      */
     @Nullable
     Object value(int column);

@@ -2,11 +2,11 @@ package org.tarndb.txn.snapshot;
 
 import java.util.List;
 
-/** One published version of a table, opened for reading. Thread-safe; what {@link #scan} gives is not. */
+/** An open version of a published table. Thread-safe, although its scans are not. */
 public interface SnapshotTable extends AutoCloseable {
     List<SnapshotColumn> columns();
 
-    /** Where it is, in full, without options. */
+    /** Returns the absolute location, without options. */
     String uri();
 
     long version();
@@ -14,11 +14,11 @@ public interface SnapshotTable extends AutoCloseable {
     long rowCount();
 
     /**
-     * Reads rows.
+     * Starts a scan.
      *
-     * @param columns numbers of those to be read, in the order in which they are wanted
-     * @param ranges rows outside any of them may be left out, and need not be
-     * @throws org.tarndb.storage.error.TarnException SNAPSHOT_CORRUPTED, OBJECT_STORE_FAILED; also from the scan
+     * @param columns the zero-based positions of the columns to return, in output order
+     * @param ranges pruning hints; the scan may still return rows outside these ranges
+     * @throws org.tarndb.storage.error.TarnException SNAPSHOT_CORRUPTED or OBJECT_STORE_FAILED, also while scanning
      */
     SnapshotScan scan(List<Integer> columns, List<ColumnRange> ranges);
 

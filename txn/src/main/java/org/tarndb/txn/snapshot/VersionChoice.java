@@ -2,13 +2,13 @@ package org.tarndb.txn.snapshot;
 
 import java.time.Instant;
 
-/** Which published version is meant. */
+/** A selector for one version of a published table. */
 public sealed interface VersionChoice {
     record Latest() implements VersionChoice {}
 
     record Number(long version) implements VersionChoice {}
 
-    /** The newest that was published at that time or before. */
+    /** The latest version published at or before a time. */
     record At(Instant time) implements VersionChoice {}
 
     record Tag(String name) implements VersionChoice {}

@@ -1,6 +1,6 @@
 /**
- * What SQL needs of published snapshots. The work is done by an optional module, found by {@link java.util.ServiceLoader}: a
- * database that publishes nothing needs none of its libraries.
+ * The service provider interface for table snapshots. The optional {@code tarn-snapshots} module implements it and is
+ * discovered with {@link java.util.ServiceLoader}, so the engine does not depend on Parquet or Iceberg.
  */
 @NullMarked
 package org.tarndb.txn.snapshot;

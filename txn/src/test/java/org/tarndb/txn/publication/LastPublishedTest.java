@@ -1,11 +1,5 @@
 package org.tarndb.txn.publication;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +10,11 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.memory.TransactionMemory;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class LastPublishedTest {
     @TempDir
@@ -39,73 +38,73 @@ class LastPublishedTest {
     }
 
     @Test
-    void whatHasNotChangedIsKnownAfterAnOpening() {
-        open(10).published("at", 77, 1, version);
-        LastPublished last = open(10);
-        assertTrue(last.isUnchanged("at", 77, 1, version));
+    void recognizesUnchangedTableAfterReopen() {
+        open(10).published("location", 77, 1, version);
+        LastPublished cache = open(10);
+        assertTrue(cache.isUnchanged("location", 77, 1, version));
         write(2);
-        assertTrue(last.isUnchanged("at", 77, 1, version), "another table has");
-        assertFalse(last.isUnchanged("at", 78, 1, version), "another snapshot");
-        assertFalse(last.isUnchanged("elsewhere", 77, 1, version));
-        assertFalse(last.isUnchanged("at", 77, 2, version));
+        assertTrue(cache.isUnchanged("location", 77, 1, version), "only another table changed");
+        assertFalse(cache.isUnchanged("location", 78, 1, version), "another snapshot");
+        assertFalse(cache.isUnchanged("elsewhere", 77, 1, version));
+        assertFalse(cache.isUnchanged("location", 77, 2, version));
         write(1);
-        assertFalse(last.isUnchanged("at", 77, 1, version));
-        assertNull(last.held("at", 77), "rows of another opening");
+        assertFalse(cache.isUnchanged("location", 77, 1, version));
+        assertNull(cache.held("location", 77), "rows are not cached across restarts");
     }
 
-    /** The next commits get the CSNs of those that were lost. */
+    /** New commits reuse the CSNs of lost commits, so the entry must not reappear. */
     @Test
-    void aNoteOfAVersionThatWasLostIsGoneForGood() {
-        open(10).published("at", 77, 1, version);
-        assertFalse(open(9).isUnchanged("at", 77, 1, version));
-        assertFalse(open(10).isUnchanged("at", 77, 1, version));
+    void permanentlyDiscardsEntryOfLostCommit() {
+        open(10).published("location", 77, 1, version);
+        assertFalse(open(9).isUnchanged("location", 77, 1, version));
+        assertFalse(open(10).isUnchanged("location", 77, 1, version));
     }
 
     @Test
-    void aDamagedFileIsNone() throws IOException {
-        open(10).published("at", 77, 1, version);
+    void discardsCorruptedFile() throws IOException {
+        open(10).published("location", 77, 1, version);
         Path file = directory.resolve("tarn.published");
         byte[] bytes = Files.readAllBytes(file);
         for (int i = 0; i < bytes.length; i++) {
-            byte[] damaged = bytes.clone();
-            damaged[i] ^= 0x10;
-            Files.write(file, damaged);
-            assertFalse(open(10).isUnchanged("at", 77, 1, version), "byte " + i);
+            byte[] corrupted = bytes.clone();
+            corrupted[i] ^= 0x10;
+            Files.write(file, corrupted);
+            assertFalse(open(10).isUnchanged("location", 77, 1, version), "byte " + i);
             assertFalse(Files.exists(file));
         }
         Files.write(file, bytes);
-        assertTrue(open(10).isUnchanged("at", 77, 1, version));
+        assertTrue(open(10).isUnchanged("location", 77, 1, version));
     }
 
     @Test
-    void rowsAreGivenUpBeforeATransactionFails() {
+    void evictsRowsUnderMemoryPressure() {
         MemoryAccount account = new MemoryAccount(1 << 20);
-        LastPublished last = open(10);
-        account.setCache(last);
-        last.published("at", 77, 1, version);
-        assertEquals(version.table(1), last.held("at", 77));
+        LastPublished cache = open(10);
+        account.setCache(cache);
+        cache.published("location", 77, 1, version);
+        assertEquals(version.table(1), cache.held("location", 77));
         new TransactionMemory(account).ensureReserved(1000);
-        assertNotNull(last.held("at", 77), "there was enough");
+        assertNotNull(cache.held("location", 77), "no memory pressure yet");
         new TransactionMemory(account).ensureReserved((1 << 20) - 200_000);
-        assertNotNull(last.held("at", 77));
+        assertNotNull(cache.held("location", 77));
         account.setHistoryBytes(200_000);
         account.setHistory(bytes -> {
             account.setHistoryBytes(0);
             return true;
         });
         new TransactionMemory(account).ensureReserved(60_000);
-        assertNull(last.held("at", 77));
-        assertTrue(last.isUnchanged("at", 77, 1, version), "that takes no rows");
+        assertNull(cache.held("location", 77));
+        assertTrue(cache.isUnchanged("location", 77, 1, version), "the check works without cached rows");
     }
 
     @Test
-    void placesAreForgottenWhenThereAreTooMany() {
-        LastPublished last = LastPublished.inMemory();
-        for (int i = 0; i <= LastPublished.MOST_PLACES; i++) {
-            last.published("at " + i, i, 1, version);
+    void evictsOldestLocationAtCapacity() {
+        LastPublished cache = LastPublished.inMemory();
+        for (int i = 0; i <= LastPublished.MAX_PLACES; i++) {
+            cache.published("location" + i, i, 1, version);
         }
-        assertFalse(last.isUnchanged("at 0", 0, 1, version));
-        assertTrue(last.isUnchanged("at 1", 1, 1, version));
-        assertNull(last.held("at 0", 0));
+        assertFalse(cache.isUnchanged("at 0", 0, 1, version));
+        assertTrue(cache.isUnchanged("at 1", 1, 1, version));
+        assertNull(cache.held("at 0", 0));
     }
 }

@@ -44,7 +44,7 @@ import org.tarndb.txn.snapshot.SnapshotProvider;
 import org.tarndb.txn.snapshot.SnapshotTable;
 import org.tarndb.txn.snapshot.VersionChoice;
 
-/** When publications run, on virtual time and with a provider that does what the test says. */
+/** Tests publication scheduling with a virtual clock and a scripted backend. */
 class PublicationsRunTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
@@ -66,41 +66,41 @@ class PublicationsRunTest {
             (call, at, tables, to, listener) -> new PublishRequest(
                     call, "test", Path.of("tmp"), at, tables, to, listener, at::csn, LastPublished.inMemory()));
 
-    /** Records what it is asked for. */
+    /** A backend that records its calls. */
     private final class ScriptedProvider implements SnapshotProvider {
         final List<Long> published = new ArrayList<>();
         final List<RetentionPolicy> policies = new ArrayList<>();
-        final List<String> forgotten = new ArrayList<>();
+        final List<String> unregistered = new ArrayList<>();
 
         List<String> warnings = List.of();
         int collections;
 
         @Nullable
         TarnException failure;
-        /** Where publishing waits, or null. */
+        /** If not null, publishing blocks until this signal is set. */
         @Nullable
         Signal gate;
 
         @Override
         public List<PublishedTable> publish(PublishRequest request) {
-            tell(request, 0, 0);
-            Signal held = gate;
-            if (held != null) {
-                env.waits().awaitUninterruptibly(held, env.clock().nanoTime() + 2 * SECOND);
-                tell(request, 1000, 50);
-                env.waits().awaitUninterruptibly(held);
+            reportProgress(request, 0, 0);
+            Signal currentGate = gate;
+            if (currentGate != null) {
+                env.waits().awaitUninterruptibly(currentGate, env.clock().nanoTime() + 2 * SECOND);
+                reportProgress(request, 1000, 50);
+                env.waits().awaitUninterruptibly(currentGate);
             }
             request.call().cancellation().throwIfCancelled();
-            TarnException why = failure;
-            if (why != null) {
-                throw why;
+            TarnException reason = failure;
+            if (reason != null) {
+                throw reason;
             }
             published.add(request.version().csn());
             provider.warnings.forEach(request.call().warnings());
             return List.of(new PublishedTable("T", request.to().uri(), published.size(), 1, 10, 100));
         }
 
-        private static void tell(PublishRequest request, long rows, long bytes) {
+        private static void reportProgress(PublishRequest request, long rows, long bytes) {
             request.listener().progressed(new PublishProgress(1, PublishPhase.WRITING, rows, 4000, bytes));
         }
 
@@ -125,11 +125,11 @@ class PublicationsRunTest {
 
         @Override
         public void forget(SnapshotCall call, SnapshotLocation to, List<TableDef> tables) {
-            TarnException why = failure;
-            if (why != null) {
-                throw why;
+            TarnException reason = failure;
+            if (reason != null) {
+                throw reason;
             }
-            tables.forEach(table -> forgotten.add(to.uri() + " " + table.name()));
+            tables.forEach(table -> unregistered.add(to.uri() + " " + table.name()));
         }
 
         @Override
@@ -174,7 +174,7 @@ class PublicationsRunTest {
         confirm(version.withCatalog(version.catalog().withPublication(publication)));
     }
 
-    /** Rows have been written. */
+    /** Commits a change to the table. */
     private void write() {
         confirm(version.withTable(
                 1, TableVersion.empty().withRows(TableVersion.empty().rows().put(new byte[] {1}, new byte[] {
@@ -182,7 +182,7 @@ class PublicationsRunTest {
                 }))));
     }
 
-    private void pass(long nanos) {
+    private void advance(long nanos) {
         scheduler.advance(nanos);
         scheduler.runUntilIdle();
     }
@@ -194,17 +194,17 @@ class PublicationsRunTest {
     }
 
     @Test
-    void publishesAtOnceThenWhenItIsDueAndSomethingHasChanged() {
+    void publishesImmediatelyThenOnScheduleIfChanged() {
         define(everyMinute(false));
         assertEquals(1, provider.published.size());
         write();
         assertEquals(1, provider.published.size(), "not due yet");
-        pass(MINUTE - 1);
+        advance(MINUTE - 1);
         assertEquals(1, provider.published.size());
-        pass(1);
+        advance(1);
         assertEquals(2, provider.published.size());
         assertEquals(version.csn(), provider.published.get(1));
-        pass(3 * MINUTE);
+        advance(3 * MINUTE);
         assertEquals(2, provider.published.size(), "nothing has changed");
         assertEquals(PublicationStatus.State.WAITING, status().state());
         assertEquals(
@@ -213,55 +213,55 @@ class PublicationsRunTest {
     }
 
     @Test
-    void failuresAreTriedAgainLaterAndLater() {
-        provider.failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "no answer");
+    void retriesWithExponentialBackoff() {
+        provider.failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "no response");
         define(everyMinute(false));
         PublicationStatus failed = status();
         assertEquals(PublicationStatus.State.RETRYING, failed.state());
         assertEquals(1, failed.failures());
         assertNotNull(failed.error());
         assertEquals(ErrorCode.OBJECT_STORE_FAILED, failed.error().code());
-        // Without chance the wait is a half of the nominal time.
+        // The entropy source returns 0, so each delay is half of the nominal delay.
         for (int failures = 1; failures <= 12; failures++) {
-            long nanos = Math.min(Backoff.LONGEST_NANOS, Backoff.FIRST_NANOS << (failures - 1)) / 2;
-            pass(nanos - 1);
+            long nanos = Math.min(Backoff.MAX_NANOS, Backoff.FIRST_NANOS << (failures - 1)) / 2;
+            advance(nanos - 1);
             assertEquals(failures, status().failures());
-            pass(1);
+            advance(1);
             assertEquals(failures + 1, status().failures());
         }
         provider.failure = null;
-        pass(Backoff.LONGEST_NANOS);
+        advance(Backoff.MAX_NANOS);
         assertEquals(0, status().failures());
         assertNull(status().error());
         assertEquals(1, provider.published.size());
     }
 
-    private void failOften() {
-        provider.failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "no answer");
+    private void failRepeatedly() {
+        provider.failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "no response");
         define(everyMinute(false));
         for (int i = 0; i < 12; i++) {
-            pass(Backoff.LONGEST_NANOS);
+            advance(Backoff.MAX_NANOS);
         }
         assertTrue(status().failures() > 12, "failures");
     }
 
     @Test
-    void otherOptionsAreTriedAtOnceHoweverOftenItHasFailed() {
-        failOften();
+    void changingOptionsResetsBackoff() {
+        failRepeatedly();
         provider.failure = null;
         define(everyMinute(false).withSchedule(120_000, 3, 0));
-        assertTrue(provider.published.isEmpty(), "the schedule was no reason to fail");
+        assertTrue(provider.published.isEmpty(), "a schedule change does not reset the backoff");
         define(everyMinute(false).withOptions(new TreeMap<>(Map.of("sort_by", "x"))));
         assertEquals(1, provider.published.size());
     }
 
     @Test
-    void aResumptionIsTriedAtOnceHoweverOftenItHasFailed() {
-        failOften();
+    void resumeResetsBackoff() {
+        failRepeatedly();
         define(everyMinute(true));
-        assertTrue(status().failures() > 12, "a pause mends nothing");
+        assertTrue(status().failures() > 12, "pausing does not reset the failure count");
         define(everyMinute(false));
-        assertEquals(1, status().failures(), "it was tried, and begins to count");
+        assertEquals(1, status().failures(), "retried with a reset failure count");
         define(everyMinute(true));
         provider.failure = null;
         define(everyMinute(false));
@@ -270,7 +270,7 @@ class PublicationsRunTest {
     }
 
     @Test
-    void aPauseEndsWhatRunsAndAResumptionGoesOn() {
+    void pauseCancelsRunUntilResumed() {
         Signal gate = new Signal();
         provider.gate = gate;
         define(everyMinute(false));
@@ -279,9 +279,9 @@ class PublicationsRunTest {
         gate.set();
         scheduler.runUntilIdle();
         assertEquals(PublicationStatus.State.PAUSED, status().state());
-        assertEquals(0, status().failures(), "a pause is no failure");
+        assertEquals(0, status().failures(), "pausing is not a failure");
         assertTrue(provider.published.isEmpty());
-        pass(10 * MINUTE);
+        advance(10 * MINUTE);
         assertTrue(provider.published.isEmpty());
         provider.gate = null;
         define(everyMinute(false));
@@ -294,18 +294,18 @@ class PublicationsRunTest {
     }
 
     @Test
-    void aRunShowsHowFarItIs() {
+    void reportsRunProgress() {
         Signal gate = new Signal();
         provider.gate = gate;
         define(everyMinute(false));
-        RunStatus begun = run();
-        assertEquals("P", begun.publication());
-        assertEquals(new TableName("PUBLIC", "T"), begun.table());
-        assertEquals("file:///t", begun.location());
-        assertEquals(PublishPhase.WRITING, begun.phase());
-        assertEquals(List.of(0L, 4000L, 0L), List.of(begun.rowsDone(), begun.rowsTotal(), begun.rowsPerSecond()));
-        assertNull(begun.estimatedEnd(), "no speed, no estimate");
-        pass(2 * SECOND);
+        RunStatus started = run();
+        assertEquals("P", started.publication());
+        assertEquals(new TableName("PUBLIC", "T"), started.table());
+        assertEquals("file:///t", started.location());
+        assertEquals(PublishPhase.WRITING, started.phase());
+        assertEquals(List.of(0L, 4000L, 0L), List.of(started.rowsDone(), started.rowsTotal(), started.rowsPerSecond()));
+        assertNull(started.estimatedEnd(), "no speed, no estimate");
+        advance(2 * SECOND);
         RunStatus halfWay = run();
         assertEquals(500, halfWay.rowsPerSecond());
         assertEquals(50, halfWay.bytesWritten());
@@ -318,12 +318,12 @@ class PublicationsRunTest {
         assertEquals(env.clock().now(), done.ended());
         assertEquals(500, done.rowsPerSecond(), "over the whole run");
         assertNull(done.estimatedEnd());
-        assertEquals(begun.runId(), done.runId());
+        assertEquals(started.runId(), done.runId());
     }
 
     @Test
-    void aRunThatEndsOtherwiseSaysWhy() {
-        provider.failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "no answer");
+    void reportsReasonOfFailedOrCanceledRun() {
+        provider.failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "no response");
         define(everyMinute(false));
         RunStatus failed = run();
         assertEquals(PublishPhase.FAILED, failed.phase());
@@ -331,7 +331,7 @@ class PublicationsRunTest {
         provider.failure = null;
         Signal gate = new Signal();
         provider.gate = gate;
-        pass(Backoff.LONGEST_NANOS);
+        advance(Backoff.MAX_NANOS);
         define(everyMinute(true));
         gate.set();
         scheduler.runUntilIdle();
@@ -342,11 +342,11 @@ class PublicationsRunTest {
     }
 
     @Test
-    void theOldestRunsAreForgotten() {
+    void limitsRunHistory() {
         define(everyMinute(false));
         for (int i = 0; i < PublicationRuns.ENDED_KEPT + 5; i++) {
             write();
-            pass(MINUTE);
+            advance(MINUTE);
         }
         List<RunStatus> runs = publications.publisher().runs();
         assertEquals(PublicationRuns.ENDED_KEPT, runs.size());
@@ -355,51 +355,50 @@ class PublicationsRunTest {
     }
 
     @Test
-    void warningsAreShownAndDelayNothing() {
-        provider.warnings = List.of("the row is not right", "the hint is not written");
+    void reportsWarningsWithoutBackoff() {
+        provider.warnings = List.of("first warning", "second warning");
         define(everyMinute(false));
         assertEquals(0, status().failures());
         assertEquals(2, status().warnings());
-        assertEquals("the hint is not written", status().lastWarning());
+        assertEquals("second warning", status().lastWarning());
         provider.warnings = List.of();
         write();
-        pass(MINUTE);
+        advance(MINUTE);
         assertEquals(2, provider.published.size());
         assertEquals(2, status().warnings());
-        assertEquals("the hint is not written", status().lastWarning());
+        assertEquals("second warning", status().lastWarning());
     }
 
-    /** What was cut short has not happened: a publication does not wait for its next time because of it. */
     @Test
-    void aRunThatWasCutShortIsMadeAtTheResumption() {
+    void repeatsCanceledRunImmediatelyOnResume() {
         define(everyMinute(false));
         write();
         Signal gate = new Signal();
         provider.gate = gate;
-        pass(MINUTE);
+        advance(MINUTE);
         assertEquals(PublicationStatus.State.PUBLISHING, status().state());
         define(everyMinute(true));
         gate.set();
         scheduler.runUntilIdle();
         provider.gate = null;
-        pass(SECOND);
+        advance(SECOND);
         assertEquals(1, provider.published.size());
         define(everyMinute(false));
-        assertEquals(2, provider.published.size(), "at once: it was due");
+        assertEquals(2, provider.published.size(), "the overdue run starts immediately");
         write();
-        pass(MINUTE - 1);
+        advance(MINUTE - 1);
         assertEquals(2, provider.published.size());
-        pass(1);
-        assertEquals(3, provider.published.size(), "a minute after the run that was not cut short");
+        advance(1);
+        assertEquals(3, provider.published.size(), "one minute after the completed run");
     }
 
     @Test
-    void aDroppedOneIsNotPublished() {
+    void stopsPublishingAfterDrop() {
         define(everyMinute(false));
         drop();
         assertTrue(publications.statuses().isEmpty());
         write();
-        pass(10 * MINUTE);
+        advance(10 * MINUTE);
         assertEquals(1, provider.published.size());
         assertEquals(List.of("file:///t T"), provider.forgotten);
     }
@@ -409,21 +408,21 @@ class PublicationsRunTest {
     }
 
     @Test
-    void orphansAreDeletedOnceADay() {
+    void deletesOrphansDaily() {
         define(everyMinute(false));
         assertEquals(1, provider.collections);
         for (long passed = 0; passed < TimeUnit.DAYS.toNanos(1); passed += TimeUnit.HOURS.toNanos(1)) {
             assertEquals(1, provider.collections);
             write();
-            pass(TimeUnit.HOURS.toNanos(1));
+            advance(TimeUnit.HOURS.toNanos(1));
         }
         assertEquals(2, provider.collections);
         assertEquals(25, provider.policies.size());
     }
 
-    /** Rows go when nothing is published any more, not while a version may still be claimed. */
+    /** Manifest rows must not be deleted while a run could still claim a version. */
     @Test
-    void aDroppedOneIsForgottenAfterWhatRuns() {
+    void dropUnregistersAfterActiveRunEnds() {
         Signal gate = new Signal();
         provider.gate = gate;
         define(everyMinute(false));
@@ -438,10 +437,10 @@ class PublicationsRunTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aDroppedOneShowsItWhileItsRunEnds(boolean isPaused) {
+    void reportsDroppingWhileRunEnds(boolean isPaused) {
         Signal gate = new Signal();
         provider.gate = gate;
-        provider.failure = new TarnException(ErrorCode.MANIFEST_STORE_FAILED, "no answer");
+        provider.failure = new TarnException(ErrorCode.MANIFEST_STORE_FAILED, "no response");
         define(everyMinute(false));
         assertEquals(PublicationStatus.State.PUBLISHING, status().state());
         if (isPaused) {
@@ -456,35 +455,35 @@ class PublicationsRunTest {
     }
 
     @Test
-    void aDroppedOneIsForgottenWhenItsStoreAnswers() {
+    void dropRetriesUntilStoreRecovers() {
         define(everyMinute(false));
-        provider.failure = new TarnException(ErrorCode.MANIFEST_STORE_FAILED, "no answer");
+        provider.failure = new TarnException(ErrorCode.MANIFEST_STORE_FAILED, "no response");
         drop();
         assertEquals(PublicationStatus.State.DROPPING, status().state());
         assertEquals(1, status().failures());
         assertNotNull(status().due());
-        pass(Backoff.FIRST_NANOS);
+        advance(Backoff.FIRST_NANOS);
         assertEquals(2, status().failures());
         provider.failure = null;
-        pass(Backoff.LONGEST_NANOS);
+        advance(Backoff.MAX_NANOS);
         assertTrue(publications.statuses().isEmpty());
         assertEquals(1, provider.forgotten.size());
     }
 
     @Test
-    void aDatabaseIsClosedWhileOneIsForgotten() {
+    void closeStopsPendingDrop() {
         define(everyMinute(false));
-        provider.failure = new TarnException(ErrorCode.MANIFEST_STORE_FAILED, "no answer");
+        provider.failure = new TarnException(ErrorCode.MANIFEST_STORE_FAILED, "no response");
         drop();
         publications.close();
         provider.failure = null;
-        pass(10 * MINUTE);
+        advance(10 * MINUTE);
         assertTrue(provider.forgotten.isEmpty());
         assertTrue(publications.statuses().isEmpty());
     }
 
     @Test
-    void oneThatIsDroppedBeforeItsThreadRunsIsForgotten() {
+    void unregistersPublicationDroppedBeforeWorkerStarts() {
         DatabaseVersion defined = version.withCatalog(version.catalog().withPublication(everyMinute(false)))
                 .withCsn(1);
         publications.confirmed(defined);
@@ -493,9 +492,9 @@ class PublicationsRunTest {
         assertTrue(publications.statuses().isEmpty());
     }
 
-    /** DROP TABLE ... CASCADE: the catalog that has no publication has no table either. */
+    /** After DROP TABLE ... CASCADE, the catalog contains neither the publication nor the table. */
     @Test
-    void tablesThatAreDroppedWithItAreForgotten() {
+    void unregistersTablesDroppedWithPublication() {
         define(everyMinute(false));
         confirm(version.withCatalog(version.catalog().withoutPublication("P").withoutTable(1))
                 .withoutTable(1));
@@ -503,7 +502,7 @@ class PublicationsRunTest {
     }
 
     @Test
-    void closingWaitsForNoStore() {
+    void closeDoesNotWaitForStore() {
         Signal gate = new Signal();
         provider.gate = gate;
         define(everyMinute(false));

@@ -9,16 +9,14 @@ import org.tarndb.txn.snapshot.PublishListener;
 import org.tarndb.txn.snapshot.SnapshotCall;
 
 /**
- * A table to be published.
+ * A request to publish one table in a {@link TableFormat}.
  *
- * @param call its cancellation is looked at for each row, until the version is claimed
- * @param databaseId tells the database from all others
- * @param publicationId the same for all tables that are published together
- * @param publicationTables how many these are
- * @param version confirmed; what it holds of the table is published
- * @param place where the table goes
- * @param manifests decide which versions it has there
- * @param listener told by one thread at a time
+ * @param call the context, whose cancellation is honored until the version is claimed
+ * @param publicationId an ID shared by the tables that are published together
+ * @param publicationTables the number of those tables
+ * @param version the confirmed version to publish
+ * @param place the destination
+ * @param manifests the log that commits versions at the destination
  */
 public record TableExport(
         SnapshotCall call,

@@ -3,21 +3,21 @@ package org.tarndb.snapshots.format;
 import org.tarndb.snapshots.manifest.ManifestNaming;
 import org.tarndb.txn.snapshot.PublishedTable;
 
-/** A format that tables are published in. Found by {@link java.util.ServiceLoader}. Thread-safe. */
+/** A table format plugin, discovered with {@link java.util.ServiceLoader}. Implementations must be thread-safe. */
 public interface TableFormat {
-    /** As the option {@code format} names it: in lower case. */
+    /** Returns the lower-case value of the {@code format} option that selects this format. */
     String name();
 
-    /** Of its manifests. */
+    /** Returns the naming scheme of the format's manifests. */
     ManifestNaming naming();
 
     /**
-     * Publishes one more version of a table, all of its rows. Durable on return.
+     * Publishes all rows of a table as a new version, which is durable on return.
      *
-     * @return the last version where that is the wanted one already
-     * @throws org.tarndb.storage.error.TarnException OBJECT_NOT_IN_STATE when the place is another table's; PUBLICATION_OUTDATED;
-     *     PUBLICATION_CONFLICT; PUBLICATION_OUTCOME_UNKNOWN; the errors of the stores; the cancellation's, then nothing is
-     *     published
+     * @return the new version, or the latest version if it is already up to date
+     * @throws org.tarndb.storage.error.TarnException OBJECT_NOT_IN_STATE if the location belongs to another table;
+     *     PUBLICATION_OUTDATED; PUBLICATION_CONFLICT; PUBLICATION_OUTCOME_UNKNOWN; a store error; or the cancellation
+     *     reason, in which case nothing was published
      */
     PublishedTable publish(TableExport export);
 }

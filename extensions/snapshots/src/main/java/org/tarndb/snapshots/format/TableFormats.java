@@ -8,16 +8,15 @@ import org.tarndb.storage.error.TarnException;
 
 /** Finds the formats on the class path. */
 public final class TableFormats {
-    /** The one that needs no other module. */
+    /** The name of the built-in format. */
     public static final String ICEBERG = "iceberg";
 
     private TableFormats() {}
 
     /**
-     * The format of another module.
+     * Returns the plugin with the specified lower-case name.
      *
-     * @param name in lower case
-     * @throws TarnException FEATURE_NOT_SUPPORTED when it is not on the class path
+     * @throws TarnException FEATURE_NOT_SUPPORTED if it is not on the class path
      */
     public static TableFormat find(String name) {
         Set<String> known = new TreeSet<>(Set.of(ICEBERG));
@@ -27,10 +26,8 @@ public final class TableFormats {
             }
             known.add(format.name());
         }
-        throw new TarnException(
-                ErrorCode.FEATURE_NOT_SUPPORTED,
-                "tables can't be published in the format '" + name + "' here, only in " + known
-                        + "; each other format is in a module of its own, for instance lance in"
-                        + " org.tarndb:tarn-snapshots-lance: add it to the class path");
+        throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "table format \"" + name + "\" is not available")
+                .withDetail("Available formats: " + known + ".")
+                .withHint("Add the format's module to the class path, for example org.tarndb:tarn-snapshots-lance.");
     }
 }

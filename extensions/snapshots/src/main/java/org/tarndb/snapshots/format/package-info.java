@@ -1,6 +1,6 @@
 /**
- * Formats of published tables other than Iceberg's: each is a module of its own, found by {@link java.util.ServiceLoader}. Where
- * a table is published, and who decides which version it has, is the same for all of them.
+ * The plugin interface for table formats other than Iceberg. All formats share the same object stores and manifest
+ * protocol.
  */
 @NullMarked
 package org.tarndb.snapshots.format;

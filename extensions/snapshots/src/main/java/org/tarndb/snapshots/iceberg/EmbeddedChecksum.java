@@ -8,68 +8,69 @@ import java.util.Locale;
 import java.util.zip.CRC32C;
 
 /**
- * A checksum that a file has in itself, where its format has a place for additions and no checksum of its own: the CRC-32C of all
- * bytes but the checksum's digits. Other programs take it for an addition that they do not know. A file without it is not checked: it
- * was written by another program, or before there were checksums.
+ * A CRC-32C embedded in an extension field of a file format that has no checksum of its own.
+ *
+ * <p>The checksum covers all bytes except its own digits. Other readers ignore the field. Files without the field, such
+ * as those written by other programs, are not verified.
  */
 final class EmbeddedChecksum {
     private static final int DIGITS = 8;
 
     private final int start;
-    private final byte[] before;
-    private final byte[] after;
+    private final byte[] prefix;
+    private final byte[] suffix;
 
     /**
-     * A place for it.
+     * Defines the position and framing of the field.
      *
-     * @param start where it is added, in bytes of the file
-     * @param before comes before the digits
-     * @param after comes behind them
+     * @param start the byte offset at which the field is inserted
+     * @param prefix the text preceding the digits
+     * @param suffix the text following the digits
      */
-    EmbeddedChecksum(int start, String before, String after) {
+    EmbeddedChecksum(int start, String prefix, String suffix) {
         this.start = start;
-        this.before = before.getBytes(ISO_8859_1);
-        this.after = after.getBytes(ISO_8859_1);
+        this.prefix = prefix.getBytes(ISO_8859_1);
+        this.suffix = suffix.getBytes(ISO_8859_1);
     }
 
-    /** How much longer it makes a file. */
+    /** Returns the length of the field in bytes. */
     int length() {
-        return before.length + DIGITS + after.length;
+        return prefix.length + DIGITS + suffix.length;
     }
 
-    /** The file with its checksum. */
+    /** Returns a copy of the file with the checksum inserted. */
     byte[] addTo(byte[] file) {
-        ByteArrayOutputStream sealed = new ByteArrayOutputStream(file.length + length());
-        sealed.write(file, 0, start);
-        sealed.writeBytes(before);
-        sealed.writeBytes(new byte[DIGITS]);
-        sealed.writeBytes(after);
-        sealed.write(file, start, file.length - start);
-        byte[] bytes = sealed.toByteArray();
-        System.arraycopy(digitsOf(bytes), 0, bytes, start + before.length, DIGITS);
+        ByteArrayOutputStream output = new ByteArrayOutputStream(file.length + length());
+        output.write(file, 0, start);
+        output.writeBytes(prefix);
+        output.writeBytes(new byte[DIGITS]);
+        output.writeBytes(suffix);
+        output.write(file, start, file.length - start);
+        byte[] bytes = output.toByteArray();
+        System.arraycopy(digitsOf(bytes), 0, bytes, start + prefix.length, DIGITS);
         return bytes;
     }
 
     private byte[] digitsOf(byte[] file) {
-        int digits = start + before.length;
+        int digits = start + prefix.length;
         CRC32C crc = new CRC32C();
         crc.update(file, 0, digits);
         crc.update(file, digits + DIGITS, file.length - digits - DIGITS);
         return String.format(Locale.ROOT, "%08x", crc.getValue()).getBytes(ISO_8859_1);
     }
 
-    /** Whether the file has a checksum that is not its own. */
+    /** Returns whether the file has a checksum that does not match its contents. */
     boolean isBroken(byte[] file) {
-        int digits = start + before.length;
+        int digits = start + prefix.length;
         if (file.length < digits + DIGITS) {
             return false;
         }
         int differences = 0;
-        for (int i = 0; i < before.length; i++) {
-            differences += file[start + i] == before[i] ? 0 : 1;
+        for (int i = 0; i < prefix.length; i++) {
+            differences += file[start + i] == prefix[i] ? 0 : 1;
         }
-        boolean isThere = differences <= 1; // one wrong byte does not hide it
-        return isThere
+        boolean present = differences <= 1; // a corrupted byte in the prefix must not disable verification
+        return present
                 && (differences > 0
                         || !Arrays.equals(digitsOf(file), Arrays.copyOfRange(file, digits, digits + DIGITS)));
     }

@@ -25,9 +25,10 @@ import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.storage.type.Values;
 
 /**
- * Files that were written as Iceberg's manifests list them, with the statistics by which readers skip them. Lower bounds are cut,
- * upper bounds are cut and raised. There are no bounds of UUIDs, whose order in Iceberg's library is not that of their bytes,
- * and none of decimals held as text.
+ * Conversion of written files to Iceberg manifest entries, including the statistics used for pruning.
+ *
+ * <p>Long lower bounds are truncated, and long upper bounds are truncated and incremented. UUIDs have no bounds because
+ * the Iceberg library does not order them bytewise. Decimals stored as text have none either.
  */
 public final class IcebergFiles {
     private static final int BOUND_LENGTH = 16;
@@ -35,12 +36,7 @@ public final class IcebergFiles {
 
     private IcebergFiles() {}
 
-    /**
-     * A data file.
-     *
-     * @param partition of all of its rows; null where the spec has no partitions
-     * @param order of its rows
-     */
+    /** Creates the entry for a data file. {@code partition} is null for an unpartitioned table. */
     public static DataFile dataFile(
             FileSummary file, String location, PartitionSpec spec, @Nullable StructLike partition, SortOrder order) {
         DataFiles.Builder builder = DataFiles.builder(spec);
@@ -56,12 +52,7 @@ public final class IcebergFiles {
                 .build();
     }
 
-    /**
-     * A file of position deletes, in the partition of the data file.
-     *
-     * @param dataFile whose rows are deleted, all of them of this one
-     * @param spec the data file's
-     */
+    /** Creates the entry for a position delete file that applies only to {@code dataFile} and shares its partition. */
     public static DeleteFile positionDeletes(FileSummary file, String location, DataFile dataFile, PartitionSpec spec) {
         return FileMetadata.deleteFileBuilder(spec)
                 .withPartition(dataFile.partition())
@@ -104,12 +95,12 @@ public final class IcebergFiles {
         }
     }
 
-    /** In the form that Iceberg's library has of the type; null for none. */
+    /** Converts a bound to Iceberg's representation, or returns null if the type has no bounds. */
     private static @Nullable Object bound(FileColumn column, Object value, boolean upper, int length) {
         return switch (column.fileType()) {
             case BOOLEAN, DECIMAL, INTEGER, DATE, BIGINT, TIMESTAMP, TIME, INSTANT -> IcebergValues.of(column, value);
-            case FLOAT -> (float) signed((Double) value, upper);
-            case DOUBLE -> signed((Double) value, upper);
+            case FLOAT -> (float) widenZero((Double) value, upper);
+            case DOUBLE -> widenZero((Double) value, upper);
             case STRING ->
                 upper
                         ? UnicodeUtil.truncateStringMax((String) value, length)
@@ -122,15 +113,15 @@ public final class IcebergFiles {
         };
     }
 
-    /** Both zeros are within the bounds where one is: SQL does not tell them apart, Iceberg does. */
-    private static double signed(double value, boolean upper) {
+    /** Widens a zero bound to cover both -0.0 and 0.0, which are equal in SQL but distinct in Iceberg. */
+    private static double widenZero(double value, boolean upper) {
         return value != 0 ? value : upper ? 0.0 : -0.0;
     }
 
     /**
-     * A bound of a column in a file's manifest entry, as a value in internal form; null where there is none.
+     * Decodes a column's bound to the internal representation, or returns null if it is unavailable.
      *
-     * @param bounds a file's lower or upper ones
+     * @param bounds the lower or upper bounds of a manifest entry
      */
     public static @Nullable Object bound(FileColumn column, @Nullable Map<Integer, ByteBuffer> bounds) {
         ByteBuffer bytes = bounds == null ? null : bounds.get(column.fieldId());

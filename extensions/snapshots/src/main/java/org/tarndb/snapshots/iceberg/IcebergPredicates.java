@@ -18,8 +18,10 @@ import org.tarndb.snapshots.schema.FileType;
 import org.tarndb.storage.type.Values;
 
 /**
- * Predicates as Iceberg's expressions, by which whole files are skipped. An expression may keep what the predicate does not,
- * never the other way round: bounds are inclusive, and NaN, greater than all numbers in SQL, is kept where there is no upper bound.
+ * Conversion of column predicates to Iceberg expressions for file pruning.
+ *
+ * <p>An expression may match more rows than its predicate, but never fewer. Bounds become inclusive, and a range
+ * without an upper bound matches NaN, which SQL orders above all numbers.
  */
 public final class IcebergPredicates {
     private static final int NANOS_PER_MICRO = 1000;
@@ -27,10 +29,10 @@ public final class IcebergPredicates {
     private IcebergPredicates() {}
 
     /**
-     * What a data file must meet to have a row that all predicates keep.
+     * Returns the conjunction of the predicates.
      *
-     * @param columns of the version that is read
-     * @param current the table's schema: Iceberg finds the columns of an expression there, whichever version is read
+     * @param columns the columns of the snapshot being read
+     * @param current the current schema, to which Iceberg binds expressions even for older snapshots
      */
     public static Expression all(List<ColumnPredicate> predicates, List<FileColumn> columns, Schema current) {
         Expression all = Expressions.alwaysTrue();
@@ -45,7 +47,10 @@ public final class IcebergPredicates {
         return all;
     }
 
-    /** Not for a column that has got another type, or that can no longer be NULL: IS NULL would rule out all files. */
+    /**
+     * Returns false if the type or nullability has changed. For example, IS NULL on a column that is now required would
+     * prune every file.
+     */
     private static boolean isSame(NestedField field, FileColumn column) {
         return field.isRequired() == column.isRequired() && field.type().equals(IcebergSchemas.type(column));
     }
@@ -58,9 +63,9 @@ public final class IcebergPredicates {
     }
 
     private static Expression range(Range range, FileColumn column, String name) {
-        Object only = onlyLiteral(range, column);
-        if (only != null) {
-            return Expressions.equal(name, only);
+        Object point = pointLiteral(range, column);
+        if (point != null) {
+            return Expressions.equal(name, point);
         }
         Object low = literal(range.low(), column, false);
         Object high = literal(range.high(), column, true);
@@ -71,8 +76,8 @@ public final class IcebergPredicates {
         return column.fileType().isFloating() ? Expressions.or(above, Expressions.isNaN(name)) : above;
     }
 
-    /** The one value that a range has: buckets are ruled out by equality alone. Null for any other range. */
-    private static @Nullable Object onlyLiteral(Range range, FileColumn column) {
+    /** Returns the value of a single-point range, otherwise null. Only equality can prune bucket partitions. */
+    private static @Nullable Object pointLiteral(Range range, FileColumn column) {
         Object low = range.low();
         if (low == null || !low.equals(range.high()) || column.fileType().isFloating()) {
             return null;
@@ -84,7 +89,7 @@ public final class IcebergPredicates {
         return literal != null && literal.equals(literal(low, column, true)) ? literal : null;
     }
 
-    /** Null for a value that files have no bounds for. */
+    /** Converts a bound to an Iceberg literal, or returns null if it cannot be used for pruning. */
     private static @Nullable Object literal(@Nullable Object value, FileColumn column, boolean upper) {
         if (value == null || (value instanceof Double number && number.isNaN())) {
             return null;
@@ -94,7 +99,7 @@ public final class IcebergPredicates {
             case DECIMAL ->
                 ((BigDecimal) value)
                         .setScale(column.sqlType().scale(), upper ? RoundingMode.CEILING : RoundingMode.FLOOR);
-            case INTEGER, DATE -> fits((Long) value) ? (Object) (int) (long) (Long) value : null;
+            case INTEGER, DATE -> fitsInt((Long) value) ? (Object) (int) (long) (Long) value : null;
             case BIGINT, TIMESTAMP -> value;
             case FLOAT -> null;
             case DOUBLE -> (Double) value != 0 ? value : (Object) (upper ? 0.0 : -0.0);
@@ -105,7 +110,7 @@ public final class IcebergPredicates {
         };
     }
 
-    private static boolean fits(long value) {
+    private static boolean fitsInt(long value) {
         return value == (int) value;
     }
 }

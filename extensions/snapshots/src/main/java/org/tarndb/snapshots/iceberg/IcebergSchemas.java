@@ -16,7 +16,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** File schemas as Iceberg's. Each field's comment has the SQL type, so that a reader of ours finds it again exactly. */
+/** Conversion between file schemas and Iceberg schemas. Each field's comment stores the exact SQL type. */
 public final class IcebergSchemas {
     private static final String OFFSET_DOC = "seconds east of UTC, of the TIMESTAMP WITH TIME ZONE before it";
     private static final String ROW_ID_DOC = "row id: the table has no primary key";
@@ -37,7 +37,7 @@ public final class IcebergSchemas {
         return new Schema(fields, identifiers(schema));
     }
 
-    /** The row key; none where Iceberg does not allow a column in it. */
+    /** Returns the row key's field IDs, or none if it has a floating-point column, which Iceberg disallows. */
     private static Set<Integer> identifiers(FileSchema schema) {
         boolean hasFloating = schema.keyColumns().stream()
                 .anyMatch(column -> column.fileType().isFloating());
@@ -46,13 +46,13 @@ public final class IcebergSchemas {
 
     private static String comment(FileColumn column) {
         return switch (column.role()) {
-            case VALUE -> SqlTypeText.print(column.sqlType());
+            case VALUE -> column.sqlType().toString();
             case OFFSET -> OFFSET_DOC;
             case ROW_ID -> ROW_ID_DOC;
         };
     }
 
-    /** As what a column's values are held. */
+    /** Returns the Iceberg type that stores a column. */
     public static Type type(FileColumn column) {
         return switch (column.fileType()) {
             case BOOLEAN -> Types.BooleanType.get();
@@ -74,9 +74,9 @@ public final class IcebergSchemas {
     }
 
     /**
-     * The columns of a published table's version.
+     * Returns the columns of an Iceberg schema.
      *
-     * @throws TarnException FEATURE_NOT_SUPPORTED when it has a column of a type that Tarn does not publish
+     * @throws TarnException FEATURE_NOT_SUPPORTED if a field has no corresponding SQL type
      */
     public static List<FileColumn> columns(Schema schema) {
         return schema.columns().stream().map(IcebergSchemas::column).toList();
@@ -89,7 +89,7 @@ public final class IcebergSchemas {
         SqlType type = SqlTypeText.parse(comment).orElse(plain);
         FileColumn column =
                 new FileColumn(field.fieldId(), field.name(), role, type, FileType.of(type), field.isRequired());
-        // A comment that somebody else has changed must not make us misread the values.
+        // Ignore a comment that contradicts the field type: another program may have edited it.
         return type(column).equals(field.type())
                 ? column
                 : new FileColumn(field.fieldId(), field.name(), role, plain, FileType.of(plain), field.isRequired());
@@ -115,9 +115,9 @@ public final class IcebergSchemas {
             case UUID -> SqlType.UUID;
             default ->
                 throw new TarnException(
-                        ErrorCode.FEATURE_NOT_SUPPORTED,
-                        "column " + field.name() + " is of the Iceberg type " + field.type()
-                                + ", which no SQL type of Tarn stands for; leave it out by a tool that rewrites the table");
+                                ErrorCode.FEATURE_NOT_SUPPORTED,
+                                "column \"" + field.name() + "\" has unsupported Iceberg type " + field.type())
+                        .withHint("Remove the column with a tool that can rewrite Iceberg tables.");
         };
     }
 }

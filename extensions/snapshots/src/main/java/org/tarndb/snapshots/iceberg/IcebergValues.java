@@ -13,7 +13,7 @@ public final class IcebergValues {
 
     private IcebergValues() {}
 
-    /** What a column's value is for Iceberg's transforms and in its bounds. */
+    /** Converts a value to the representation that Iceberg uses in transforms and bounds. */
     public static @Nullable Object of(FileColumn column, @Nullable Object value) {
         if (value == null) {
             return null;

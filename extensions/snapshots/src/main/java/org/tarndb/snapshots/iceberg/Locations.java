@@ -7,8 +7,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Keys of a store as the locations that Iceberg's metadata have, and back. Iceberg takes locations as plain text and not as URIs:
- * nothing is percent-encoded.
+ * Conversion between object keys and the absolute locations in Iceberg metadata. Iceberg treats locations as plain
+ * text, so they are not percent-encoded.
  */
 final class Locations {
     private static final Pattern LOCAL_FILE =
@@ -26,18 +26,22 @@ final class Locations {
         return base + key;
     }
 
-    /** @throws TarnException SNAPSHOT_CORRUPTED when the location is not in the store */
+    /**
+     * Returns the key of a location.
+     *
+     * @throws TarnException SNAPSHOT_CORRUPTED if the location is outside the store
+     */
     String key(String location) {
         if (!location.startsWith(base)) {
             throw new TarnException(
-                    ErrorCode.SNAPSHOT_CORRUPTED,
-                    "a published table below " + base + " names the file " + location
-                            + ", which is not there: its metadata were changed by another program");
+                            ErrorCode.SNAPSHOT_CORRUPTED,
+                            "file \"" + location + "\" is outside object store \"" + base + "\"")
+                    .withDetail("The table metadata was modified by another program.");
         }
         return location.substring(base.length());
     }
 
-    /** One form of a location that may be written in several: file:/a, file:///a and file:///a/. */
+    /** Normalizes equivalent spellings such as {@code file:/a}, {@code file:///a} and {@code file:///a/}. */
     static String normalized(String location) {
         String text = LOCAL_FILE.matcher(location).replaceFirst("file:///");
         while (text.endsWith("/")) {

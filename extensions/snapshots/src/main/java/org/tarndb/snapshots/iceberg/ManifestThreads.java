@@ -12,17 +12,20 @@ import org.apache.iceberg.util.ThreadPools;
  * each ten milliseconds whether it has been done: for a few manifests that is most of the time that a publication takes.
  */
 public final class ManifestThreads {
-    /** As many are read in about the time of one question. */
-    private static final int FEW = 8;
+    /** The number of manifests that can be read within about one of Iceberg's polling intervals. */
+    private static final int MAX_DIRECT_MANIFESTS = 8;
 
     private ManifestThreads() {}
 
-    /** @param manifests of the snapshot that is read */
+    /**
+     * Returns the executor for reading manifests. Iceberg polls its worker pool every 10 ms, which would dominate a
+     * small run, so a few manifests are read in the calling thread.
+     */
     public static ExecutorService forWork(List<ManifestFile> manifests) {
-        return manifests.size() <= FEW ? new CallersThread() : ThreadPools.getWorkerPool();
+        return manifests.size() <= MAX_DIRECT_MANIFESTS ? new CallersThread() : ThreadPools.getWorkerPool();
     }
 
-    /** Done when it is given. Nobody ends it: there is nothing to end. */
+    /** An executor that runs tasks in the calling thread and needs no shutdown. */
     private static final class CallersThread extends AbstractExecutorService {
         @Override
         public void execute(Runnable task) {

@@ -4,11 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
+import org.tarndb.snapshots.objectstore.LocationMention;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Metadata as the bytes of a version, with a checksum in a field that Iceberg does not know. Who does not know a field leaves it out
- * when he writes the next version, as fields were added to Iceberg's metadata before.
+ * The JSON codec for table metadata. It adds a checksum field, which other Iceberg writers drop when they write the
+ * next version.
  */
 final class MetadataJson {
     private static final EmbeddedChecksum CHECKSUM = new EmbeddedChecksum(1, "\"tarn-crc32c\":\"", "\",");
@@ -19,15 +20,19 @@ final class MetadataJson {
         return CHECKSUM.addTo(TableMetadataParser.toJson(metadata).getBytes(UTF_8));
     }
 
-    /** @throws TarnException SNAPSHOT_CORRUPTED */
+    /**
+     * Verifies and parses metadata.
+     *
+     * @throws TarnException SNAPSHOT_CORRUPTED if either step fails
+     */
     static TableMetadata read(String location, byte[] json) {
         if (CHECKSUM.isBroken(json)) {
-            throw Damage.of(location, "its checksum is of other bytes", null);
+            throw LocationMention.corrupted(location, "checksum mismatch", null);
         }
         try {
             return TableMetadataParser.fromJson(location, new String(json, UTF_8));
-        } catch (RuntimeException e) { // of any kind: it depends on what is wrong
-            throw Damage.of(location, "it is no metadata of an Iceberg table: " + e.getMessage(), e);
+        } catch (RuntimeException e) { // the parser throws various exception types
+            throw LocationMention.corrupted(location, "invalid Iceberg metadata: " + e.getMessage(), e);
         }
     }
 }

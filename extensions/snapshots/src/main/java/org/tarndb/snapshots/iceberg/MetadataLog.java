@@ -7,34 +7,35 @@ import org.tarndb.snapshots.manifest.ManifestLocation;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The versions of tables' metadata: what Iceberg needs of the commit protocol. A table is named by its prefix, the key that all its
- * objects begin with, with a slash at its end. Thread-safe. Errors are {@link org.tarndb.storage.error.TarnException}, those of {@link
- * org.tarndb.snapshots.manifest.ManifestLog}.
+ * The versioned Iceberg metadata of the tables in an object store.
+ *
+ * <p>A table is identified by its key prefix, which ends with a slash. Methods throw the same errors as
+ * {@link org.tarndb.snapshots.manifest.ManifestLog}. Thread-safe.
  */
 public interface MetadataLog {
-    /** What became of a claim. */
+    /** The outcome of a claim. */
     sealed interface Outcome {
-        /** The version is the claim's: durable, and seen by all. */
+        /** The version is committed, durable and visible to all readers. */
         record Won() implements Outcome {}
 
-        /** The version is another writer's; nothing of the claim is seen by anyone. */
+        /** Another writer committed the version. The claim has no effect. */
         record Conflict() implements Outcome {}
 
-        /** It can't be found out now. Nothing that the claim refers to may be deleted. */
+        /** The claim may have succeeded, so the files it references must not be deleted. */
         record Unknown(TarnException failure) implements Outcome {}
 
-        /** The claim was not made, for certain, and never will be: nothing of it is seen by anyone. */
+        /** The claim definitely failed and cannot take effect later. */
         record Failed(TarnException failure) implements Outcome {}
 
-        /** What is to be thrown; null where there is nothing. */
+        /** Returns the error to throw, or null for a success or a conflict. */
         default @Nullable TarnException failure() {
             return null;
         }
     }
 
-    /** A version of one table's metadata, and where it is. */
+    /** A metadata version and its location. */
     record Version(String table, ManifestLocation location) {
-        /** From 1. */
+        /** Returns the version number, starting at 1. */
         public long version() {
             return location.version();
         }
@@ -45,10 +46,10 @@ public interface MetadataLog {
     }
 
     /**
-     * The next version of one table's metadata.
+     * A proposed next version of a table's metadata.
      *
-     * @param base the version it was made from; null for a table's first one
-     * @param json UTF-8; not copied
+     * @param base the version it derives from, or null for a new table
+     * @param json the metadata in UTF-8; not copied
      */
     record Claim(String table, @Nullable Version base, byte[] json) {
         public long version() {
@@ -56,30 +57,33 @@ public interface MetadataLog {
         }
     }
 
-    /** The newest version; empty when there is no such table. */
+    /** Returns the latest version, or empty if the table does not exist. */
     Optional<Version> latest(String table);
 
-    /** The version with this number; empty when there is none. */
+    /** Returns the specified version, if it exists. */
     Optional<Version> version(String table, long version);
 
-    /** The numbers of all versions, ascending. */
+    /** Returns all version numbers in ascending order. */
     List<Long> versions(String table);
 
-    /** The metadata of a version, UTF-8; checked against what was recorded of it. */
+    /** Reads a version's JSON and verifies it against the recorded size and hash. */
     byte[] read(Version version);
 
     /**
-     * Claims the next version of some tables. Failures are among the outcomes, so that those of other claims are not lost.
+     * Commits the next version of several tables. Failures are returned rather than thrown so that partial success can
+     * be reported.
      *
-     * @param claims of different tables, {@link #maxTables} at most unless that is 1
-     * @return what became of each, in their order; the same of all, unless {@link #maxTables} is 1. Then those behind one that
-     *     failed, or is unknown, are not tried, and have failed with it
+     * <p>If {@link #maxTables} is greater than 1, the claims are atomic and share one outcome. Otherwise they are
+     * committed one at a time, and those after a failed or unknown claim fail without being attempted.
+     *
+     * @param claims one claim per table; at most {@link #maxTables} unless that is 1
+     * @return the outcomes, in the order of the claims
      */
     List<Outcome> commit(List<Claim> claims);
 
-    /** How many tables' claims are won together or not at all; 1: each is won by itself. */
+    /** Returns the maximum number of tables that can be committed atomically. */
     int maxTables();
 
-    /** What decides the versions that are claimed here. */
+    /** Returns the kind of store that arbitrates commits. */
     VersionAuthority authority();
 }

@@ -1,5 +1,7 @@
 package org.tarndb.snapshots.iceberg;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.IOException;
 import java.io.NotSerializableException;
 import java.io.ObjectOutputStream;
@@ -20,21 +22,19 @@ import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.snapshots.objectstore.ObjectNotFoundException;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.snapshots.objectstore.PutBatch;
-import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Iceberg's files in an object store. Output is gathered in memory and put when it is closed: manifests and metadata are written by
- * it, data files are put as they are. It remembers what it has written, so that an attempt that failed can be cleaned up; and the
- * content of small files that it has read or written, which never change: Iceberg reads a manifest several times. For one statement.
+ * An Iceberg {@link FileIO} backed by an object store, scoped to one statement.
+ *
+ * <p>Output is buffered in memory and uploaded on close. Written keys are tracked so that a failed attempt can be
+ * cleaned up. Small files are cached because they are immutable and Iceberg reads each manifest several times.
  * Thread-safe.
  */
 public final class ObjectStoreFileIO implements FileIO {
     private static final long UNKNOWN = -1;
-    /** A file that has more is not remembered. */
-    private static final int SMALL_BYTES = 1 << 20;
-    /** So much is remembered. */
-    private static final int REMEMBERED_BYTES = 16 << 20;
+    private static final int MAX_CACHED_FILE_BYTES = 1 << 20;
+    private static final int CACHE_BYTES = 16 << 20;
 
     private static final long serialVersionUID = 1;
 
@@ -42,7 +42,11 @@ public final class ObjectStoreFileIO implements FileIO {
     private final transient PutBatch batch;
     private final transient Locations locations;
     private final transient ConcurrentLinkedQueue<String> written = new ConcurrentLinkedQueue<>();
-    private final transient SmallContents contents = new SmallContents(SMALL_BYTES, REMEMBERED_BYTES);
+    private final transient Cache<String, byte[]> contents = Caffeine.newBuilder()
+            .executor(Runnable::run)
+            .maximumWeight(CACHE_BYTES)
+            .weigher((String key, byte[] content) -> content.length)
+            .build();
 
     public ObjectStoreFileIO(ObjectStore store) {
         this.store = store;
@@ -50,7 +54,7 @@ public final class ObjectStoreFileIO implements FileIO {
         this.locations = new Locations(store);
     }
 
-    /** Where an object is, as Iceberg's metadata say it. */
+    /** Returns the absolute location of a key, as written in Iceberg metadata. */
     public String location(String key) {
         return locations.of(key);
     }
@@ -59,12 +63,12 @@ public final class ObjectStoreFileIO implements FileIO {
         return locations.key(location);
     }
 
-    /** The keys of all objects that were put, and not deleted, through this. */
+    /** Returns the keys that this instance has written and not deleted. */
     public List<String> written() {
         return List.copyOf(written);
     }
 
-    /** Puts a data file: visible on return, durable when all is {@link #settle}d. */
+    /** Uploads a data file. It is visible on return and durable after {@link #settle}. */
     public void putFile(String location, Path file) throws IOException {
         String key = key(location);
         written.add(key);
@@ -72,7 +76,7 @@ public final class ObjectStoreFileIO implements FileIO {
     }
 
     /**
-     * What was written through this is durable on return; to be called before anything that others read names it.
+     * Makes all written files durable. Must be called before committing metadata that references them.
      *
      * @throws TarnException OBJECT_STORE_FAILED
      */
@@ -80,10 +84,7 @@ public final class ObjectStoreFileIO implements FileIO {
         try {
             batch.settle();
         } catch (IOException e) {
-            throw new TarnException(
-                    ErrorCode.OBJECT_STORE_FAILED,
-                    "what was written to " + store.location() + " could not be made durable: " + e.getMessage(),
-                    e);
+            throw LocationMention.failed("sync written files", store.location(), e);
         }
     }
 
@@ -92,7 +93,7 @@ public final class ObjectStoreFileIO implements FileIO {
         return new Input(location, UNKNOWN);
     }
 
-    /** @param length as it was recorded; a file of another one is damaged, and is not read */
+    /** Returns a file that is reported as corrupted if its length differs from the recorded {@code length}. */
     @Override
     public InputFile newInputFile(String location, long length) {
         return new Input(location, length);
@@ -110,23 +111,19 @@ public final class ObjectStoreFileIO implements FileIO {
             store.delete(key);
             written.remove(key);
         } catch (IOException e) {
-            String deleted = "could not delete" + LocationMention.unlessIn(e.getMessage(), " ", location);
-            throw new UncheckedIOException(deleted + ": " + e.getMessage(), e);
+            String message = "could not delete" + LocationMention.unlessIn(e.getMessage(), " ", location);
+            throw new UncheckedIOException(message + ": " + e.getMessage(), e);
         }
     }
 
-    /** Not as Iceberg's library has it, which does not tell a store that fails from bytes that it can't read. */
-    private static TarnException failed(String what, String location, IOException cause) {
-        return new TarnException(
-                ErrorCode.OBJECT_STORE_FAILED,
-                "could not " + what + " a file" + LocationMention.unlessIn(cause.getMessage(), " ", location) + ": "
-                        + cause.getMessage()
-                        + "; look after the object store, then try again",
-                cause);
+    private void cacheIfSmall(String key, byte[] content) {
+        if (content.length <= MAX_CACHED_FILE_BYTES) {
+            contents.put(key, content);
+        }
     }
 
     private void writeObject(ObjectOutputStream stream) throws IOException {
-        throw new NotSerializableException("files of " + store.location() + " can't be read by another process");
+        throw new NotSerializableException(getClass().getName());
     }
 
     private final class Input implements InputFile {
@@ -141,13 +138,13 @@ public final class ObjectStoreFileIO implements FileIO {
         @Override
         public long getLength() {
             if (recordedLength != UNKNOWN) {
-                return recordedLength; // the stream looks whether it is right
+                return recordedLength; // verified in newStream()
             }
-            byte[] known = contents.get(key(location));
-            if (known != null) {
-                return known.length;
+            byte[] cached = contents.getIfPresent(key(location));
+            if (cached != null) {
+                return cached.length;
             }
-            return head().orElseThrow(() -> new NotFoundException("there is no object %s", location))
+            return head().orElseThrow(() -> new NotFoundException("object \"%s\" does not exist", location))
                     .sizeBytes();
         }
 
@@ -155,39 +152,39 @@ public final class ObjectStoreFileIO implements FileIO {
             try {
                 return store.head(key(location));
             } catch (IOException e) {
-                throw failed("look at", location, e);
+                throw LocationMention.failed("stat file", location, e);
             }
         }
 
-        /** Of a manifest or a list of them, which are read from their beginning to their end. */
+        /** Loads and verifies the whole file, which is an Avro manifest or manifest list. */
         @Override
         public SeekableInputStream newStream() {
             byte[] content = content();
             if (recordedLength != UNKNOWN && content.length != recordedLength) {
-                throw Damage.of(
-                        location, "it has " + content.length + " bytes, and had " + recordedLength + " before", null);
+                throw LocationMention.corrupted(
+                        location, "expected " + recordedLength + " bytes, found " + content.length, null);
             }
-            String damage = AvroBytes.damageOf(content);
-            if (damage != null) {
-                throw Damage.of(location, damage, null);
+            String corruption = AvroBytes.damageOf(content);
+            if (corruption != null) {
+                throw LocationMention.corrupted(location, corruption, null);
             }
             return new InMemoryInputFile(location, content).newStream();
         }
 
         private byte[] content() {
             String key = key(location);
-            byte[] known = contents.get(key);
-            if (known != null) {
-                return known;
+            byte[] cached = contents.getIfPresent(key);
+            if (cached != null) {
+                return cached;
             }
             try {
                 byte[] content = store.get(key);
-                contents.put(key, content);
+                cacheIfSmall(key, content);
                 return content;
             } catch (ObjectNotFoundException e) {
-                throw new NotFoundException(e, "there is no object %s", location);
+                throw new NotFoundException(e, "object \"%s\" does not exist", location);
             } catch (IOException e) {
-                throw failed("read", location, e);
+                throw LocationMention.failed("read file", location, e);
             }
         }
 
@@ -230,7 +227,6 @@ public final class ObjectStoreFileIO implements FileIO {
         }
     }
 
-    /** For one thread. */
     private final class OutputStream extends PositionOutputStream {
         private final String location;
         private final AvroBytes bytes = new AvroBytes();
@@ -265,9 +261,9 @@ public final class ObjectStoreFileIO implements FileIO {
                 try {
                     batch.put(key, content);
                 } catch (IOException e) {
-                    throw failed("write", location, e);
+                    throw LocationMention.failed("write file", location, e);
                 }
-                contents.put(key, content);
+                cacheIfSmall(key, content);
             }
         }
     }

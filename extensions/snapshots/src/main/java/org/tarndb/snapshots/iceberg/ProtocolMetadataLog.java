@@ -20,36 +20,31 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** The external manifest protocol, with Iceberg's metadata as manifests. Thread-safe. */
+/** A {@link MetadataLog} that stores each Iceberg metadata file as a manifest in a {@link ManifestLog}. Thread-safe. */
 public final class ProtocolMetadataLog implements MetadataLog {
     private final ObjectStore objects;
-    private final ObjectStore committing;
+    private final ObjectStore commitStore;
     private final ManifestLog log;
     private final VersionAuthority authority;
     private final Locations locations;
     private final OutcomeVerification verification;
 
     /**
-     * Versions that a log of manifests keeps.
+     * Creates an adapter for a manifest log.
      *
-     * @param committing the same objects for {@link #commit}, which is better not broken off as early as the rest
-     * @param authority what decides there
+     * @param commitStore a view of {@code objects} for {@link #commit}, which may get a grace period after cancellation
      */
     public ProtocolMetadataLog(
-            ObjectStore objects, ObjectStore committing, ManifestLog log, VersionAuthority authority, Env env) {
+            ObjectStore objects, ObjectStore commitStore, ManifestLog log, VersionAuthority authority, Env env) {
         this.objects = objects;
-        this.committing = committing;
+        this.commitStore = commitStore;
         this.log = log;
         this.authority = authority;
         this.locations = new Locations(objects);
         this.verification = new OutcomeVerification(log, env);
     }
 
-    /**
-     * Versions that a manifest store decides.
-     *
-     * @param manifests stays open; it is the caller's to close, as the objects are
-     */
+    /** Creates a log whose commits are arbitrated by a manifest store. The caller must close both stores. */
     public static ProtocolMetadataLog with(
             ExternalManifestStore manifests, ObjectStore objects, Env env, ProtocolListener listener) {
         return new ProtocolMetadataLog(
@@ -60,7 +55,7 @@ public final class ProtocolMetadataLog implements MetadataLog {
                 env);
     }
 
-    /** Versions that the object store decides by itself. */
+    /** Creates a log that commits with the object store's put-if-absent operation. */
     public static ProtocolMetadataLog of(ObjectStore objects, Env env, ProtocolListener listener) {
         return new ProtocolMetadataLog(
                 objects, objects, new ObjectStoreOnlyLog(listener), VersionAuthority.OBJECT_STORE, env);
@@ -118,18 +113,18 @@ public final class ProtocolMetadataLog implements MetadataLog {
             return isDefinite(e) ? new Outcome.Failed(e) : new Outcome.Unknown(e);
         }
         if (result instanceof PutResult.Undecided undecided) {
-            return verified(drafts, undecided);
+            return verify(drafts, undecided);
         }
         return result instanceof PutResult.Committed ? new Outcome.Won() : new Outcome.Conflict();
     }
 
-    /** The protocol tells of damage before and after the claim; everything else that it throws is from before. */
+    /** Returns whether the error proves that nothing was claimed. Only corruption can be reported after the claim. */
     private static boolean isDefinite(TarnException e) {
         return e.code() != ErrorCode.SNAPSHOT_CORRUPTED;
     }
 
-    /** That it fails says nothing of the claim. */
-    private Outcome verified(List<ManifestDraft> drafts, PutResult.Undecided undecided) {
+    /** Resolves an undecided attempt. If verification fails, the outcome remains unknown. */
+    private Outcome verify(List<ManifestDraft> drafts, PutResult.Undecided undecided) {
         try {
             return verification.decide(drafts, undecided) instanceof PutResult.Committed
                     ? new Outcome.Won()
@@ -141,7 +136,7 @@ public final class ProtocolMetadataLog implements MetadataLog {
 
     private ManifestDraft draft(Claim claim) {
         Version base = claim.base();
-        ManifestTable table = manifests(claim.table(), committing);
+        ManifestTable table = manifests(claim.table(), commitStore);
         return ManifestDraft.next(table, base == null ? null : base.location(), claim.json());
     }
 

@@ -18,9 +18,10 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * One table, its metadata read and committed through a {@link MetadataLog}. A commit is durable on return; a {@link
- * CommitFailedException} means that another writer was first and nothing was changed, upon which Iceberg tries again from that
- * writer's version; a {@link CommitStateUnknownException}, that it may have happened. For one thread.
+ * Iceberg table operations backed by a {@link MetadataLog}.
+ *
+ * <p>A commit is durable on return. {@link CommitFailedException} means that a concurrent writer won and the commit can
+ * be retried. {@link CommitStateUnknownException} means that it may have succeeded. Not thread-safe.
  */
 public final class PublishedTableOperations implements TableOperations {
     private final MetadataLog log;
@@ -30,25 +31,25 @@ public final class PublishedTableOperations implements TableOperations {
     private @Nullable TableMetadata metadata;
     private boolean isLoaded;
 
-    /** @param table the key that all its objects begin with, with a slash at its end */
+    /** Creates the operations for the table with key prefix {@code table}, which ends with a slash. */
     public PublishedTableOperations(ObjectStore store, MetadataLog log, String table) {
         this.log = log;
         this.table = table;
         this.io = new ObjectStoreFileIO(store);
     }
 
-    /** The version that {@link #current} is; null where there is no table. */
+    /** Returns the version of {@link #current}, or null if the table does not exist. */
     public @Nullable Version version() {
         current();
         return version;
     }
 
-    /** The newest version there is now, whatever {@link #version} is; 0 where there is no table. */
+    /** Queries the log for the latest version number. Returns 0 if the table does not exist. */
     long newestVersion() {
         return log.latest(table).map(Version::version).orElse(0L);
     }
 
-    /** The table's location as Iceberg has it: without a slash at its end. */
+    /** Returns the table's location without a trailing slash. */
     public String location() {
         return io.location(table.substring(0, table.length() - 1));
     }
@@ -58,11 +59,14 @@ public final class PublishedTableOperations implements TableOperations {
         return isLoaded ? metadata : refresh();
     }
 
-    /** Newest metadata that are missing have expired meanwhile, as others have followed; or, if none have, they are lost. */
+    /**
+     * Loads the latest metadata. A missing file may have expired concurrently, so loading is retried as long as the
+     * version advances. Otherwise the table is corrupted.
+     */
     @Override
     public @Nullable TableMetadata refresh() {
         TarnException missing = null;
-        for (long before = 0; ; ) {
+        for (long previousVersion = 0; ; ) {
             Optional<Version> latest = Optional.empty();
             try {
                 latest = log.latest(table);
@@ -73,19 +77,18 @@ public final class PublishedTableOperations implements TableOperations {
                 if (e.code() != ErrorCode.SNAPSHOT_NOT_FOUND) {
                     throw e;
                 }
-                if (missing != null && version <= before) {
-                    throw lost(e, missing);
+                if (missing != null && version <= previousVersion) {
+                    throw missingMetadata(e, missing);
                 }
                 missing = e;
-                before = version;
+                previousVersion = version;
             }
         }
     }
 
-    private TarnException lost(TarnException last, TarnException first) {
+    private TarnException missingMetadata(TarnException last, TarnException first) {
         last.addSuppressed(first);
-        return new TarnException(
-                ErrorCode.SNAPSHOT_CORRUPTED, "the newest metadata of a table are lost: " + last.getMessage(), last);
+        return last.wrap(ErrorCode.SNAPSHOT_CORRUPTED, "latest table metadata is missing: " + last.primaryMessage());
     }
 
     private void load(Optional<Version> latest) {
@@ -98,25 +101,25 @@ public final class PublishedTableOperations implements TableOperations {
 
     private TableMetadata read(Version from) {
         TableMetadata found = MetadataJson.read(io.location(from.key()), log.read(from));
-        requireInPlace(found);
+        requireOriginalLocation(found);
         return found;
     }
 
-    /** A copy names the files of its original: who expired its versions would delete those. */
-    private void requireInPlace(TableMetadata found) {
+    /** Rejects a copied table. It references the original's files, which expiry would then delete. */
+    private void requireOriginalLocation(TableMetadata found) {
         if (!Locations.normalized(found.location()).equals(Locations.normalized(location()))) {
             throw new TarnException(
-                    ErrorCode.OBJECT_NOT_IN_STATE,
-                    "the table at " + location() + " was moved or copied from " + found.location()
-                            + ", whose files it names; a published table stays where it is: use that one, or publish"
-                            + " to a new location");
+                            ErrorCode.OBJECT_NOT_IN_STATE,
+                            "table at \"" + location() + "\" was moved or copied from \"" + found.location() + "\"")
+                    .withDetail("Its metadata references the files of the original.")
+                    .withHint("Use the original location, or publish to a new one.");
         }
     }
 
     /**
-     * Goes to an earlier version, for reading: nothing can be committed to it.
+     * Loads an earlier version for reading only.
      *
-     * @return false when there is no such version
+     * @return false if the version does not exist
      */
     public boolean open(long earlier) {
         Optional<Version> found = log.version(table, earlier);
@@ -127,7 +130,7 @@ public final class PublishedTableOperations implements TableOperations {
     @Override
     public void commit(@Nullable TableMetadata base, TableMetadata changed) {
         if (base != current()) {
-            throw new CommitFailedException("%s is not at the version that was changed", location());
+            throw new CommitFailedException("base metadata of %s is stale", location());
         }
         Claim claim = claim(version, changed);
         Outcome outcome = log.commit(List.of(claim)).get(0);
@@ -141,7 +144,7 @@ public final class PublishedTableOperations implements TableOperations {
             throw new CommitFailedException(
                     "version %s of %s was written by another writer", claim.version(), location());
         }
-        isLoaded = false; // a store that fails now is no failure of what is committed
+        isLoaded = false; // reload lazily so that a read failure cannot fail a successful commit
     }
 
     Claim claim(@Nullable Version base, TableMetadata changed) {
@@ -151,7 +154,11 @@ public final class PublishedTableOperations implements TableOperations {
         return new Claim(table, base, MetadataJson.write(next));
     }
 
-    /** @throws TarnException OBJECT_NOT_IN_STATE when another store decides the table's versions than is asked here */
+    /**
+     * Checks that this log may commit to the table.
+     *
+     * @throws TarnException OBJECT_NOT_IN_STATE if the table requires a manifest store that was not specified
+     */
     public void requireWritable() {
         TableMetadata current = current();
         if (current != null) {
@@ -159,7 +166,7 @@ public final class PublishedTableOperations implements TableOperations {
         }
     }
 
-    /** Whether the next version is decided by what has decided the current one. */
+    /** Returns whether the current version was committed through the same kind of store that this log uses. */
     public boolean isDecidedAsBefore() {
         TableMetadata current = current();
         return current != null && log.authority().hasDecided(current);
@@ -170,7 +177,7 @@ public final class PublishedTableOperations implements TableOperations {
         return io;
     }
 
-    /** A file's location in the table, by its path there. */
+    /** Resolves a path relative to the table. */
     public String fileLocation(String path) {
         return io.location(table + path);
     }

@@ -16,25 +16,28 @@ import org.apache.iceberg.SnapshotSummary;
 import org.apache.iceberg.exceptions.RuntimeIOException;
 import org.apache.iceberg.io.FileIO;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.snapshots.objectstore.LocationMention;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The manifests of a snapshot. Avro takes the end of a file for the end of its records, so a list that was cut off looks like
- * a shorter one: rows would be missing, and files that are in use be taken for garbage. It must name as many files as the
- * snapshot says it has. (That manifests are whole is checked when they are opened, by the sizes in the list.)
+ * Validated access to the Avro manifests of an Iceberg snapshot.
+ *
+ * <p>Avro reads a truncated manifest list as a shorter list, which would lose rows and make live files look like
+ * orphans. The file counts are therefore checked against the snapshot summary. Truncated manifests are detected by the
+ * sizes in the list.
  */
 public final class SnapshotManifests {
     private SnapshotManifests() {}
 
     /**
-     * All of them.
+     * Returns all manifests of a snapshot.
      *
      * @throws TarnException SNAPSHOT_CORRUPTED
      */
     public static List<ManifestFile> of(Snapshot snapshot, FileIO io) {
         List<ManifestFile> manifests = read(snapshot, io);
-        require(snapshot, manifests, ManifestContent.DATA, SnapshotSummary.TOTAL_DATA_FILES_PROP);
-        require(snapshot, manifests, ManifestContent.DELETES, SnapshotSummary.TOTAL_DELETE_FILES_PROP);
+        checkFileCount(snapshot, manifests, ManifestContent.DATA, SnapshotSummary.TOTAL_DATA_FILES_PROP);
+        checkFileCount(snapshot, manifests, ManifestContent.DELETES, SnapshotSummary.TOTAL_DELETE_FILES_PROP);
         return manifests;
     }
 
@@ -42,12 +45,12 @@ public final class SnapshotManifests {
         try {
             return snapshot.allManifests(io);
         } catch (RuntimeIOException | AvroRuntimeException e) {
-            throw Damage.of(snapshot.manifestListLocation(), String.valueOf(e.getMessage()), e);
+            throw LocationMention.corrupted(snapshot.manifestListLocation(), String.valueOf(e.getMessage()), e);
         }
     }
 
     /**
-     * The locations of the files that a manifest names.
+     * Returns the locations of the files in a manifest.
      *
      * @throws TarnException SNAPSHOT_CORRUPTED
      */
@@ -58,12 +61,12 @@ public final class SnapshotManifests {
                 : ManifestFiles.readDeleteManifest(manifest, io, specs)) {
             files.forEach(file -> found.add(file.location()));
         } catch (IOException | RuntimeIOException | AvroRuntimeException e) {
-            throw Damage.of(manifest.path(), String.valueOf(e.getMessage()), e);
+            throw LocationMention.corrupted(manifest.path(), String.valueOf(e.getMessage()), e);
         }
         return found;
     }
 
-    private static void require(
+    private static void checkFileCount(
             Snapshot snapshot, List<ManifestFile> manifests, ManifestContent content, String property) {
         String expected = snapshot.summary().get(property);
         long found = manifests.stream()
@@ -71,9 +74,9 @@ public final class SnapshotManifests {
                 .mapToLong(manifest -> count(manifest.addedFilesCount()) + count(manifest.existingFilesCount()))
                 .sum();
         if (expected != null && !expected.equals(String.valueOf(found))) {
-            throw Damage.of(
+            throw LocationMention.corrupted(
                     snapshot.manifestListLocation(),
-                    "it names " + found + " files, and the snapshot has " + expected + " (" + property + ")",
+                    "found " + found + " files, but " + property + " is " + expected,
                     null);
         }
     }

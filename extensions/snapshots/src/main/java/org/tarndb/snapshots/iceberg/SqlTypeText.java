@@ -13,11 +13,7 @@ final class SqlTypeText {
 
     private SqlTypeText() {}
 
-    static String print(SqlType type) {
-        return type.toString();
-    }
-
-    /** The type that {@link #print} makes the text of; empty for any other text. */
+    /** Parses the output of {@link SqlType#toString}. Returns empty for any other text. */
     static Optional<SqlType> parse(String text) {
         Matcher matcher = TYPE.matcher(text);
         if (!matcher.matches()) {

@@ -1,7 +1,6 @@
 package org.tarndb.snapshots.iceberg;
 
 import org.apache.iceberg.BaseTable;
-import org.apache.iceberg.RowDelta;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableOperations;
@@ -14,9 +13,10 @@ import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Changes of one table that go into its next version together: Iceberg's operations commit to this, and nobody sees it until the
- * {@link #claim} is won. It never goes over to a version that another writer commits meanwhile: what is staged was made from
- * the one it began with. For one thread.
+ * Uncommitted changes to one table that together form its next version.
+ *
+ * <p>Iceberg operations commit to this object in memory and stay invisible until the {@link #claim} succeeds. The
+ * changes are never rebased onto a concurrent writer's version. Not thread-safe.
  */
 public final class StagedTable {
     private final PublishedTableOperations operations;
@@ -25,10 +25,9 @@ public final class StagedTable {
     private @Nullable TableMetadata staged;
 
     /**
-     * Begins with the newest version.
+     * Starts from the latest version of a table, which need not exist yet.
      *
-     * @param operations a table's, which may not exist so far
-     * @throws TarnException OBJECT_NOT_IN_STATE when another store decides the table's versions than is asked here
+     * @throws TarnException OBJECT_NOT_IN_STATE if the table requires a manifest store that was not specified
      */
     public StagedTable(PublishedTableOperations operations, Entropy entropy) {
         operations.requireWritable();
@@ -38,46 +37,40 @@ public final class StagedTable {
         this.entropy = entropy;
     }
 
-    /** The version that it was made from; null for a new table. */
+    /** Returns the base version, or null for a new table. */
     public @Nullable Version base() {
         return base;
     }
 
-    /** The version that the claim is for. */
     public long nextVersion() {
         return base == null ? 1 : base.version() + 1;
     }
 
-    /** Whether another writer has made that version. */
+    /** Returns whether another writer has already committed {@link #nextVersion}. */
     public boolean isOvertaken() {
         return operations.newestVersion() >= nextVersion();
     }
 
-    /** What is staged so far; null for a table that does not exist. */
+    /** Returns the staged metadata, or null for a table that has not been created. */
     public @Nullable TableMetadata metadata() {
         return staged;
     }
 
-    /** Takes metadata that was made from {@link #metadata}. */
+    /** Stages metadata derived from {@link #metadata}. */
     public void replace(TableMetadata changed) {
         staged = changed;
     }
 
-    /** The table with what is staged. */
+    /** Returns an Iceberg table whose commits are staged in this object. */
     public Table table() {
         return new BaseTable(new Staging(), operations.location());
     }
 
-    /** Files that come and go. */
-    public RowDelta newRowDelta() {
-        return new DirectRowDelta(operations.location(), new Staging());
-    }
-
-    /** The claim of the next version. */
+    /** Makes the written files durable and returns the claim for the next version. */
     public Claim claim() {
         TableMetadata changed = staged;
         if (changed == null) {
-            throw TarnException.internal("Nothing was staged for " + operations.location());
+            throw TarnException.internal("no metadata is staged for " + operations.location());
         }
         return operations.claim(base, changed);
     }
@@ -87,7 +80,7 @@ public final class StagedTable {
         public TableMetadata current() {
             TableMetadata current = staged;
             if (current == null) {
-                throw TarnException.internal("The table " + operations.location() + " does not exist");
+                throw TarnException.internal("table " + operations.location() + " does not exist");
             }
             return current;
         }

@@ -6,48 +6,48 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * What decides the versions of a published table. The table has it as a property: a writer who goes past the manifest store would
- * publish versions that it does not know, and nobody could publish with it any more.
+ * The kind of store that arbitrates a table's commits. It is recorded as a table property because a writer that
+ * bypassed the manifest store would block all writers that use it.
  */
 public enum VersionAuthority {
-    /** The object store, unless a manifest store has decided versions before. */
+    /** The object store, by default. Not allowed for a table that uses a manifest store. */
     OBJECT_STORE("object_store"),
-    /** The object store, whatever has decided before: somebody has said so, and that its rows are gone is theirs to know. */
+    /** The object store, by explicit request. The user is responsible for deleting any manifest store rows. */
     OBJECT_STORE_FROM_NOW("object_store"),
-    /** A manifest store. What the object store has decided before, it adopts. */
+    /** A manifest store, which adopts versions that were committed without it. */
     MANIFEST_STORE("external");
 
-    /** Of a table: which one has decided its newest version. No name of a store, which may have secrets. */
+    /** The table property. It omits the store's URL, which may contain secrets. */
     static final String PROPERTY = "tarn.manifest-store";
 
-    private final String recorded;
+    private final String propertyValue;
 
-    VersionAuthority(String recorded) {
-        this.recorded = recorded;
+    VersionAuthority(String propertyValue) {
+        this.propertyValue = propertyValue;
     }
 
-    /** @throws TarnException OBJECT_NOT_IN_STATE when it may not decide the next version of the table */
+    /** Throws OBJECT_NOT_IN_STATE if committing would bypass the table's manifest store. */
     void require(TableMetadata base) {
-        if (this == OBJECT_STORE && base.property(PROPERTY, recorded).equals(MANIFEST_STORE.recorded)) {
+        if (this == OBJECT_STORE && base.property(PROPERTY, propertyValue).equals(MANIFEST_STORE.propertyValue)) {
             throw new TarnException(
-                    ErrorCode.OBJECT_NOT_IN_STATE,
-                    "a manifest store decides the versions of the table at " + base.location()
-                            + "; give the option manifest_store that it is published with, or, if its rows there were"
-                            + " deleted, manifest_store = 'object_store'");
+                            ErrorCode.OBJECT_NOT_IN_STATE,
+                            "table at \"" + base.location() + "\" requires a manifest store")
+                    .withHint(
+                            "Specify the manifest_store that the table was published with. If its rows were deleted, specify manifest_store = 'object_store'.");
         }
     }
 
-    /** Whether it has decided the newest version of the table: else it takes over with the next one. */
+    /** Returns whether this kind of store committed the metadata. */
     public boolean hasDecided(TableMetadata newest) {
-        return newest.property(PROPERTY, OBJECT_STORE.recorded).equals(recorded);
+        return newest.property(PROPERTY, OBJECT_STORE.propertyValue).equals(propertyValue);
     }
 
-    /** The metadata of a version that it decides. */
+    /** Returns the metadata with the table property set to this authority. */
     TableMetadata record(TableMetadata next) {
-        return next.property(PROPERTY, "").equals(recorded)
+        return next.property(PROPERTY, "").equals(propertyValue)
                 ? next
                 : TableMetadata.buildFrom(next)
-                        .setProperties(Map.of(PROPERTY, recorded))
+                        .setProperties(Map.of(PROPERTY, propertyValue))
                         .build();
     }
 }

@@ -1,7 +1,6 @@
 /**
- * Tables as Apache Iceberg knows them (format version 2): metadata, schemas, statistics of files, and the commit of a version at
- * {@code metadata/v{N}.metadata.json} through a {@link org.tarndb.snapshots.iceberg.MetadataLog}. What is published and when is {@code
- * table}'s business.
+ * Apache Iceberg (format version 2) integration: schemas, file statistics, and committing
+ * {@code metadata/v{N}.metadata.json} through a {@link org.tarndb.snapshots.iceberg.MetadataLog}.
  */
 @NullMarked
 package org.tarndb.snapshots.iceberg;

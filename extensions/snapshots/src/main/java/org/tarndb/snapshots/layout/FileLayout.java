@@ -18,7 +18,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** How the rows of one table are divided among data files, and ordered in them. Immutable, thread-safe. */
+/** The partitioning and sort order of a table's data files. Immutable. */
 public final class FileLayout {
     private final List<PartitionColumn> partitions;
     private final List<SortColumn> sorts;
@@ -29,11 +29,10 @@ public final class FileLayout {
     }
 
     /**
-     * What options mean for a table.
+     * Parses layout options and binds them to a table.
      *
-     * @param schema the table's
-     * @throws TarnException INVALID_PARAMETER_VALUE for what can't be read, UNDEFINED_COLUMN, DATATYPE_MISMATCH for a transform that
-     *     does not apply to its column, FEATURE_NOT_SUPPORTED for columns that are held in another form
+     * @throws TarnException INVALID_PARAMETER_VALUE for a syntax error; UNDEFINED_COLUMN; DATATYPE_MISMATCH if a
+     *     transform does not apply to its column; FEATURE_NOT_SUPPORTED if a column has no native Iceberg type
      */
     public static FileLayout of(LayoutOptions options, TableDef table, FileSchema schema) {
         LayoutBinder binder = new LayoutBinder(table, schema);
@@ -46,7 +45,7 @@ public final class FileLayout {
         return !partitions.isEmpty();
     }
 
-    /** Whether the rows of each data file are in the order of the row key. */
+    /** Returns whether each data file is sorted by row key. */
     public boolean isInKeyOrder() {
         return sorts.isEmpty();
     }
@@ -55,7 +54,7 @@ public final class FileLayout {
         return sorts;
     }
 
-    /** Whether the files of a published table's newest snapshot are laid out like this. */
+    /** Returns whether a published table currently uses this layout. */
     public boolean isThatOf(TableMetadata published) {
         return isThatOf(published.spec())
                 && isThatOf(published.sortOrder())
@@ -79,25 +78,28 @@ public final class FileLayout {
         return true;
     }
 
-    /** Values of partitions are compared as values of one type. */
+    /**
+     * Returns whether the source column's type is unchanged. Partition values of different types are not comparable.
+     */
     private static boolean hasTypeIn(Schema schema, PartitionColumn partition) {
         return IcebergSchemas.type(partition.column())
                 .equals(schema.findType(partition.column().fieldId()));
     }
 
     /**
-     * Takes out of a table's layout what the columns that it gets do not allow: to be called before it gets them.
+     * Removes partition fields and sort orders that use dropped columns. Must be called before the schema changes to
+     * {@code next}.
      *
-     * @throws TarnException INVALID_PARAMETER_VALUE for a column with the name of a field of partitions
+     * @throws TarnException INVALID_PARAMETER_VALUE if a column has the name of a partition field
      */
     public void prepare(Table table, FileSchema next) {
         requireNoColumnNamedAsPartition(table, next);
-        List<PartitionField> gone = table.spec().fields().stream()
+        List<PartitionField> dropped = table.spec().fields().stream()
                 .filter(field -> next.indexOf(field.sourceId()) < 0)
                 .toList();
-        if (!gone.isEmpty()) {
+        if (!dropped.isEmpty()) {
             UpdatePartitionSpec update = table.updateSpec();
-            gone.forEach(field -> update.removeField(field.name()));
+            dropped.forEach(field -> update.removeField(field.name()));
             update.commit();
         }
         if (table.sortOrder().fields().stream().anyMatch(field -> next.indexOf(field.sourceId()) < 0)) {
@@ -105,7 +107,7 @@ public final class FileLayout {
         }
     }
 
-    /** Makes this the layout of what is written from now on; nothing is changed where it is. */
+    /** Updates the table's partition spec and sort order to this layout, if they differ. */
     public void applyTo(Table table) {
         PartitionSpec spec = table.spec();
         if (!isThatOf(spec)) {
@@ -125,7 +127,7 @@ public final class FileLayout {
         }
     }
 
-    /** Such metadata could be written, and could not be read again. */
+    /** Rejects a name clash, for which Iceberg would write metadata that it cannot read back. */
     private void requireNoColumnNamedAsPartition(Table table, FileSchema next) {
         Set<String> names = new HashSet<>();
         partitions.forEach(partition -> names.add(partition.name()));
@@ -133,9 +135,10 @@ public final class FileLayout {
         for (FileColumn column : next.columns()) {
             if (names.contains(column.name())) {
                 throw new TarnException(
-                        ErrorCode.INVALID_PARAMETER_VALUE,
-                        "the column " + column.name() + " has the name of a field of the partitions of "
-                                + table.location() + "; rename the column, or publish the table to another location");
+                                ErrorCode.INVALID_PARAMETER_VALUE,
+                                "column \"" + column.name() + "\" conflicts with a partition field of \""
+                                        + table.location() + "\"")
+                        .withHint("Rename the column, or publish the table to another location.");
             }
         }
     }

@@ -11,7 +11,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Finds the columns that options name, and refuses what can't be done with them. */
+/** The resolver and validator of the columns named in layout options. */
 final class LayoutBinder {
     private final TableDef table;
     private final FileSchema schema;
@@ -27,9 +27,7 @@ final class LayoutBinder {
             PartitionColumn column = partition(term);
             if (columns.stream().anyMatch(column::isRedundantTo)) {
                 throw invalid(
-                        LayoutOptions.PARTITION_BY,
-                        term.column(),
-                        "stands there twice, or with two units of time; once is enough");
+                        LayoutOptions.PARTITION_BY, term.column(), "is repeated or has more than one time transform");
             }
             columns.add(column);
         }
@@ -38,24 +36,23 @@ final class LayoutBinder {
 
     private PartitionColumn partition(PartitionTerm term) {
         FileColumn column = find(term.column(), LayoutOptions.PARTITION_BY);
-        if (isHeldInOtherForm(column)) {
+        if (lacksNativeType(column)) {
             throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED,
-                    about(LayoutOptions.PARTITION_BY, term.column()) + "is of type " + column.sqlType()
-                            + ", whose values are held in another form in published files, so its partitions would be none"
-                            + " that others understand; partition by another column");
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            describe(LayoutOptions.PARTITION_BY, term.column()) + "is of type " + column.sqlType()
+                                    + ", which cannot be used for partitioning")
+                    .withDetail("The type has no native Iceberg equivalent.");
         }
         if (!Transforms.fromString(term.transform()).canTransform(IcebergSchemas.type(column))) {
             throw new TarnException(
                     ErrorCode.DATATYPE_MISMATCH,
-                    about(LayoutOptions.PARTITION_BY, term.column()) + "is of type " + column.sqlType()
-                            + ", to which Iceberg's transform " + term.transform()
-                            + " does not apply; use another transform or column");
+                    describe(LayoutOptions.PARTITION_BY, term.column()) + "is of type " + column.sqlType()
+                            + ", which does not support transform " + term.transform());
         }
         return new PartitionColumn(column, term.transform());
     }
 
-    private static boolean isHeldInOtherForm(FileColumn column) {
+    private static boolean lacksNativeType(FileColumn column) {
         return switch (column.sqlType().kind()) {
             case INTERVAL_YEAR_MONTH, INTERVAL_DAY_TIME -> true;
             case TIME -> column.fileType() == FileType.BIGINT;
@@ -69,13 +66,13 @@ final class LayoutBinder {
             FileColumn column = find(term.column(), LayoutOptions.SORT_BY);
             if (column.fileType() == FileType.DECIMAL_TEXT) {
                 throw new TarnException(
-                        ErrorCode.FEATURE_NOT_SUPPORTED,
-                        about(LayoutOptions.SORT_BY, term.column()) + "is of type " + column.sqlType()
-                                + ", whose values are held as digits in published files, where they sort otherwise;"
-                                + " sort by another column");
+                                ErrorCode.FEATURE_NOT_SUPPORTED,
+                                describe(LayoutOptions.SORT_BY, term.column()) + "is of type " + column.sqlType()
+                                        + ", which cannot be used for sorting")
+                        .withDetail("The values are published as text, which does not sort numerically.");
             }
             if (columns.stream().anyMatch(other -> other.column().equals(column))) {
-                throw invalid(LayoutOptions.SORT_BY, term.column(), "stands there twice; once is enough");
+                throw invalid(LayoutOptions.SORT_BY, term.column(), "is specified more than once");
             }
             columns.add(new SortColumn(column, schema.indexOf(column.fieldId()), term.descending(), term.nullsFirst()));
         }
@@ -88,17 +85,14 @@ final class LayoutBinder {
                 return schema.columns().get(schema.indexOf(schema.valueFieldId(ordinal)));
             }
         }
-        throw new TarnException(
-                ErrorCode.UNDEFINED_COLUMN,
-                about(option, name)
-                        + "does not exist; name a column of the table, or publish the table without the option");
+        throw new TarnException(ErrorCode.UNDEFINED_COLUMN, describe(option, name) + "does not exist");
     }
 
-    private TarnException invalid(String option, String column, String why) {
-        return new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, about(option, column) + why);
+    private TarnException invalid(String option, String column, String reason) {
+        return new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, describe(option, column) + reason);
     }
 
-    private String about(String option, String column) {
-        return "the column " + column + " of table " + table.name() + ", which the option " + option + " names, ";
+    private String describe(String option, String column) {
+        return option + " column \"" + column + "\" of table \"" + table.name() + "\" ";
     }
 }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyWriter;
 
 /**
- * Keys by whose bytes rows are sorted for data files: partition by partition, in each in the layout's order, and where that does not
- * tell them apart, in the order of the row key. For one thread.
+ * An encoder of byte-comparable sort keys that order rows by partition, then by sort order, then by row key. Not
+ * thread-safe.
  */
 public final class LayoutKeys {
     private static final byte[] NO_VALUE = {0};
@@ -31,11 +31,7 @@ public final class LayoutKeys {
         this.sorts = layout.sorts().toArray(new SortColumn[0]);
     }
 
-    /**
-     * The key of a row.
-     *
-     * @param values of the file's row
-     */
+    /** Returns the sort key of a row whose values are in file column order. */
     public byte[] of(byte[] rowKey, @Nullable Object[] values) {
         writer.reset();
         PartitionKey partition = partitioner.of(values);
@@ -49,7 +45,7 @@ public final class LayoutKeys {
         return writer.toBytes();
     }
 
-    /** Other bytes for every other value; their order does not matter, so the length may stand first. */
+    /** Writes a length-prefixed value. The encoding only needs to group equal values, not to order them. */
     private void writePartition(Type type, @Nullable Object value) {
         if (value == null) {
             writer.putRaw(NO_VALUE);
@@ -61,7 +57,10 @@ public final class LayoutKeys {
         writer.putRaw(lengthAndBytes);
     }
 
-    /** Iceberg's order has -0.0 before 0.0; in keys they are one. */
+    /**
+     * Writes a sort column. An extra byte orders -0.0 before 0.0 as Iceberg requires; the key encoding treats them as
+     * equal.
+     */
     private void writeSort(SortColumn sort, @Nullable Object value) {
         writer.putValue(sort.part(), value);
         if (value instanceof Double number) {

@@ -4,16 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.error.TarnException;
 
-/** Reads the options of a layout. Stateless. */
+/** The parser for the {@code partition_by} and {@code sort_by} options. Syntax errors raise INVALID_PARAMETER_VALUE. */
 final class LayoutParser {
     private static final Set<String> WITH_NUMBER = Set.of("bucket", "truncate");
     private static final Set<String> WITHOUT_NUMBER = Set.of("identity", "year", "month", "day", "hour");
 
     private LayoutParser() {}
 
-    /** @throws TarnException INVALID_PARAMETER_VALUE */
     static List<PartitionTerm> partitionTerms(@Nullable String text) {
         List<PartitionTerm> terms = new ArrayList<>();
         if (text != null && !text.isBlank()) {
@@ -40,9 +38,8 @@ final class LayoutParser {
         }
         boolean hasNumber = WITH_NUMBER.contains(function);
         if (!hasNumber && !WITHOUT_NUMBER.contains(function)) {
-            throw tokens.invalid("there is no transform " + function
-                    + "; a column may stand alone or in bucket(n, column), truncate(n, column), year(column), month(column),"
-                    + " day(column) or hour(column)");
+            throw tokens.invalid("unknown transform \"" + function + "\"")
+                    .withHint("Valid transforms are identity, bucket, truncate, year, month, day and hour.");
         }
         tokens.require("(");
         String transform = function;
@@ -55,7 +52,6 @@ final class LayoutParser {
         return new PartitionTerm(transform, column);
     }
 
-    /** @throws TarnException INVALID_PARAMETER_VALUE */
     static List<SortTerm> sortTerms(@Nullable String text) {
         List<SortTerm> terms = new ArrayList<>();
         if (text != null && !text.isBlank()) {
@@ -67,7 +63,7 @@ final class LayoutParser {
         return terms;
     }
 
-    /** Without NULLS FIRST or LAST, NULLs are where ORDER BY has them: above all values. */
+    /** Parses a sort term. As in ORDER BY, NULL sorts above all values by default. */
     private static SortTerm sortTerm(LayoutTokens tokens) {
         String column = tokens.requireName();
         boolean descending = tokens.take("DESC");

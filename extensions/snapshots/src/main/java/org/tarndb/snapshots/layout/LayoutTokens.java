@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** The text of an option, taken apart: names as SQL writes them, numbers, brackets and commas. For one thread. */
+/** A tokenizer for SQL identifiers, integers, parentheses and commas. */
 final class LayoutTokens {
     private static final Pattern TOKEN = Pattern.compile(
             "\\s*(?:\"((?:[^\"]|\"\")+)\"|([\\p{L}_][\\p{L}\\p{N}_$]*)|([0-9]+)|([(),]))\\s*",
@@ -19,7 +19,7 @@ final class LayoutTokens {
     private static final int WORD = 2;
     private static final int NUMBER = 3;
 
-    /** @param start its place in the whole text */
+    /** A token and its character offset. */
     private record Token(int kind, String text, int start) {}
 
     private final String option;
@@ -27,19 +27,18 @@ final class LayoutTokens {
     private final List<Token> tokens = new ArrayList<>();
     private int next;
 
-    /** @param option the name of the option, for messages */
     LayoutTokens(String option, String text) {
         this.option = option;
         this.text = text;
         Matcher matcher = TOKEN.matcher(text);
-        int at = 0;
-        while (at < text.length()) {
-            matcher.region(at, text.length());
+        int offset = 0;
+        while (offset < text.length()) {
+            matcher.region(offset, text.length());
             if (!matcher.lookingAt()) {
-                throw invalid("it can't be read from '" + text.substring(at) + "' on");
+                throw invalid("syntax error at or near \"" + text.substring(offset) + "\"");
             }
             tokens.add(token(matcher));
-            at = matcher.end();
+            offset = matcher.end();
         }
     }
 
@@ -61,25 +60,22 @@ final class LayoutTokens {
         return !atEnd() && tokens.get(next).kind() == kind;
     }
 
-    /** Takes the word or the sign if it is the next one. */
-    boolean take(String wanted) {
-        boolean isThere = !atEnd()
+    /** Consumes the next token if it is the specified keyword or punctuation. */
+    boolean take(String expected) {
+        boolean matches = !atEnd()
                 && tokens.get(next).kind() != QUOTED
-                && tokens.get(next).text().equalsIgnoreCase(wanted);
-        next += isThere ? 1 : 0;
-        return isThere;
+                && tokens.get(next).text().equalsIgnoreCase(expected);
+        next += matches ? 1 : 0;
+        return matches;
     }
 
-    void require(String wanted) {
-        if (!take(wanted)) {
-            throw invalid(
-                    atEnd()
-                            ? "'" + wanted + "' is missing at its end"
-                            : "'" + wanted + "' is missing before " + rest());
+    void require(String expected) {
+        if (!take(expected)) {
+            throw invalid("expected \"" + expected + "\" " + describePosition());
         }
     }
 
-    /** The next word, if it stands before an opening bracket: in lower case; null for anything else. */
+    /** Consumes a word that is followed by "(" and returns it in lower case. Returns null for any other token. */
     @Nullable
     String takeFunction() {
         boolean isFunction = isNext(WORD)
@@ -88,37 +84,39 @@ final class LayoutTokens {
         return isFunction ? tokens.get(next++).text().toLowerCase(Locale.ROOT) : null;
     }
 
-    /** A name, in upper case unless it is quoted. */
+    /** Consumes an identifier, folding it to lower case unless it is quoted. */
     String requireName() {
         if (isNext(QUOTED)) {
             return tokens.get(next++).text();
         }
         if (!isNext(WORD)) {
-            throw invalid("a column is missing " + (atEnd() ? "at its end" : "before " + rest()));
+            throw invalid("expected a column name " + describePosition());
         }
         return tokens.get(next++).text().toLowerCase(Locale.ROOT);
     }
 
     int requirePositive() {
         if (!isNext(NUMBER)) {
-            throw invalid("a number from 1 to " + Integer.MAX_VALUE + " is missing "
-                    + (atEnd() ? "at its end" : "before " + rest()));
+            throw invalid("expected a positive integer " + describePosition());
         }
         BigInteger number = new BigInteger(tokens.get(next).text());
         if (number.signum() == 0 || number.bitLength() >= Integer.SIZE) {
-            throw invalid(number + " is not from 1 to " + Integer.MAX_VALUE);
+            throw invalid(number + " is not between 1 and " + Integer.MAX_VALUE);
         }
         next++;
         return number.intValueExact();
     }
 
-    /** As it is written. */
-    private String rest() {
-        return "'" + text.substring(tokens.get(next).start()) + "'";
+    /** Describes the current position for an error message. */
+    private String describePosition() {
+        return atEnd()
+                ? "at end of input"
+                : "at or near \"" + text.substring(tokens.get(next).start()) + "\"";
     }
 
-    TarnException invalid(String why) {
+    TarnException invalid(String reason) {
         return new TarnException(
-                ErrorCode.INVALID_PARAMETER_VALUE, "the option " + option + " is '" + text + "': " + why);
+                ErrorCode.INVALID_PARAMETER_VALUE,
+                "invalid value \"" + text + "\" for option \"" + option + "\": " + reason);
     }
 }

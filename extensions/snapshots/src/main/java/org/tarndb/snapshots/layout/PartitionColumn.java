@@ -6,19 +6,15 @@ import org.apache.iceberg.expressions.Term;
 import org.apache.iceberg.transforms.Transforms;
 import org.tarndb.snapshots.schema.FileColumn;
 
-/**
- * A column and the transform of it that is a part of partitions.
- *
- * @param transform as Iceberg's metadata write it
- */
+/** A partition field: a source column and a transform in Iceberg notation. */
 record PartitionColumn(FileColumn column, String transform) {
     /**
-     * The partition field's name. Metadata in which one has the name of another column can't be read by anyone, and earlier fields
-     * can't be renamed; field ids are never given again.
+     * Returns the field name. It ends with the column's field ID to avoid clashing with a column name, which would make
+     * the metadata unreadable. Fields of earlier specs cannot be renamed later.
      */
     String name() {
-        String written = transform.replace('[', '_').replace("]", "");
-        return column.name() + "_" + written + "_" + column.fieldId();
+        String suffix = transform.replace('[', '_').replace("]", "");
+        return column.name() + "_" + suffix + "_" + column.fieldId();
     }
 
     Term term() {
@@ -39,12 +35,13 @@ record PartitionColumn(FileColumn column, String transform) {
                 && field.transform().toString().equals(transform);
     }
 
-    /** Iceberg allows one transform of time for a column: the finer one has what the coarser has. */
+    /** Returns whether the fields are duplicates. Iceberg allows only one time transform per column. */
     boolean isRedundantTo(PartitionColumn other) {
-        return column.equals(other.column) && (transform.equals(other.transform) || (isOfTime() && other.isOfTime()));
+        return column.equals(other.column)
+                && (transform.equals(other.transform) || (isTimeTransform() && other.isOfTime()));
     }
 
-    private boolean isOfTime() {
+    private boolean isTimeTransform() {
         return switch (transform) {
             case "year", "month", "day", "hour" -> true;
             default -> false;

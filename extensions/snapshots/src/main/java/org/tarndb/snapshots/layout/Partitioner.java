@@ -10,15 +10,14 @@ import org.tarndb.snapshots.iceberg.IcebergValues;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.schema.FileSchema;
 
-/** Tells of which partition rows are. For one thread. */
+/** A calculator of the partition that each row belongs to. Not thread-safe. */
 public final class Partitioner {
     private final PartitionSpec spec;
     private final FileRow row;
     private final PartitionKey key;
-    /** By place in the partition. */
+    /** Indexed by partition field; null if the field needs no underflow check. */
     private final @Nullable TruncatedNumber[] truncated;
 
-    /** @param spec of columns of the schema */
     public Partitioner(PartitionSpec spec, FileSchema schema) {
         Schema iceberg = IcebergSchemas.of(schema);
         this.spec = spec;
@@ -34,10 +33,10 @@ public final class Partitioner {
     }
 
     /**
-     * The partition of a row. It is overwritten by the next call: to be copied where it is kept.
+     * Returns the partition of a row. The next call overwrites the returned key.
      *
-     * @param values of the file's row
-     * @throws org.tarndb.storage.error.TarnException NUMERIC_OUT_OF_RANGE for a number whose multiple below has no place in its type
+     * @param values the row in file column order
+     * @throws org.tarndb.storage.error.TarnException NUMERIC_OUT_OF_RANGE if a truncate transform underflows
      */
     public PartitionKey of(@Nullable Object[] values) {
         row.values = values;
@@ -65,14 +64,14 @@ public final class Partitioner {
         }
 
         @Override
-        @SuppressWarnings("NullAway") // Iceberg's interface has no annotations; NULL is a value of it
+        @SuppressWarnings("NullAway") // StructLike is unannotated but permits null
         public <T> T get(int position, Class<T> type) {
             return type.cast(IcebergValues.of(columns[position], values[position]));
         }
 
         @Override
         public <T> void set(int position, T value) {
-            throw new UnsupportedOperationException("a row is read");
+            throw new UnsupportedOperationException("row is read-only");
         }
     }
 }

@@ -10,7 +10,7 @@ import org.tarndb.storage.codec.KeyPart;
 /**
  * A column of a sort order.
  *
- * @param place of the column in a file's rows
+ * @param place the column's position in the file schema
  */
 record SortColumn(FileColumn column, int place, boolean descending, boolean nullsFirst) {
     KeyPart part() {

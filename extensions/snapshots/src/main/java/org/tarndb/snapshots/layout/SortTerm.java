@@ -1,4 +1,4 @@
 package org.tarndb.snapshots.layout;
 
-/** A part of {@code sort_by}. */
+/** An element of {@code sort_by}. */
 record SortTerm(String column, boolean descending, boolean nullsFirst) {}

@@ -10,13 +10,13 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * A number of which partitions have the next lower multiple. Near the least number of a type that may be beyond the type: whole
- * numbers wrap around to the greatest ones, by which conditions would rule out rows that they keep, and decimals can't be written.
+ * An underflow check for a numeric truncate transform. Rounding down near the type's minimum makes integers wrap
+ * around, which breaks pruning, and makes decimals exceed their precision.
  *
- * @param place of the column in a file's rows
+ * @param place the column's position in the file schema
  */
 record TruncatedNumber(FileColumn column, int place, String transform) {
-    /** Null for another transform or type. */
+    /** Returns the check for a field, or null if the field does not truncate a number. */
     static @Nullable TruncatedNumber of(PartitionField field, FileSchema schema) {
         int place = schema.indexOf(field.sourceId());
         FileColumn column = schema.columns().get(place);
@@ -28,18 +28,19 @@ record TruncatedNumber(FileColumn column, int place, String transform) {
         return isNumber && transform.startsWith("truncate") ? new TruncatedNumber(column, place, transform) : null;
     }
 
-    /** @throws TarnException NUMERIC_OUT_OF_RANGE */
+    /** Throws NUMERIC_OUT_OF_RANGE if truncating the row's value underflowed. */
     void check(@Nullable Object[] row, @Nullable Object truncated) {
         Object value = IcebergValues.of(column, row[place]);
-        if (value != null && truncated != null && !isBelow(truncated, value)) {
+        if (value != null && truncated != null && !isInRange(truncated, value)) {
             throw new TarnException(
-                    ErrorCode.NUMERIC_OUT_OF_RANGE,
-                    "the number " + value + " in column " + column.name() + " has no " + transform + " within its type "
-                            + column.sqlType() + "; publish with another " + LayoutOptions.PARTITION_BY);
+                            ErrorCode.NUMERIC_OUT_OF_RANGE,
+                            transform + " of value " + value + " in column \"" + column.name()
+                                    + "\" is out of range for type " + column.sqlType())
+                    .withHint("Use a different partition_by option.");
         }
     }
 
-    private boolean isBelow(Object truncated, Object value) {
+    private boolean isInRange(Object truncated, Object value) {
         if (truncated instanceof BigDecimal decimal) {
             return decimal.precision() <= column.sqlType().precision();
         }

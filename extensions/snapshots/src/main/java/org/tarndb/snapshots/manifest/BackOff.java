@@ -8,13 +8,13 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Pauses of writers that met. Each takes a random one of some slots, of twice as many after each conflict; a slot is a little
- * longer than the first attempt took, so that those with different slots do not meet again.
+ * Slotted exponential backoff. A writer waits for a random number of slots, and the range doubles after each conflict.
+ * A slot is slightly longer than the first attempt, so writers in different slots do not collide.
  */
 final class BackOff {
-    private static final long SHORTEST_SLOT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long LONGEST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
-    private static final int MOST_DOUBLINGS = 6;
+    private static final long MIN_SLOT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final int MAX_DOUBLINGS = 6;
 
     private final Env env;
     private long slotNanos;
@@ -26,25 +26,25 @@ final class BackOff {
     /**
      * Waits after a conflict.
      *
-     * @param attempt that failed, from 1
-     * @param startNanos of the first attempt
-     * @throws TarnException {@code INTERRUPTED}, with the flag kept, or what the cancellation says
+     * @param attempt the failed attempt, starting at 1
+     * @param startNanos the start time of the first attempt
+     * @throws TarnException INTERRUPTED, with the interrupt flag preserved, or the cancellation reason
      */
     void pause(int attempt, long startNanos, Cancellation cancellation) {
         if (attempt == 1) {
-            long tookNanos = env.clock().nanoTime() - startNanos;
-            slotNanos = Math.max(SHORTEST_SLOT_NANOS, tookNanos + tookNanos / 10);
+            long elapsedNanos = env.clock().nanoTime() - startNanos;
+            slotNanos = Math.max(MIN_SLOT_NANOS, elapsedNanos + elapsedNanos / 10);
         }
-        long slots = 1L << Math.min(attempt, MOST_DOUBLINGS);
+        long slots = 1L << Math.min(attempt, MAX_DOUBLINGS);
         long pauseNanos = Math.min(
-                LONGEST_PAUSE_NANOS, slotNanos * Math.floorMod(env.entropy().nextLong(), slots));
-        Signal cancelled = new Signal();
-        try (Cancellation.Registration registration = cancellation.onCancel(cancelled::set)) {
-            env.waits().await(cancelled, env.clock().deadlineAfter(pauseNanos));
+                MAX_PAUSE_NANOS, slotNanos * Math.floorMod(env.entropy().nextLong(), slots));
+        Signal canceled = new Signal();
+        try (Cancellation.Registration registration = cancellation.onCancel(canceled::set)) {
+            env.waits().await(canceled, env.clock().deadlineAfter(pauseNanos));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new TarnException(
-                    ErrorCode.INTERRUPTED, "Interrupted between two attempts to publish: nothing was published", e);
+            throw new TarnException(ErrorCode.INTERRUPTED, "interrupted while waiting to retry publishing", e)
+                    .withDetail("Nothing was published.");
         }
         cancellation.throwIfCancelled();
     }

@@ -10,28 +10,27 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Publishes the next versions of tables, again and again until no other writer is faster. Thread-safe. */
+/** An optimistic commit loop that rebases and retries after each conflict. Thread-safe. */
 public final class CommitLoop {
     /**
-     * When it gives up.
+     * Retry limits.
      *
-     * @param attempts at least 1
-     * @param budgetNanos no attempt but the first begins later than that after the beginning
+     * @param attempts the maximum number of attempts, at least 1
+     * @param budgetNanos the elapsed time after which no retry starts
      */
     public record Limits(int attempts, long budgetNanos) {
-        /** Twenty attempts in thirty seconds. */
         public static final Limits DEFAULT = new Limits(20, TimeUnit.SECONDS.toNanos(30));
     }
 
-    /** Makes manifests on top of what is there. */
+    /** A callback that builds new manifests from the latest ones. */
     @FunctionalInterface
     public interface Rebase {
         /**
-         * Makes one manifest for each table, to follow its latest; called once for each attempt.
+         * Builds the next manifest of each table. Called once per attempt.
          *
-         * @param latest of each table, in the order of the tables; empty for one without versions
-         * @return manifests that differ from those of all other attempts, see {@link ManifestDraft}
-         * @throws TarnException to give up: what was to be published does not fit on what is there
+         * @param latest the latest manifest of each table, in table order; empty for a new table
+         * @return manifests whose content is unique to this attempt, as {@link ManifestDraft} requires
+         * @throws TarnException to abort if the change is incompatible with the latest version
          */
         List<byte[]> manifests(List<Optional<Manifest>> latest);
     }
@@ -49,14 +48,13 @@ public final class CommitLoop {
     }
 
     /**
-     * Publishes one version of each table, all or none. Durable on return.
+     * Atomically publishes the next version of each table. The versions are durable on return.
      *
-     * @param tables different ones, at least one; several where the log can claim them at once
-     * @param cancellation ends it between two attempts, or before an attempt has claimed its versions
-     * @return where the manifests are, in the order of the tables
-     * @throws TarnException {@code PUBLICATION_CONFLICT} when the limits are reached; {@code PUBLICATION_OUTCOME_UNKNOWN};
-     *     {@code MANIFEST_STORE_INCONSISTENT} when a version is taken and nobody can see it; what {@link ManifestLog} and the
-     *     rebase throw
+     * @param tables between one and {@link ManifestLog#maxTables} distinct tables
+     * @param cancellation honored until an attempt has claimed its versions
+     * @return the manifest locations, in table order
+     * @throws TarnException PUBLICATION_CONFLICT if the limits are reached; PUBLICATION_OUTCOME_UNKNOWN;
+     *     MANIFEST_STORE_INCONSISTENT if a conflicting version is not visible; or an error from the log or the callback
      */
     public List<ManifestLocation> commit(List<ManifestTable> tables, Rebase rebase, Cancellation cancellation) {
         long startNanos = env.clock().nanoTime();
@@ -83,11 +81,12 @@ public final class CommitLoop {
                 || (attempt <= limits.attempts() && env.clock().nanoTime() - startNanos <= limits.budgetNanos());
     }
 
-    /** A loop that never sees the version that it conflicted with would go on for nothing. */
+    /** Reads the latest manifests. Fails if the conflicting version is not visible, because no retry could succeed. */
     private List<Optional<Manifest>> latest(List<ManifestTable> tables, PutResult.@Nullable Conflict conflict) {
         List<Optional<Manifest>> latest = new ArrayList<>();
         for (ManifestTable table : tables) {
-            Optional<Manifest> manifest = log.getLatestManifestLocation(table).map(at -> log.read(table, at));
+            Optional<Manifest> manifest =
+                    log.getLatestManifestLocation(table).map(location -> log.read(table, location));
             long version = manifest.map(Manifest::version).orElse(0L);
             if (conflict != null && conflict.table().equals(table) && version < conflict.version()) {
                 throw ProtocolErrors.inconsistent(table, conflict.version(), version);
@@ -113,11 +112,13 @@ public final class CommitLoop {
 
     private TarnException tooMuchContention(List<ManifestTable> tables, PutResult.@Nullable Conflict conflict) {
         return new TarnException(
-                ErrorCode.PUBLICATION_CONFLICT,
-                "Cannot publish to " + tables + ": other writers were faster each time, within " + limits.attempts()
-                        + " attempts or " + TimeUnit.NANOSECONDS.toMillis(limits.budgetNanos())
-                        + " ms, the last time at "
-                        + (conflict == null ? "none" : ProtocolErrors.name(conflict.table(), conflict.version()))
-                        + ". Publish again later, or with fewer writers");
+                        ErrorCode.PUBLICATION_CONFLICT, "could not publish to " + tables + " due to concurrent commits")
+                .withDetail("Reached the limit of " + limits.attempts() + " attempts or "
+                        + TimeUnit.NANOSECONDS.toMillis(limits.budgetNanos()) + " ms."
+                        + (conflict == null
+                                ? ""
+                                : " The last conflict was on "
+                                        + ProtocolErrors.name(conflict.table(), conflict.version()) + "."))
+                .withHint("Retry later, or use fewer concurrent writers.");
     }
 }

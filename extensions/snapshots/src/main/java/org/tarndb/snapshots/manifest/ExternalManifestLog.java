@@ -8,17 +8,28 @@ import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.Cancellation;
 
 /**
- * The external manifest protocol: an {@link ExternalManifestStore} decides who has a version, the object store holds it. Steps
- * of a writer: W1 the manifest to a staging path; W2 the row, which decides; W3 the manifest to its final path, the commit
- * point; W4 the row names the final path; W5 the staging object goes; W6 the hint. Who reads a version that is claimed and not
- * published does W3 to W5 for its writer.
+ * A manifest log in which an {@link ExternalManifestStore} arbitrates between writers and the object store holds the
+ * manifests.
+ *
+ * <p>A commit has six steps, described in docs/internals/manifest-protocol.md:
+ *
+ * <ul>
+ *   <li>W1: write the manifest to a staging path.
+ *   <li>W2: claim the version by inserting its row, which determines the winner.
+ *   <li>W3: write the manifest to its final path (the commit point).
+ *   <li>W4: point the row to the final path.
+ *   <li>W5: delete the staging object.
+ *   <li>W6: update the version hint.
+ * </ul>
+ *
+ * <p>A reader that finds a claimed but unfinished version performs W3 to W5 on the writer's behalf.
  */
 public final class ExternalManifestLog implements ManifestLog {
     private final ManifestRows rows;
     private final ManifestResolver resolver;
     private final ManifestWriter writer;
 
-    /** @param store stays open; it is the caller's to close */
+    /** Creates a log. The caller remains responsible for closing the store. */
     public ExternalManifestLog(ExternalManifestStore store, Entropy entropy, ProtocolListener listener) {
         this.rows = new ManifestRows(store);
         Finisher finisher = new Finisher(rows, listener);
@@ -70,9 +81,9 @@ public final class ExternalManifestLog implements ManifestLog {
     @Override
     public void release(ManifestTable table) {
         resolver.latest(table);
-        for (ManifestRow row : rows.list(table)) { // in ascending order: the latest goes last
+        for (ManifestRow row : rows.list(table)) { // ascending, so the latest row is deleted last
             resolver.version(table, row.version());
-            rows.get(table, row.version()).ifPresent(now -> rows.delete(table, now));
+            rows.get(table, row.version()).ifPresent(current -> rows.delete(table, current));
         }
     }
 

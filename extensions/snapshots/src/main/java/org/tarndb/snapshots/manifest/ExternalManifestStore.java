@@ -5,52 +5,52 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Rows (base, version) -> (path, size, hash), strongly consistent: what a call returned from is durable, and seen by every
- * call that begins later, of any process.
+ * A strongly consistent map from (table base URI, version) to a manifest's path, size and hash. A completed write is
+ * durable and visible to every later call from any process.
  *
- * <p>An {@link IOException} of a write says nothing of whether it happened, unless it is a {@link
- * org.tarndb.snapshots.objectstore.NotWrittenException}: that write was not done and never will be. One of a read never means that a
- * row is absent.
+ * <p>After an {@link IOException}, the outcome of a write is unknown, unless the exception is a
+ * {@link org.tarndb.snapshots.objectstore.NotWrittenException}. A failed read never means that the row is absent.
  *
- * <p>Thread-safe. ETags are not part of a row: two helpers may write the same bytes and see different ones.
+ * <p>Rows do not store ETags, because two processes that write identical bytes may receive different ETags.
+ * Implementations must be thread-safe.
  */
 public interface ExternalManifestStore extends AutoCloseable {
     Optional<ManifestRow> get(String base, long version) throws IOException;
 
-    /** The row of the highest version that is not detached. */
+    /** Returns the row with the highest version, ignoring detached versions. */
     Optional<ManifestRow> getLatestVersion(String base) throws IOException;
 
     /**
-     * Adds the rows of all claims, or none: atomic, also across tables. The linearisation point of a commit. The conditions
-     * are looked at in the same atomic step: two claims of one version never both win, and none wins over a table that was
-     * dropped, made anew or carried on since its writer looked.
+     * Atomically checks all claims and inserts their rows. This is the linearization point of a commit: at most one
+     * claim per version succeeds, and a claim fails if its table was dropped, recreated or advanced after the writer
+     * read it.
      *
-     * @param claims of different (base, version), at least one, of {@link #maxTables} at most
-     * @return false when a claim does not hold, see {@link ManifestClaim}; the row that is there may be the caller's own, of an
-     *     attempt whose answer was lost
+     * @param claims between one and {@link #maxTables} claims with distinct (base, version) keys
+     * @return false if a {@link ManifestClaim} condition fails; the existing row may come from the caller's own earlier
+     *     request whose response was lost
      */
     boolean putIfNotExists(List<ManifestClaim> claims) throws IOException;
 
     /**
-     * Replaces a row by one of the same base and version, if that has the expected path: atomic.
+     * Atomically replaces the row with the same base and version if it has the expected path.
      *
-     * @return false when there is no such row, or it has another path
+     * @return false if the row is absent or has a different path
      */
     boolean putIfExists(ManifestRow row, String expectedPath) throws IOException;
 
-    /** Removes the row of one version, if it has this path: of a version that has been expired. */
+    /** Deletes the row of a version if it has the specified path. */
     void delete(String base, long version, String path) throws IOException;
 
-    /** Removes all rows of a table, whose location may then be used by another one. */
+    /** Deletes all rows of a table so that its location can be reused. */
     void delete(String base) throws IOException;
 
-    /** All rows of a table, detached versions too, in ascending unsigned order of versions. */
+    /** Returns all rows of a table, including detached versions, in unsigned version order. */
     List<ManifestRow> list(String base) throws IOException;
 
-    /** Rows of how many tables {@link #putIfNotExists} takes at once. */
+    /** Returns the maximum number of tables in one {@link #putIfNotExists} call. */
     int maxTables();
 
-    /** Lets go of connections. */
+    /** Releases the store's connections. */
     @Override
     void close();
 }

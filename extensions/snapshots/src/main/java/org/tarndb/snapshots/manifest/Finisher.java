@@ -8,9 +8,11 @@ import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Steps W3 to W5, by the writer or by any reader that helps: all of them put the same bytes.
+ * The steps of a commit that follow the claim (W3 to W6 in {@link ExternalManifestLog}). The writer and any number of
+ * readers may finalize a version concurrently, because they all write identical bytes.
  *
- * <p>Who deletes a staging object (W5) has put the final one itself, so that it is durable. To have seen it is not enough.
+ * <p>A process deletes the staging object only after its own put of the final object. Merely seeing the final object
+ * does not prove that it is durable.
  */
 final class Finisher {
     private final ManifestRows rows;
@@ -22,11 +24,10 @@ final class Finisher {
     }
 
     /**
-     * Publishes a pending version: the commit point.
+     * Writes a pending version to its final path (the commit point), updates its row and deletes the staging object.
      *
-     * @param row pending
-     * @param content of its manifest, checked
-     * @throws TarnException when W3 failed: it may have been done or not; never for W4 and W5
+     * @param content the verified manifest bytes
+     * @throws TarnException if the final write fails, possibly after taking effect; later failures are only warnings
      */
     ManifestLocation finish(ManifestTable table, ManifestRow row, byte[] content) {
         String path = finalPath(table, row);
@@ -48,11 +49,11 @@ final class Finisher {
     private static void requireSame(ManifestTable table, long version, String path, byte[] content) {
         Optional<byte[]> found = ManifestObjects.get(table, path);
         if (found.isPresent() && !Arrays.equals(found.get(), content)) {
-            throw ProtocolErrors.corrupted(table, version, path, "it has other bytes than the one that was claimed");
+            throw ProtocolErrors.corrupted(table, version, path, "content differs from the claimed manifest");
         }
     }
 
-    /** The final path in the scheme of the staging path. */
+    /** Returns the final path in the naming scheme of the row's staging path. */
     static String finalPath(ManifestTable table, ManifestRow row) {
         for (ManifestNaming naming : table.naming().alternatives()) {
             if (naming.stagedVersionOf(row.path()).isPresent()) {
@@ -62,21 +63,20 @@ final class Finisher {
         return table.naming().finalPath(row.version());
     }
 
-    /** W4. Gives whether nobody needs the staging object any more. */
+    /** Points the row to the final path. Returns whether the staging object can be deleted. */
     boolean updateRow(ManifestTable table, ManifestRow pending, ManifestRow published) {
         try {
             if (rows.putIfExists(table, published, pending.path())) {
                 return true;
             }
-            Optional<ManifestRow> now = rows.get(table, pending.version());
-            return now.isEmpty() || now.get().path().equals(published.path());
+            Optional<ManifestRow> current = rows.get(table, pending.version());
+            return current.isEmpty() || current.get().path().equals(published.path());
         } catch (TarnException e) {
             listener.warning(table, pending.version(), Step.UPDATE_ROW, e);
             return false;
         }
     }
 
-    /** W5. */
     void deleteStaging(ManifestTable table, long version, String path) {
         try {
             ManifestObjects.delete(table, path);
@@ -85,7 +85,6 @@ final class Finisher {
         }
     }
 
-    /** W6. */
     void writeHint(ManifestTable table, long version, @Nullable String path, byte[] content) {
         if (path == null || ManifestNaming.isDetached(version)) {
             return;

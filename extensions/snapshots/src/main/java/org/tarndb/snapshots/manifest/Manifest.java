@@ -1,6 +1,6 @@
 package org.tarndb.snapshots.manifest;
 
-/** A manifest as it was read: whole, and what was recorded of it. Nobody changes its bytes. */
+/** The verified content of a manifest and its location. */
 public final class Manifest {
     private final ManifestLocation location;
     private final byte[] content;
@@ -18,12 +18,12 @@ public final class Manifest {
         return location.version();
     }
 
-    /** Not a copy. */
+    /** Returns the content without copying it. The caller must not modify the array. */
     public byte[] content() {
         return content;
     }
 
-    /** The location with the hash of the content, also where no row has one. */
+    /** Returns the location with a hash computed from the content, for versions that have no recorded hash. */
     ManifestLocation hashedLocation() {
         return new ManifestLocation(
                 location.version(), location.path(), location.sizeBytes(), Sha256.of(content), location.eTag());

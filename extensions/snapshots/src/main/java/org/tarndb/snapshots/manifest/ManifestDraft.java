@@ -3,9 +3,8 @@ package org.tarndb.snapshots.manifest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A manifest to be published as a certain version. Its content must differ from that of every other attempt to publish
- * anything, in that it holds the id of a transaction or of the attempt: by it a writer whose answer was lost knows its own
- * work again.
+ * A manifest proposed for a specific version. Its content must be unique to the attempt, for example by including a
+ * transaction ID, so that the writer can recognize its own manifest after a lost response.
  */
 public final class ManifestDraft {
     private final ManifestTable table;
@@ -23,29 +22,29 @@ public final class ManifestDraft {
     }
 
     /**
-     * The version after another one.
+     * Creates a draft of the next version.
      *
-     * @param predecessor what it was made from; null for a table's first version
-     * @param content is not copied
+     * @param predecessor the version it derives from, or null for a new table
+     * @param content the manifest bytes; not copied
      */
     public static ManifestDraft next(ManifestTable table, @Nullable ManifestLocation predecessor, byte[] content) {
         long version = predecessor == null ? 1 : predecessor.version() + 1;
         if (ManifestNaming.isDetached(version)) {
-            throw new IllegalArgumentException("Nothing follows version " + Long.toUnsignedString(version - 1) + " of "
-                    + table + ", which is detached or the last");
+            throw new IllegalArgumentException(
+                    "version " + Long.toUnsignedString(version - 1) + " of " + table + " cannot have a successor");
         }
         return new ManifestDraft(table, version, content, predecessor);
     }
 
     /**
-     * A detached version.
+     * Creates a draft of a detached version.
      *
-     * @param version with the top bit set
-     * @param content is not copied
+     * @param version a number with the top bit set
+     * @param content the manifest bytes; not copied
      */
     public static ManifestDraft detached(ManifestTable table, long version, byte[] content) {
         if (!ManifestNaming.isDetached(version)) {
-            throw new IllegalArgumentException("Version " + version + " is not detached: its top bit is not set");
+            throw new IllegalArgumentException("version " + version + " is not detached: its top bit is not set");
         }
         return new ManifestDraft(table, version, content, null);
     }
@@ -58,7 +57,7 @@ public final class ManifestDraft {
         return version;
     }
 
-    /** Not a copy. */
+    /** Returns the content without copying it. */
     public byte[] content() {
         return content;
     }

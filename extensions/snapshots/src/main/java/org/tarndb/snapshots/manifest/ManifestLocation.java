@@ -3,14 +3,11 @@ package org.tarndb.snapshots.manifest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A manifest that is in its place.
+ * The location of a finalized manifest.
  *
- * @param version of the table
- * @param path of the manifest, relative to the table: a final one
- * @param sizeBytes of the manifest
- * @param sha256 as the manifest store has it; null when it has none
- * @param eTag of the object as the caller of this moment saw it: it tells cached contents apart, and is nothing to store or to
- *     compare with another caller's
+ * @param path the final path, relative to the table
+ * @param sha256 the hash recorded in the manifest store, or null
+ * @param eTag the ETag that this call observed; usable as a cache key, but not to be stored or compared across callers
  */
 public record ManifestLocation(
         long version,

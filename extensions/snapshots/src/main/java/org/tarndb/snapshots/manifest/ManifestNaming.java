@@ -9,19 +9,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How the manifests of a table are named, below its location. The <em>final</em> name follows from the version alone; a
- * <em>staging</em> name is the final one, a hyphen and a UUID, so that nobody who looks for manifests takes it for one.
+ * A naming scheme for manifests, relative to the table location.
  *
- * <p>Detached versions (the top bit is set) stand beside the sequence and are never the latest.
+ * <p>The <em>final path</em> depends only on the version. A <em>staging path</em> appends a hyphen and a UUID so that
+ * readers do not mistake it for a manifest. <em>Detached</em> versions have the top bit set, lie outside the version
+ * sequence and are never the latest.
  */
 public enum ManifestNaming {
-    /** Tables of Apache Iceberg by path, as its {@code HadoopTables} reads them: {@code metadata/v3.metadata.json}. */
+    /** Iceberg file system tables, as read by {@code HadoopTables}: {@code metadata/v3.metadata.json}. */
     ICEBERG_PATHS("metadata/") {
         @Override
         String nameOf(long version) {
             if (isDetached(version)) {
-                throw new IllegalArgumentException("Tables by path have no detached versions: "
-                        + Long.toUnsignedString(version) + ". Use a version below 2^63");
+                throw new IllegalArgumentException(
+                        "Iceberg tables do not support detached version " + Long.toUnsignedString(version));
             }
             return "v" + version + ".metadata.json";
         }
@@ -31,7 +32,7 @@ public enum ManifestNaming {
             return number(name, "v", ".metadata.json");
         }
 
-        /** Iceberg's other metadata begin with "snap-" and with hexadecimal digits. */
+        /** Excludes Iceberg's Avro files, whose names start with "snap-" or a hexadecimal digit. */
         @Override
         String versionsPrefix() {
             return directory() + "v";
@@ -43,7 +44,7 @@ public enum ManifestNaming {
         }
     },
 
-    /** Lance's first scheme: {@code _versions/3.manifest}. */
+    /** Lance V1: {@code _versions/3.manifest}. */
     LANCE_V1("_versions/") {
         @Override
         String nameOf(long version) {
@@ -57,7 +58,7 @@ public enum ManifestNaming {
         }
     },
 
-    /** Lance's second scheme, which lists the newest first: 2^64 - 1 - version, in twenty digits. */
+    /** Lance V2: {@code 2^64 - 1 - version} in 20 digits, so that the latest version is listed first. */
     LANCE_V2("_versions/") {
         @Override
         String nameOf(long version) {
@@ -92,47 +93,47 @@ public enum ManifestNaming {
         this.directory = directory;
     }
 
-    /** Where the manifests are, below the table's location; ends with a slash. */
+    /** Returns the manifest directory relative to the table, with a trailing slash. */
     public String directory() {
         return directory;
     }
 
-    /** How the paths of all versions begin: with little else below it. */
+    /** Returns the narrowest prefix that lists all versions. */
     String versionsPrefix() {
         return directory;
     }
 
     /**
-     * The final path of a version's manifest.
+     * Returns the final path of a version.
      *
-     * @throws IllegalArgumentException for a detached version where the scheme has none
+     * @throws IllegalArgumentException if the version is detached and the scheme does not support that
      */
     public String finalPath(long version) {
         return directory + nameOf(version);
     }
 
-    /** A path under which a manifest waits until its version is decided. */
+    /** Returns a path that holds a manifest until its version is finalized. */
     public String stagingPath(long version, UUID unique) {
         return finalPath(version) + "-" + unique;
     }
 
-    /** The version whose final path this is, in this scheme; empty for staging paths and all else. */
+    /** Parses the version from a final path. Returns empty for any other path. */
     public OptionalLong versionOf(String path) {
         return path.startsWith(directory) ? versionOfName(path.substring(directory.length())) : OptionalLong.empty();
     }
 
-    /** The version whose staging path this is, in this scheme; empty for all else. */
+    /** Parses the version from a staging path. Returns empty for any other path. */
     public OptionalLong stagedVersionOf(String path) {
         Matcher staging = STAGING.matcher(path);
         return staging.matches() ? versionOf(staging.group(1)) : OptionalLong.empty();
     }
 
-    /** A file with the latest version's number, which may be old or missing; empty where the scheme has none. */
+    /** Returns the path of the latest-version hint, if the scheme has one. The file may be stale or missing. */
     public Optional<String> hintPath() {
         return Optional.empty();
     }
 
-    /** This scheme, then those that name the same versions in the same directory otherwise. */
+    /** Returns this scheme followed by the other schemes that share its directory. */
     public List<ManifestNaming> alternatives() {
         return switch (this) {
             case ICEBERG_PATHS -> List.of(this);
@@ -141,19 +142,18 @@ public enum ManifestNaming {
         };
     }
 
-    /** The scheme, of this and its alternatives, in which the path is a manifest's final one. */
+    /** Returns the scheme among {@link #alternatives} in which the path is a final path. */
     Optional<ManifestNaming> schemeOf(String path) {
         return alternatives().stream()
                 .filter(naming -> naming.versionOf(path).isPresent())
                 .findFirst();
     }
 
-    /** Whether the version stands beside the sequence. */
+    /** Returns whether the version lies outside the regular sequence. */
     public static boolean isDetached(long version) {
         return version < 0;
     }
 
-    /** All schemes. */
     public static List<ManifestNaming> all() {
         return Arrays.asList(values());
     }
@@ -171,17 +171,17 @@ public enum ManifestNaming {
         return version.isPresent() && isDetached(version.getAsLong()) ? version : OptionalLong.empty();
     }
 
-    /** A number that is no detached version, written as we write it: without zeros in front. */
-    private static OptionalLong number(String name, String before, String after) {
-        OptionalLong version = unsignedBetween(name, before, after);
+    /** Parses a non-detached version without leading zeros. */
+    private static OptionalLong number(String name, String prefix, String suffix) {
+        OptionalLong version = unsignedBetween(name, prefix, suffix);
         return version.isPresent() && !isDetached(version.getAsLong()) ? version : OptionalLong.empty();
     }
 
-    private static OptionalLong unsignedBetween(String name, String before, String after) {
-        if (!name.startsWith(before) || !name.endsWith(after) || name.length() < before.length() + after.length()) {
+    private static OptionalLong unsignedBetween(String name, String prefix, String suffix) {
+        if (!name.startsWith(prefix) || !name.endsWith(suffix) || name.length() < prefix.length() + suffix.length()) {
             return OptionalLong.empty();
         }
-        String digits = name.substring(before.length(), name.length() - after.length());
+        String digits = name.substring(prefix.length(), name.length() - suffix.length());
         OptionalLong number = unsigned(digits);
         return number.isPresent() && Long.toUnsignedString(number.getAsLong()).equals(digits)
                 ? number

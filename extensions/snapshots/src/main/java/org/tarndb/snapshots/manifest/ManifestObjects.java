@@ -14,18 +14,17 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.objectstore.LocationMention;
 import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.snapshots.objectstore.ObjectNotFoundException;
-import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** The objects of tables, by paths relative to the table. Failures of the store are {@code OBJECT_STORE_FAILED}. */
+/** Object store operations on table-relative paths. I/O failures are reported as OBJECT_STORE_FAILED. */
 final class ManifestObjects {
     private ManifestObjects() {}
 
     static Optional<ObjectInfo> head(ManifestTable table, String path) {
-        return perform("look at", table, path, () -> table.objects().head(table.key(path)));
+        return perform("stat", table, path, () -> table.objects().head(table.key(path)));
     }
 
-    /** Empty when it is absent. */
+    /** Returns the object's content, or empty if it does not exist. */
     static Optional<byte[]> get(ManifestTable table, String path) {
         return perform("read", table, path, () -> {
             try {
@@ -40,7 +39,7 @@ final class ManifestObjects {
         perform("write", table, path, () -> table.objects().put(table.key(path), content));
     }
 
-    /** @return empty when there is one */
+    /** Creates the object, or returns empty if it already exists. */
     static Optional<ObjectInfo> putIfAbsent(ManifestTable table, String path, byte[] content) {
         return perform("write", table, path, () -> table.objects().putIfAbsent(table.key(path), content));
     }
@@ -52,12 +51,12 @@ final class ManifestObjects {
         });
     }
 
-    /** All objects whose paths begin with the given one; their keys are those of the store. */
+    /** Lists the objects under a path prefix. The returned keys are relative to the store, not the table. */
     static List<ObjectInfo> list(ManifestTable table, String pathPrefix) {
         return perform("list", table, pathPrefix, () -> table.objects().list(table.key(pathPrefix)));
     }
 
-    /** The object with a version's manifest, under the table's naming scheme or an alternative of it. */
+    /** Finds a version's final manifest under the table's naming scheme or one of its alternatives. */
     static Optional<ManifestLocation> findFinal(ManifestTable table, long version, @Nullable String sha256) {
         for (ManifestNaming naming : table.naming().alternatives()) {
             String path = naming.finalPath(version);
@@ -73,18 +72,18 @@ final class ManifestObjects {
         return new ManifestLocation(version, path, object.sizeBytes(), sha256, object.eTag());
     }
 
-    /** The versions that have a manifest at a final path, without detached ones. */
+    /** Lists the finalized versions, excluding detached ones. */
     static SortedSet<Long> versions(ManifestTable table) {
-        return new TreeSet<>(finals(table).keySet());
+        return new TreeSet<>(listFinal(table).keySet());
     }
 
-    /** The latest manifest by the names of the objects alone. */
+    /** Finds the latest manifest by listing objects. */
     static Optional<ManifestLocation> latest(ManifestTable table) {
-        return Optional.ofNullable(finals(table).lastEntry()).map(Map.Entry::getValue);
+        return Optional.ofNullable(listFinal(table).lastEntry()).map(Map.Entry::getValue);
     }
 
-    /** By version, without detached ones; of a version with several names that of the scheme that comes first. */
-    private static NavigableMap<Long, ManifestLocation> finals(ManifestTable table) {
+    /** Lists the final manifests by version, excluding detached ones and preferring the table's own naming scheme. */
+    private static NavigableMap<Long, ManifestLocation> listFinal(ManifestTable table) {
         List<ObjectInfo> objects = list(table, table.naming().versionsPrefix());
         NavigableMap<Long, ManifestLocation> found = new TreeMap<>();
         for (ManifestNaming naming : table.naming().alternatives()) {
@@ -100,10 +99,9 @@ final class ManifestObjects {
     }
 
     /**
-     * The bytes of a manifest.
+     * Reads and verifies a manifest.
      *
-     * @throws TarnException {@code SNAPSHOT_NOT_FOUND}, {@code SNAPSHOT_CORRUPTED} when size or hash are not those of the
-     *     location
+     * @throws TarnException SNAPSHOT_NOT_FOUND; SNAPSHOT_CORRUPTED on a size or hash mismatch
      */
     static Manifest read(ManifestTable table, ManifestLocation location) {
         byte[] content = get(table, location.path())
@@ -117,54 +115,51 @@ final class ManifestObjects {
         checkSize(table, version, path, content.length, sizeBytes);
         if (sha256 != null && !sha256.equals(Sha256.of(content))) {
             throw ProtocolErrors.corrupted(
-                    table, version, path, "its SHA-256 is " + Sha256.of(content) + ", " + sha256 + " was recorded");
+                    table, version, path, "SHA-256 mismatch: expected " + sha256 + ", found " + Sha256.of(content));
         }
     }
 
-    /** @param recorded below 0 when it is not known */
+    /** Verifies a size. A negative recorded size means unknown. */
     static void checkSize(ManifestTable table, long version, String path, long found, long recorded) {
         if (recorded >= 0 && found != recorded) {
             throw ProtocolErrors.corrupted(
-                    table,
-                    version,
-                    path,
-                    "manifest size mismatch: it has " + found + " bytes, " + recorded + " were recorded");
+                    table, version, path, "manifest size mismatch: expected " + recorded + " bytes, found " + found);
         }
     }
 
     /**
-     * Removes all manifests of a table: the hint, the manifests in the order of their versions, so that the latest is readable
-     * till the end, then those that wait.
+     * Deletes the hint, the final manifests and then the staging objects. Versions are deleted oldest first so that the
+     * latest stays readable until the end.
      */
     static void deleteAll(ManifestTable table) {
         table.naming().hintPath().ifPresent(hint -> delete(table, hint));
         for (long version : versions(table)) {
             deleteFinal(table, version);
         }
-        List<String> rest = new ArrayList<>();
+        List<String> remaining = new ArrayList<>();
         for (ObjectInfo object : list(table, table.naming().directory())) {
             String path = table.path(object.key());
             for (ManifestNaming naming : table.naming().alternatives()) {
                 if (naming.versionOf(path).isPresent()
                         || naming.stagedVersionOf(path).isPresent()) {
-                    rest.add(path);
+                    remaining.add(path);
                     break;
                 }
             }
         }
-        rest.forEach(path -> delete(table, path));
+        remaining.forEach(path -> delete(table, path));
     }
 
-    /** @param versions of the table, in ascending order */
+    /** Rejects deletion of the latest version. {@code versions} must be in ascending order. */
     static void requireOld(long version, List<Long> versions) {
         boolean old =
                 ManifestNaming.isDetached(version) || versions.isEmpty() || version < versions.get(versions.size() - 1);
         if (!old) {
-            throw new IllegalArgumentException("Version " + version + " is the latest and has to stay");
+            throw new IllegalArgumentException("cannot delete latest version " + version);
         }
     }
 
-    /** Removes a version's manifest, whatever scheme it is named by. */
+    /** Deletes a version's manifest under every applicable naming scheme. */
     static void deleteFinal(ManifestTable table, long version) {
         for (ManifestNaming naming : table.naming().alternatives()) {
             delete(table, naming.finalPath(version));
@@ -175,16 +170,11 @@ final class ManifestObjects {
         T run() throws IOException;
     }
 
-    private static <T> T perform(String what, ManifestTable table, String path, Action<T> action) {
+    private static <T> T perform(String operation, ManifestTable table, String path, Action<T> action) {
         try {
             return action.run();
         } catch (IOException e) {
-            throw new TarnException(
-                    ErrorCode.OBJECT_STORE_FAILED,
-                    "Cannot " + what + " " + path + LocationMention.unlessIn(e.getMessage(), " of ", table) + ": "
-                            + e.getMessage()
-                            + ". Look after the object store, then try again",
-                    e);
+            throw LocationMention.failed(operation + " \"" + path + "\"", table, e);
         }
     }
 }

@@ -7,12 +7,12 @@ import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Finds manifests, and finishes what is pending on the way. A version that has a row is what the row says; one without is what
- * the object store says.
+ * The read side of the protocol, which locates manifests and finalizes pending versions. A version's row is
+ * authoritative; the object store is used for versions without a row.
  */
 final class ManifestResolver {
-    /** A row changes once, from pending to published, and may go: more looks than that find a broken store. */
-    private static final int LOOKS = 5;
+    /** A row is updated once and deleted once, so needing more reads than this indicates a faulty store. */
+    private static final int MAX_ATTEMPTS = 5;
 
     private final ManifestRows rows;
     private final Finisher finisher;
@@ -25,15 +25,15 @@ final class ManifestResolver {
     }
 
     Optional<ManifestLocation> latest(ManifestTable table) {
-        for (int look = 0; look < LOOKS; look++) {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Optional<ManifestRow> row = rows.latest(table);
             if (row.isEmpty()) {
-                return ManifestObjects.latest(table); // a table that has never used the store
+                return ManifestObjects.latest(table); // the table is not registered in the manifest store
             }
             Optional<ManifestLocation> location = resolve(table, row.get());
             if (location.isPresent()) {
                 return location;
-            } // the row has gone since: the table was dropped, or has newer versions
+            } // the row was deleted concurrently by a drop or an expiry
         }
         throw ProtocolErrors.unsettled(table, rows.latestVersion(table));
     }
@@ -50,27 +50,24 @@ final class ManifestResolver {
         return found;
     }
 
-    /**
-     * Where the manifest of a row is.
-     *
-     * @return empty when the row has gone since
-     */
+    /** Locates a row's manifest. Returns empty if the row was deleted concurrently. */
     private Optional<ManifestLocation> resolve(ManifestTable table, ManifestRow first) {
         ManifestRow row = first;
-        for (int look = 0; look < LOOKS; look++) {
-            Optional<ManifestLocation> found = isPending(table, row) ? help(table, row) : published(table, row);
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            Optional<ManifestLocation> found =
+                    isPending(table, row) ? finalizePending(table, row) : findFinal(table, row);
             if (found.isPresent()) {
                 return found;
             }
-            // What the row names is not there: somebody has just finished, or removed the version.
-            Optional<ManifestRow> now = rows.get(table, row.version());
-            if (now.isEmpty()) {
+            // The object is missing. Another process may have just finalized or deleted the version.
+            Optional<ManifestRow> current = rows.get(table, row.version());
+            if (current.isEmpty()) {
                 return Optional.empty();
             }
-            if (now.get().path().equals(row.path())) {
-                return withoutItsObject(table, row);
+            if (current.get().path().equals(row.path())) {
+                return repairRow(table, row);
             }
-            row = now.get();
+            row = current.get();
         }
         throw ProtocolErrors.unsettled(table, row.version());
     }
@@ -79,15 +76,15 @@ final class ManifestResolver {
         return table.naming().schemeOf(row.path()).isEmpty();
     }
 
-    private Optional<ManifestLocation> help(ManifestTable table, ManifestRow row) {
+    private Optional<ManifestLocation> finalizePending(ManifestTable table, ManifestRow row) {
         Optional<byte[]> content = ManifestObjects.get(table, row.path());
         content.ifPresent(bytes ->
                 ManifestObjects.checkContent(table, row.version(), row.path(), bytes, row.sizeBytes(), row.sha256()));
         return content.map(bytes -> finisher.finish(table, row, bytes));
     }
 
-    /** The object that the row names; else that of the same version in another scheme; never one of another version. */
-    private static Optional<ManifestLocation> published(ManifestTable table, ManifestRow row) {
+    /** Finds the row's final object, falling back to the same version under another naming scheme. */
+    private static Optional<ManifestLocation> findFinal(ManifestTable table, ManifestRow row) {
         Optional<ObjectInfo> named = isPending(table, row) ? Optional.empty() : ManifestObjects.head(table, row.path());
         Optional<ManifestLocation> found = named.map(
                         object -> ManifestObjects.location(row.version(), row.path(), row.sha256(), object))
@@ -97,9 +94,9 @@ final class ManifestResolver {
         return found;
     }
 
-    /** The row is the same as before: of a pending one only the staging object may be missing. */
-    private Optional<ManifestLocation> withoutItsObject(ManifestTable table, ManifestRow row) {
-        Optional<ManifestLocation> found = published(table, row);
+    /** Repairs an unchanged row whose object is missing. This succeeds only if the final manifest exists. */
+    private Optional<ManifestLocation> repairRow(ManifestTable table, ManifestRow row) {
+        Optional<ManifestLocation> found = findFinal(table, row);
         if (found.isEmpty()) {
             if (rows.get(table, row.version()).isEmpty()) {
                 return Optional.empty();
@@ -115,10 +112,7 @@ final class ManifestResolver {
         return found;
     }
 
-    /**
-     * Gives a row to a version that has none, if that is safe: where no row follows, the version must be the last, or the store
-     * would show an older one as the latest.
-     */
+    /** Adds a missing row, unless doing so would make an older version appear to be the latest. */
     private void adopt(ManifestTable table, ManifestLocation found) {
         try {
             if (rows.latestVersion(table) > found.version()
@@ -130,7 +124,7 @@ final class ManifestResolver {
         }
     }
 
-    /** Adds the row of a version that exists as an object, unless there is one. */
+    /** Adds the row for an existing manifest if it has none. */
     void register(ManifestTable table, ManifestLocation found) {
         byte[] content = ManifestObjects.read(table, found).content();
         ManifestRow row =

@@ -3,13 +3,13 @@ package org.tarndb.snapshots.manifest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a manifest store keeps of one version of one table.
+ * A manifest store's record of one table version.
  *
- * @param base of the table: its location as text, the same for all who use it
- * @param version from 1, without gaps; of a detached version the top bit is set, read as unsigned
- * @param path of the manifest, relative to the base: its staging path while it is pending, then its final path
- * @param sizeBytes of the manifest; below 0 when it is not known, as in rows of an earlier writer
- * @param sha256 of the manifest, 64 lower-case hexadecimal digits; null when it is not known
+ * @param base the table's URI, which all clients must spell identically
+ * @param version the unsigned version number, starting at 1; detached versions have the top bit set
+ * @param path the staging path while pending and the final path afterward, relative to {@code base}
+ * @param sizeBytes the manifest size, or a negative value if unknown
+ * @param sha256 the manifest hash as 64 lower-case hexadecimal digits, or null if unknown
  */
 public record ManifestRow(
         String base,

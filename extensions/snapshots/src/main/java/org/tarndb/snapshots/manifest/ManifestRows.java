@@ -7,8 +7,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The rows of a manifest store. Its failures are {@code MANIFEST_STORE_FAILED}. A row of another kind of table at the same place is
- * {@code OBJECT_NOT_IN_STATE}: to help with it would put a manifest where it is none.
+ * A manifest store wrapper that reports I/O failures as MANIFEST_STORE_FAILED. Rows of a different table format raise
+ * OBJECT_NOT_IN_STATE, because finalizing them would write a manifest to the wrong path.
  */
 final class ManifestRows {
     private final ExternalManifestStore store;
@@ -19,22 +19,22 @@ final class ManifestRows {
 
     Optional<ManifestRow> get(ManifestTable table, long version) {
         return perform("read a row of", table, () -> store.get(table.base(), version))
-                .map(row -> own(table, row));
+                .map(row -> requireSameFormat(table, row));
     }
 
     Optional<ManifestRow> latest(ManifestTable table) {
         return perform("read the latest row of", table, () -> store.getLatestVersion(table.base()))
-                .map(row -> own(table, row));
+                .map(row -> requireSameFormat(table, row));
     }
 
-    private static ManifestRow own(ManifestTable table, ManifestRow row) {
+    private static ManifestRow requireSameFormat(ManifestTable table, ManifestRow row) {
         if (!row.path().startsWith(table.naming().directory())) {
             throw ProtocolErrors.otherKind(table, row);
         }
         return row;
     }
 
-    /** 0 when there is no row. */
+    /** Returns the latest version, or 0 if the table has no rows. */
     long latestVersion(ManifestTable table) {
         return latest(table).map(ManifestRow::version).orElse(0L);
     }
@@ -43,7 +43,7 @@ final class ManifestRows {
         return perform("list the rows of", table, () -> store.list(table.base()));
     }
 
-    /** @param table the first of the tables, for errors */
+    /** Submits the claims. {@code table} is used only in error messages. */
     boolean putIfNotExists(ManifestTable table, List<ManifestClaim> claims) {
         return perform("add a row of", table, () -> store.putIfNotExists(claims));
     }
@@ -74,15 +74,15 @@ final class ManifestRows {
         T run() throws IOException;
     }
 
-    private static <T> T perform(String what, ManifestTable table, Action<T> action) {
+    private static <T> T perform(String operation, ManifestTable table, Action<T> action) {
         try {
             return action.run();
         } catch (IOException e) {
             throw new TarnException(
-                    ErrorCode.MANIFEST_STORE_FAILED,
-                    "Cannot " + what + " " + table + ": " + e.getMessage()
-                            + ". Look after the manifest store, then try again",
-                    e);
+                            ErrorCode.MANIFEST_STORE_FAILED,
+                            "could not " + operation + " \"" + table + "\" in the manifest store: " + e.getMessage(),
+                            e)
+                    .withHint("Check the manifest store and retry.");
         }
     }
 }

@@ -3,26 +3,25 @@ package org.tarndb.snapshots.manifest;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 
 /**
- * Where the manifests of one table are.
+ * The location of one table's manifests.
  *
- * @param base the table's location as text, by which the manifest store knows it: the same for all who use the table
- * @param objects holds the table's objects
- * @param prefix of their keys: empty, or ends with a slash
- * @param naming of the manifests that are written; those of its alternatives are read
+ * @param base the table's URI, which is its key in the manifest store and must be identical for all clients
+ * @param prefix the table's key prefix in {@code objects}; empty or ending with a slash
+ * @param naming the scheme used for writing; its alternatives are also read
  */
 public record ManifestTable(String base, ObjectStore objects, String prefix, ManifestNaming naming) {
     public ManifestTable {
         if (!prefix.isEmpty() && !prefix.endsWith("/")) {
-            throw new IllegalArgumentException("The prefix '" + prefix + "' does not end with a slash");
+            throw new IllegalArgumentException("prefix \"" + prefix + "\" must end with a slash");
         }
     }
 
-    /** The key of a path that is relative to the table. */
+    /** Converts a table-relative path to an object key. */
     String key(String path) {
         return prefix + path;
     }
 
-    /** The path, relative to the table, of a key that begins with the prefix. */
+    /** Converts an object key to a table-relative path. */
     String path(String key) {
         return key.substring(prefix.length());
     }

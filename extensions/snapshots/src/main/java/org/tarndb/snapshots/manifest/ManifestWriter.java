@@ -14,8 +14,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Steps W1 to W6 of a writer. It deletes its staging objects only when they were never claimed, or when a row proves that
- * another writer has the version.
+ * The write side of the protocol (steps W1 to W6 in {@link ExternalManifestLog}). After a failure, staging objects are
+ * deleted only if they were never claimed or a row proves that another writer won.
  */
 final class ManifestWriter {
     private final ManifestRows rows;
@@ -31,7 +31,7 @@ final class ManifestWriter {
     }
 
     PutResult put(List<ManifestDraft> drafts, Cancellation cancellation) {
-        checkTogether(drafts);
+        validateDrafts(drafts);
         cancellation.throwIfCancelled();
         for (ManifestDraft draft : drafts) {
             if (!draft.isDetached() && isTaken(draft)) {
@@ -46,11 +46,11 @@ final class ManifestWriter {
         return claim(staged);
     }
 
-    private void checkTogether(List<ManifestDraft> drafts) {
+    private void validateDrafts(List<ManifestDraft> drafts) {
         Set<String> bases = new HashSet<>();
         for (ManifestDraft draft : drafts) {
             if (!bases.add(draft.table().base())) {
-                throw new IllegalArgumentException("Two drafts of " + draft.table());
+                throw new IllegalArgumentException("duplicate draft for " + draft.table());
             }
         }
         if (drafts.size() > rows.maxTables()) {
@@ -59,20 +59,21 @@ final class ManifestWriter {
     }
 
     /**
-     * Looks at the predecessor, which must be published (a gap is fatal to those who read by path), and at the version itself.
+     * Returns whether the version already exists. Also checks that its predecessor is finalized, because readers that
+     * probe paths stop at a gap.
      */
     private boolean isTaken(ManifestDraft draft) {
         requirePredecessor(draft);
-        Optional<ManifestLocation> there = ManifestObjects.findFinal(draft.table(), draft.version(), null);
+        Optional<ManifestLocation> existing = ManifestObjects.findFinal(draft.table(), draft.version(), null);
         long latest = rows.latestVersion(draft.table());
-        if (there.isPresent() && latest > 0 && latest < draft.version()) {
-            throw ProtocolErrors.bypassed(draft, there.get().path());
+        if (existing.isPresent() && latest > 0 && latest < draft.version()) {
+            throw ProtocolErrors.bypassed(draft, existing.get().path());
         }
         ManifestLocation predecessor = draft.predecessor();
-        if (there.isEmpty() && latest == 0 && predecessor != null) {
+        if (existing.isEmpty() && latest == 0 && predecessor != null) {
             resolver.register(draft.table(), predecessor);
         }
-        return there.isPresent() || latest >= draft.version();
+        return existing.isPresent() || latest >= draft.version();
     }
 
     private void requirePredecessor(ManifestDraft draft) {
@@ -80,15 +81,15 @@ final class ManifestWriter {
         if (predecessor == null) {
             return;
         }
-        boolean there = ManifestObjects.findFinal(draft.table(), predecessor.version(), null)
+        boolean exists = ManifestObjects.findFinal(draft.table(), predecessor.version(), null)
                 .filter(found -> found.sizeBytes() == predecessor.sizeBytes())
                 .isPresent();
-        if (!there && rows.latestVersion(draft.table()) < draft.version()) {
+        if (!exists && rows.latestVersion(draft.table()) < draft.version()) {
             throw ProtocolErrors.replaced(draft);
-        } // else it has been removed as an old one: the version is taken
+        } // otherwise a missing predecessor has expired, and the caller reports a conflict
     }
 
-    /** W1. */
+    /** Writes the manifests to staging paths (W1). */
     private List<StagedDraft> stage(List<ManifestDraft> drafts) {
         List<StagedDraft> staged = new ArrayList<>();
         for (ManifestDraft draft : drafts) {
@@ -104,7 +105,7 @@ final class ManifestWriter {
         return staged;
     }
 
-    /** W2, the linearisation point, and what comes after. */
+    /** Claims the versions (W2, the linearization point) and completes the commit. */
     private PutResult claim(List<StagedDraft> staged) {
         List<ManifestClaim> claims = staged.stream().map(StagedDraft::claim).toList();
         boolean claimed;
@@ -115,18 +116,18 @@ final class ManifestWriter {
                 discard(staged);
                 throw e;
             }
-            return afterLostAnswer(staged, e);
+            return handleLostResponse(staged, e);
         }
-        return claimed ? publish(staged) : afterRefusal(staged);
+        return claimed ? publish(staged) : handleRejection(staged);
     }
 
-    /** W3 to W6. From here on the versions are ours, whatever happens. */
+    /** Finalizes the claimed versions (W3 to W6). No other writer can take them, even if this fails. */
     private PutResult publish(List<StagedDraft> staged) {
         List<ManifestLocation> locations = new ArrayList<>();
-        for (StagedDraft each : staged) {
+        for (StagedDraft entry : staged) {
             try {
-                locations.add(
-                        finisher.finish(each.table(), each.row(), each.draft().content()));
+                locations.add(finisher.finish(
+                        entry.table(), entry.row(), entry.draft().content()));
             } catch (TarnException e) {
                 if (e.code() == ErrorCode.SNAPSHOT_CORRUPTED) {
                     throw e;
@@ -134,20 +135,20 @@ final class ManifestWriter {
                 return new PutResult.Undecided(e);
             }
         }
-        for (StagedDraft each : staged) {
-            String hint = each.table().naming().hintPath().orElse(null);
-            byte[] text = Long.toString(each.draft().version()).getBytes(US_ASCII);
-            finisher.writeHint(each.table(), each.draft().version(), hint, text);
+        for (StagedDraft entry : staged) {
+            String hint = entry.table().naming().hintPath().orElse(null);
+            byte[] text = Long.toString(entry.draft().version()).getBytes(US_ASCII);
+            finisher.writeHint(entry.table(), entry.draft().version(), hint, text);
         }
         return new PutResult.Committed(locations);
     }
 
-    /** Claims are atomic: if one version is another's, none of these is ours. */
-    private PutResult afterLostAnswer(List<StagedDraft> staged, TarnException cause) {
+    /** Handles a claim with an unknown outcome. Claims are atomic, so losing one version means losing all. */
+    private PutResult handleLostResponse(List<StagedDraft> staged, TarnException cause) {
         try {
-            for (StagedDraft each : staged) {
-                if (each.fate(row(each)) == StagedDraft.Fate.LOST) {
-                    return lost(staged, each);
+            for (StagedDraft entry : staged) {
+                if (entry.fate(row(entry)) == StagedDraft.Fate.LOST) {
+                    return abortWithConflict(staged, entry);
                 }
             }
         } catch (TarnException e) {
@@ -156,17 +157,17 @@ final class ManifestWriter {
         return new PutResult.Undecided(cause);
     }
 
-    private PutResult afterRefusal(List<StagedDraft> staged) {
+    private PutResult handleRejection(List<StagedDraft> staged) {
         try {
-            boolean open = false;
-            for (StagedDraft each : staged) {
-                StagedDraft.Fate fate = each.fate(row(each));
-                if (fate == StagedDraft.Fate.LOST) {
-                    return lost(staged, each);
+            boolean undecided = false;
+            for (StagedDraft entry : staged) {
+                StagedDraft.Fate ownership = entry.fate(row(entry));
+                if (ownership == StagedDraft.Fate.LOST) {
+                    return abortWithConflict(staged, entry);
                 }
-                open |= fate == StagedDraft.Fate.OPEN;
+                undecided |= ownership == StagedDraft.Fate.OPEN;
             }
-            return open ? new PutResult.Undecided(refused(staged)) : afterBrokenCondition(staged);
+            return undecided ? new PutResult.Undecided(ambiguousRejection(staged)) : handleFailedPrecondition(staged);
         } catch (TarnException e) {
             if (e.code() == ErrorCode.PUBLICATION_TARGET_REPLACED) {
                 throw e;
@@ -175,39 +176,41 @@ final class ManifestWriter {
         }
     }
 
-    /** No version is taken, so one does not follow its table's latest. */
-    private PutResult afterBrokenCondition(List<StagedDraft> staged) {
-        for (StagedDraft each : staged) {
-            Optional<ManifestRow> latest = rows.latest(each.table());
-            if (latest.map(ManifestRow::version).orElse(0L) >= each.draft().version()) {
-                return lost(staged, each);
+    /**
+     * Handles a claim that was rejected although none of its rows exist, which means that a predecessor check failed.
+     */
+    private PutResult handleFailedPrecondition(List<StagedDraft> staged) {
+        for (StagedDraft entry : staged) {
+            Optional<ManifestRow> latest = rows.latest(entry.table());
+            if (latest.map(ManifestRow::version).orElse(0L) >= entry.draft().version()) {
+                return abortWithConflict(staged, entry);
             }
-            if (!each.follows(latest)) {
+            if (!entry.follows(latest)) {
                 discard(staged);
-                throw ProtocolErrors.replaced(each.draft());
+                throw ProtocolErrors.replaced(entry.draft());
             }
         }
-        return lost(staged, staged.get(0));
+        return abortWithConflict(staged, staged.get(0));
     }
 
-    private static TarnException refused(List<StagedDraft> staged) {
+    private static TarnException ambiguousRejection(List<StagedDraft> staged) {
         return new TarnException(
                 ErrorCode.MANIFEST_STORE_FAILED,
-                "The manifest store refused " + staged.get(0).draft() + " as taken by what may be this writer itself");
+                "manifest store already has a row for " + staged.get(0).draft() + ", possibly from this writer");
     }
 
-    private Optional<ManifestRow> row(StagedDraft each) {
-        return rows.get(each.table(), each.draft().version());
+    private Optional<ManifestRow> row(StagedDraft entry) {
+        return rows.get(entry.table(), entry.draft().version());
     }
 
-    private PutResult lost(List<StagedDraft> staged, StagedDraft loser) {
+    private PutResult abortWithConflict(List<StagedDraft> staged, StagedDraft loser) {
         discard(staged);
         return new PutResult.Conflict(loser.table(), loser.draft().version());
     }
 
     private void discard(List<StagedDraft> staged) {
-        for (StagedDraft each : staged) {
-            finisher.deleteStaging(each.table(), each.draft().version(), each.path());
+        for (StagedDraft entry : staged) {
+            finisher.deleteStaging(entry.table(), entry.draft().version(), entry.path());
         }
     }
 }

@@ -14,11 +14,11 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The mode without a manifest store: a put-if-absent of the final path decides who has a version, and publishes it. For stores
- * that {@link org.tarndb.snapshots.objectstore.PutIfAbsentProbe} accepts.
+ * A manifest log that commits with a single put-if-absent of the final path and needs no manifest store. The object
+ * store must pass {@link org.tarndb.snapshots.objectstore.PutIfAbsentProbe}.
  *
- * <p>What it can't do: several tables at once; and the look at the predecessor is a step before the put, so a writer that is
- * held up between the two may publish to a table that was dropped and made anew meanwhile, up to that very version.
+ * <p>It cannot commit several tables atomically. Its predecessor check is also not atomic with the put, so a writer
+ * that stalls between them may publish to a table that was dropped and recreated in the meantime.
  */
 public final class ObjectStoreOnlyLog implements ManifestLog {
     private final ProtocolListener listener;
@@ -56,17 +56,17 @@ public final class ObjectStoreOnlyLog implements ManifestLog {
         return publish(draft);
     }
 
-    /** Under no scheme may the version be there, nor a later one whose predecessors were removed as old. */
+    /** Returns whether this version or a later one exists under any naming scheme. */
     private static boolean isTaken(ManifestDraft draft) {
         if (isReached(draft)) {
             return true;
         }
         ManifestLocation predecessor = draft.predecessor();
-        if (predecessor == null || isThere(draft.table(), predecessor)) {
+        if (predecessor == null || exists(draft.table(), predecessor)) {
             return false;
         }
         if (isReached(draft)) {
-            return true; // others have published since, and removed the predecessor as old
+            return true; // concurrent writers advanced the table and expired the predecessor
         }
         throw ProtocolErrors.replaced(draft);
     }
@@ -76,7 +76,7 @@ public final class ObjectStoreOnlyLog implements ManifestLog {
         return !versions.isEmpty() && versions.last() >= draft.version();
     }
 
-    private static boolean isThere(ManifestTable table, ManifestLocation predecessor) {
+    private static boolean exists(ManifestTable table, ManifestLocation predecessor) {
         Optional<byte[]> found = ManifestObjects.get(table, predecessor.path());
         String sha256 = predecessor.sha256();
         return found.isPresent()
@@ -88,16 +88,16 @@ public final class ObjectStoreOnlyLog implements ManifestLog {
         ManifestTable table = draft.table();
         String path = table.naming().finalPath(draft.version());
         try {
-            Optional<ObjectInfo> own = ManifestObjects.putIfAbsent(table, path, draft.content());
-            if (own.isEmpty()) {
-                // The store may have repeated a put whose answer was lost, and met its own object.
+            Optional<ObjectInfo> created = ManifestObjects.putIfAbsent(table, path, draft.content());
+            if (created.isEmpty()) {
+                // The store client may have retried after a lost response and hit its own object.
                 Optional<byte[]> found = ManifestObjects.get(table, path);
                 if (found.isEmpty() || !Arrays.equals(found.get(), draft.content())) {
                     return new PutResult.Conflict(table, draft.version());
                 }
-                own = ManifestObjects.head(table, path);
+                created = ManifestObjects.head(table, path);
             }
-            ObjectInfo object = own.orElseThrow(() -> ProtocolErrors.notFound(table, draft.version(), path));
+            ObjectInfo object = created.orElseThrow(() -> ProtocolErrors.notFound(table, draft.version(), path));
             writeHint(draft);
             return new PutResult.Committed(
                     List.of(ManifestObjects.location(draft.version(), path, draft.sha256(), object)));
@@ -109,7 +109,7 @@ public final class ObjectStoreOnlyLog implements ManifestLog {
         }
     }
 
-    /** For certain: where it is OBJECT_NOT_IN_STATE, no object can be there. */
+    /** Returns whether the put definitely failed. OBJECT_NOT_IN_STATE means that the key cannot hold an object. */
     private static boolean wasNotPut(TarnException e) {
         return e.code() == ErrorCode.OBJECT_NOT_IN_STATE || e.getCause() instanceof NotWrittenException;
     }
@@ -143,7 +143,7 @@ public final class ObjectStoreOnlyLog implements ManifestLog {
         ManifestObjects.deleteAll(table);
     }
 
-    /** Nothing is recorded. */
+    /** Does nothing, because this log has no rows. */
     @Override
     public void release(ManifestTable table) {}
 

@@ -15,12 +15,10 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Removes objects of a table that nothing refers to: staging manifests that no row names, and files that the caller does not
- * know. Manifests at final paths stay, whatever their age.
+ * A garbage collector for a table's unreferenced staging manifests and files. Final manifests are never deleted.
  *
- * <p>An object is looked at only when it is old, by the store's clock: a younger one may belong to a writer that has not come
- * to its claim, or to a claim that is on its way. What is referred to is asked for after the objects are listed, so that what
- * is published meanwhile is known.
+ * <p>Only objects older than a minimum age are considered, because newer ones may belong to a commit in progress.
+ * References are read after the objects are listed so that concurrent commits are taken into account.
  */
 public final class OrphanCollector {
     public static final Duration SHORTEST_AGE = Duration.ofHours(1);
@@ -36,61 +34,58 @@ public final class OrphanCollector {
     }
 
     /**
-     * Removes what waits at staging paths in vain.
+     * Deletes abandoned staging manifests.
      *
-     * @param minimumAge an hour at least
-     * @return the paths of what was removed, relative to the table
+     * @param minimumAge at least one hour
+     * @return the deleted table-relative paths
      */
     public List<String> collectManifests(ManifestTable table, Duration minimumAge) {
-        List<String> waiting = new ArrayList<>();
+        List<String> staging = new ArrayList<>();
         for (String path : oldPaths(table, table.naming().directory(), minimumAge)) {
             if (isStaging(table, path)) {
-                waiting.add(path);
+                staging.add(path);
             }
         }
-        return waiting.isEmpty() ? List.of() : removeOthers(table, waiting, recorded(table));
+        return staging.isEmpty() ? List.of() : deleteUnreferenced(table, staging, recordedPaths(table));
     }
 
     /**
-     * Removes all that nobody needs below the table's location.
+     * Deletes abandoned staging manifests and unreferenced files. All paths are relative to the table.
      *
-     * @param ours tells, by their paths relative to the table, which files may be removed at all: others than ours may lie there
-     * @param referenced gives the paths, relative to the table, of all files that a version still needs, tagged ones
-     *     included. When it throws, nothing is removed: what can't be read may refer to anything
-     * @param minimumAge an hour at least
-     * @return the paths of what was removed, relative to the table
+     * @param deletable selects the files that may be deleted; the location may also contain unrelated files
+     * @param referenced supplies the files used by any retained version; if it throws, nothing is deleted
+     * @param minimumAge at least one hour
+     * @return the deleted paths
      */
     public List<String> collectAll(
-            ManifestTable table, Predicate<String> ours, Supplier<Set<String>> referenced, Duration minimumAge) {
+            ManifestTable table, Predicate<String> deletable, Supplier<Set<String>> referenced, Duration minimumAge) {
         List<String> candidates = new ArrayList<>();
         for (String path : oldPaths(table, "", minimumAge)) {
-            if (isStaging(table, path) || (ours.test(path) && !isPublished(table, path))) {
+            if (isStaging(table, path) || (deletable.test(path) && !isPublished(table, path))) {
                 candidates.add(path);
             }
         }
         if (candidates.isEmpty()) {
             return List.of();
         }
-        Set<String> needed = recorded(table);
+        Set<String> needed = recordedPaths(table);
         needed.addAll(referenced.get());
-        return removeOthers(table, candidates, needed);
+        return deleteUnreferenced(table, candidates, needed);
     }
 
-    private Set<String> recorded(ManifestTable table) {
+    private Set<String> recordedPaths(ManifestTable table) {
         return new HashSet<>(log.recordedPaths(table));
     }
 
-    private List<String> oldPaths(ManifestTable table, String below, Duration minimumAge) {
+    private List<String> oldPaths(ManifestTable table, String prefix, Duration minimumAge) {
         if (minimumAge.compareTo(SHORTEST_AGE) < 0) {
-            throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    "objects that are younger than an hour may belong to a publication that goes on; the age of orphans"
-                            + " must be an hour at least");
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "minimum orphan age must be at least one hour")
+                    .withDetail("Newer objects may belong to a publication in progress.");
         }
-        Instant newest = clock.now().minus(minimumAge);
+        Instant cutoff = clock.now().minus(minimumAge);
         List<String> paths = new ArrayList<>();
-        for (ObjectInfo object : ManifestObjects.list(table, below)) {
-            if (object.modified().isBefore(newest)) {
+        for (ObjectInfo object : ManifestObjects.list(table, prefix)) {
+            if (object.modified().isBefore(cutoff)) {
                 paths.add(table.path(object.key()));
             }
         }
@@ -107,7 +102,7 @@ public final class OrphanCollector {
                 || path.equals(table.naming().hintPath().orElse(null));
     }
 
-    private List<String> removeOthers(ManifestTable table, List<String> paths, Set<String> needed) {
+    private List<String> deleteUnreferenced(ManifestTable table, List<String> paths, Set<String> needed) {
         List<String> removed = new ArrayList<>();
         for (String path : paths) {
             if (needed.contains(path)) {

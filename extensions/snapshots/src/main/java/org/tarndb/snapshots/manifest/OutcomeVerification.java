@@ -13,11 +13,11 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Finds out whether an attempt without an answer published its versions: resolves them, which finishes what is pending, and
- * compares the whole manifests. That a version is not there decides nothing: the claim may still be on its way.
+ * A resolver for commits with an unknown outcome. It looks up each version, finalizing it if necessary, and compares
+ * the manifest with the draft. An absent version is inconclusive because the claim may still be in flight.
  */
 public final class OutcomeVerification {
-    private static final int TRIES = 3;
+    private static final int MAX_ATTEMPTS = 3;
     private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final ManifestLog log;
@@ -29,18 +29,16 @@ public final class OutcomeVerification {
     }
 
     /**
-     * Decides it. Waits between its tries, whatever comes; an interrupt is kept.
+     * Determines whether an attempt committed. Waits uninterruptibly between lookups and preserves the interrupt flag.
      *
-     * @param drafts of the attempt
-     * @param undecided how it ended
-     * @return that it is committed, or that another writer has a version
-     * @throws TarnException {@code PUBLICATION_OUTCOME_UNKNOWN} when it can't be found out now; {@code SNAPSHOT_CORRUPTED} when
-     *     the manifest of a version is damaged
+     * @return {@link PutResult.Committed} or {@link PutResult.Conflict}
+     * @throws TarnException PUBLICATION_OUTCOME_UNKNOWN if the outcome cannot be determined; SNAPSHOT_CORRUPTED if a
+     *     manifest is corrupted
      */
     public PutResult decide(List<ManifestDraft> drafts, PutResult.Undecided undecided) {
         TarnException unknown = unknown(drafts, undecided.cause());
         long pauseNanos = FIRST_PAUSE_NANOS;
-        for (int attempt = 1; attempt <= TRIES; attempt++) {
+        for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             try {
                 PutResult result = compare(drafts);
                 if (result != null) {
@@ -52,7 +50,7 @@ public final class OutcomeVerification {
                 }
                 unknown.addSuppressed(e);
             }
-            if (attempt < TRIES) {
+            if (attempt < MAX_ATTEMPTS) {
                 env.waits().awaitUninterruptibly(new Signal(), env.clock().deadlineAfter(pauseNanos));
                 pauseNanos *= 2;
             }
@@ -60,9 +58,9 @@ public final class OutcomeVerification {
         throw unknown;
     }
 
-    /** Null when a version is not there. */
+    /** Compares the stored manifests with the drafts. Returns null if a version is absent. */
     private @Nullable PutResult compare(List<ManifestDraft> drafts) {
-        List<ManifestLocation> ours = new ArrayList<>();
+        List<ManifestLocation> locations = new ArrayList<>();
         for (ManifestDraft draft : drafts) {
             Optional<ManifestLocation> found = log.getManifestLocation(draft.table(), draft.version());
             if (found.isEmpty()) {
@@ -72,9 +70,9 @@ public final class OutcomeVerification {
             if (!Arrays.equals(content, draft.content())) {
                 return new PutResult.Conflict(draft.table(), draft.version());
             }
-            ours.add(found.get());
+            locations.add(found.get());
         }
-        return new PutResult.Committed(ours);
+        return new PutResult.Committed(locations);
     }
 
     private static TarnException unknown(List<ManifestDraft> drafts, TarnException cause) {
@@ -83,9 +81,11 @@ public final class OutcomeVerification {
                         + LocationMention.unlessIn(cause.getMessage(), " of ", draft.table()))
                 .toList();
         return new TarnException(
-                ErrorCode.PUBLICATION_OUTCOME_UNKNOWN,
-                "Whether " + String.join(" and ", versions) + " was published can't be found out now ("
-                        + cause.getMessage() + "). Nothing was deleted: look at the table again when its stores answer",
-                cause);
+                        ErrorCode.PUBLICATION_OUTCOME_UNKNOWN,
+                        "could not determine whether " + String.join(" and ", versions) + " was published: "
+                                + cause.primaryMessage(),
+                        cause)
+                .withDetail("No files were deleted.")
+                .withHint("Check the table again when its stores are available.");
     }
 }

@@ -3,68 +3,64 @@ package org.tarndb.snapshots.manifest;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** What the protocol reports. */
+/** Factory methods for the errors of the manifest protocol. */
 final class ProtocolErrors {
     private ProtocolErrors() {}
 
-    static TarnException corrupted(ManifestTable table, long version, String path, String what) {
+    static TarnException corrupted(ManifestTable table, long version, String path, String reason) {
         return new TarnException(
-                ErrorCode.SNAPSHOT_CORRUPTED,
-                "The manifest of " + name(table, version) + " at " + path + " is damaged: " + what
-                        + ". Restore the object, or read another version");
+                        ErrorCode.SNAPSHOT_CORRUPTED,
+                        "manifest \"" + path + "\" for " + name(table, version) + " is corrupted: " + reason)
+                .withHint("Restore the object, or read another version.");
     }
 
     static TarnException notFound(ManifestTable table, long version, String path) {
         return new TarnException(
-                ErrorCode.SNAPSHOT_NOT_FOUND,
-                "The manifest of " + name(table, version) + " is not there: " + path
-                        + " is recorded and missing. Restore the object, or read another version");
+                        ErrorCode.SNAPSHOT_NOT_FOUND,
+                        "manifest \"" + path + "\" for " + name(table, version) + " does not exist")
+                .withHint("Restore the object, or read another version.");
     }
 
     static TarnException replaced(ManifestDraft draft) {
         return new TarnException(
-                ErrorCode.PUBLICATION_TARGET_REPLACED,
-                "Cannot publish " + draft
-                        + ": the version that it follows is not there any more, the table was dropped or"
-                        + " made anew. Read the table again, then publish to it");
+                        ErrorCode.PUBLICATION_TARGET_REPLACED,
+                        "could not publish " + draft + ": previous version no longer exists")
+                .withDetail("The table was dropped or recreated.")
+                .withHint("Reload the table and retry.");
     }
 
     static TarnException bypassed(ManifestDraft draft, String path) {
         return new TarnException(
-                ErrorCode.MANIFEST_STORE_BYPASSED,
-                "Cannot publish " + draft + ": " + path
-                        + " exists, and the manifest store does not know it. Somebody writes"
-                        + " to the table without that store: stop that writer, then read this version once to adopt it, or"
-                        + " delete it");
+                        ErrorCode.MANIFEST_STORE_BYPASSED,
+                        "could not publish " + draft + ": manifest store was bypassed")
+                .withDetail("Manifest \"" + path + "\" exists but has no row in the manifest store.")
+                .withHint("Stop the writer that bypasses the store. Then delete that version, or read it to adopt it.");
     }
 
     static TarnException inconsistent(ManifestTable table, long version, long latest) {
-        return new TarnException(
-                ErrorCode.MANIFEST_STORE_INCONSISTENT,
-                "The manifest store refused " + name(table, version) + " as taken, and shows version " + latest
-                        + " as the latest. It is not strongly consistent, or has been restored from a copy: use another");
+        return new TarnException(ErrorCode.MANIFEST_STORE_INCONSISTENT, "manifest store is inconsistent")
+                .withDetail("It rejected " + name(table, version) + " as a duplicate but reports version " + latest
+                        + " as the latest.")
+                .withHint("Use a strongly consistent store that has not been restored from a backup.");
     }
 
     static TarnException unsettled(ManifestTable table, long version) {
-        return new TarnException(
-                ErrorCode.MANIFEST_STORE_INCONSISTENT,
-                "The row of " + name(table, version)
-                        + " is another one each time that it is read. Only one writer's path may ever be there");
+        return new TarnException(ErrorCode.MANIFEST_STORE_INCONSISTENT, "manifest store is inconsistent")
+                .withDetail("The row for " + name(table, version) + " changes on every read.");
     }
 
     static TarnException otherKind(ManifestTable table, ManifestRow row) {
         return new TarnException(
-                ErrorCode.OBJECT_NOT_IN_STATE,
-                "At " + table + " there is a table of another format: the manifest of its version "
-                        + Long.toUnsignedString(row.version()) + " is " + row.path() + ", not in "
-                        + table.naming().directory() + ". Use another location");
+                        ErrorCode.OBJECT_NOT_IN_STATE, "location \"" + table + "\" contains a table in another format")
+                .withDetail("Manifest \"" + row.path() + "\" of version " + Long.toUnsignedString(row.version())
+                        + " is not in \"" + table.naming().directory() + "\".")
+                .withHint("Use another location.");
     }
 
-    static TarnException tooManyTogether(int tables, int most) {
-        return new TarnException(
-                ErrorCode.FEATURE_NOT_SUPPORTED,
-                "Cannot publish " + tables + " tables together: this manifest store claims " + most
-                        + " at a time. Use another one, or publish fewer tables together");
+    static TarnException tooManyTogether(int tables, int max) {
+        return new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot publish " + tables + " tables atomically")
+                .withDetail("The manifest store supports at most " + max + ".")
+                .withHint("Publish fewer tables together, or use another manifest store.");
     }
 
     static String name(ManifestTable table, long version) {

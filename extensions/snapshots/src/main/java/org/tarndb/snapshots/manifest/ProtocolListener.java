@@ -2,20 +2,20 @@ package org.tarndb.snapshots.manifest;
 
 import org.tarndb.storage.error.TarnException;
 
-/** Is told of what did not work and did no harm. Called in the thread of the caller; must neither block nor throw. */
+/** A receiver of non-fatal protocol failures. It runs in the calling thread and must not block or throw. */
 @FunctionalInterface
 public interface ProtocolListener {
-    /** What was tried. */
+    /** The step that failed. */
     enum Step {
-        /** W4: the row of a published version should name its final path; the next reader repairs it. */
+        /** Pointing a row to the final path. The next reader repairs the row. */
         UPDATE_ROW,
-        /** W5: a staging object that nobody needs should go; an {@link OrphanCollector} removes it. */
+        /** Deleting a staging object. {@link OrphanCollector} deletes it later. */
         DELETE_STAGING,
-        /** W6: the hint should name the new version; the next commit writes it anew. */
+        /** Updating the version hint. The next commit rewrites it. */
         WRITE_HINT,
-        /** A version that exists as an object alone should get a row; the next who reads it tries again. */
+        /** Adding the row for an existing manifest. The next reader retries. */
         ADOPT_VERSION,
-        /** An object that nothing refers to should go; the next collection tries again. */
+        /** Deleting an orphan. The next collection retries. */
         COLLECT_ORPHAN
     }
 

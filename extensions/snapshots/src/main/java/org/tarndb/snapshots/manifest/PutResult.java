@@ -3,17 +3,17 @@ package org.tarndb.snapshots.manifest;
 import java.util.List;
 import org.tarndb.storage.error.TarnException;
 
-/** How an attempt to publish ended. A definite failure of another kind is an exception. */
+/** The result of a commit attempt. Definite failures other than conflicts are thrown instead. */
 public sealed interface PutResult {
-    /** The versions are published; where their manifests are, in the order of the drafts. */
+    /** The versions are published. The locations are in draft order. */
     record Committed(List<ManifestLocation> locations) implements PutResult {}
 
-    /** Another writer has the version, for certain; nothing of this attempt is left or will take effect. */
+    /** Another writer won the version. This attempt has no effect. */
     record Conflict(ManifestTable table, long version) implements PutResult {}
 
     /**
-     * It may or may not be published, now or by the next who resolves the version: to be found out ({@link OutcomeVerification}).
-     * Nothing was deleted.
+     * The attempt may have taken effect or may still do so. Nothing was deleted. Resolve it with
+     * {@link OutcomeVerification}.
      */
     record Undecided(TarnException cause) implements PutResult {}
 }

@@ -18,7 +18,7 @@ public final class Sha256 {
         }
     }
 
-    /** Of the text in UTF-8. */
+    /** Hashes the UTF-8 encoding of a string. */
     public static String of(String text) {
         return of(text.getBytes(UTF_8));
     }

@@ -3,15 +3,15 @@ package org.tarndb.snapshots.manifest;
 import java.util.Optional;
 import java.util.UUID;
 
-/** A draft whose manifest waits at a staging path. */
+/** A draft that has been written to a staging path. */
 record StagedDraft(ManifestDraft draft, String path) {
-    /** What the row of the version tells of the draft. */
+    /** The owner of the draft's version, according to the manifest store. */
     enum Fate {
-        /** There is none. */
+        /** The version has no row. */
         ABSENT,
-        /** It is the draft's own, or may be. */
+        /** The row belongs, or may belong, to this draft. */
         OPEN,
-        /** Another writer has the version. */
+        /** The row belongs to another writer. */
         LOST
     }
 
@@ -40,12 +40,12 @@ record StagedDraft(ManifestDraft draft, String path) {
             return Fate.OPEN;
         }
         boolean published = table().naming().schemeOf(row.path()).isPresent();
-        // A final path is everybody's: whose the manifest is, only its content tells.
+        // All writers share the final path, so only the hash identifies the owner.
         boolean mayBeOurs = published && (row.sha256() == null || row.sha256().equals(draft.sha256()));
         return mayBeOurs ? Fate.OPEN : Fate.LOST;
     }
 
-    /** Whether the draft comes directly after this row, by the rule of {@link ManifestClaim}. */
+    /** Returns whether the draft directly follows the row, as {@link ManifestClaim} defines it. */
     boolean follows(Optional<ManifestRow> latest) {
         ManifestLocation predecessor = draft.predecessor();
         if (draft.isDetached()) {

@@ -10,8 +10,8 @@ import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.storage.env.Clock;
 
 /**
- * Forgets old versions. A version stays when it is tagged, young, one of the last, or the latest. Files that only forgotten
- * versions needed are an {@link OrphanCollector}'s to remove.
+ * Manifest-level expiry, which deletes versions that are neither tagged nor recent. Their data files are left to
+ * {@link OrphanCollector}.
  */
 public final class VersionExpiry {
     private final ManifestLog log;
@@ -23,35 +23,38 @@ public final class VersionExpiry {
     }
 
     /**
-     * Forgets what need not stay, the oldest first. Can be repeated after an error.
+     * Deletes expired versions, oldest first. Can be retried after a failure.
      *
-     * @param retainLast so many of the newest versions stay, at least 1
-     * @param minimumAge what was published later than that stays
-     * @param tagged stay
-     * @return the versions that are gone
+     * @param retainLast the number of most recent versions to retain, at least 1
+     * @param minimumAge the period for which all versions are retained
+     * @param tagged additional versions to retain
+     * @return the deleted versions
      */
     public List<Long> expire(ManifestTable table, int retainLast, Duration minimumAge, Set<Long> tagged) {
         if (retainLast < 1) {
-            throw new IllegalArgumentException("The latest version stays; " + retainLast + " are to be retained");
+            throw new IllegalArgumentException("number of retained versions must be positive: " + retainLast);
         }
-        Instant newest = clock.now().minus(minimumAge);
+        Instant cutoff = clock.now().minus(minimumAge);
         List<Long> versions = log.versions(table);
-        List<Long> forgotten = new ArrayList<>();
+        List<Long> deleted = new ArrayList<>();
         for (long version : versions.subList(0, Math.max(0, versions.size() - retainLast))) {
-            if (!tagged.contains(version) && isOlder(table, version, newest)) {
+            if (!tagged.contains(version) && isOlder(table, version, cutoff)) {
                 log.forget(table, version);
-                forgotten.add(version);
+                deleted.add(version);
             }
         }
-        return forgotten;
+        return deleted;
     }
 
-    /** A version without its manifest was being forgotten when that failed. */
-    private static boolean isOlder(ManifestTable table, long version, Instant newest) {
+    /**
+     * Returns whether a version predates the cutoff. A missing manifest indicates an interrupted expiry and counts as
+     * old.
+     */
+    private static boolean isOlder(ManifestTable table, long version, Instant cutoff) {
         for (ManifestNaming naming : table.naming().alternatives()) {
             Optional<ObjectInfo> object = ManifestObjects.head(table, naming.finalPath(version));
             if (object.isPresent()) {
-                return object.get().modified().isBefore(newest);
+                return object.get().modified().isBefore(cutoff);
             }
         }
         return true;

@@ -1,9 +1,10 @@
 /**
- * The external manifest commit protocol: a table is a sequence of versions, each with one manifest whose content is the
- * caller's business. A small, strongly consistent {@link org.tarndb.snapshots.manifest.ExternalManifestStore} picks one winner for
- * each (table, version); the object store holds the truth.
+ * The external manifest commit protocol. A table is a sequence of versions, each described by one opaque manifest. A
+ * strongly consistent {@link org.tarndb.snapshots.manifest.ExternalManifestStore} selects one writer per version, and
+ * the object store holds the manifests.
  *
- * <p>The contract is that of Lance's {@code ExternalManifestStore}; what differs on purpose is said in docs/snapshots.md.
+ * <p>The protocol is based on Lance's {@code ExternalManifestStore}. See docs/internals/manifest-protocol.md for the
+ * design and the differences.
  */
 @NullMarked
 package org.tarndb.snapshots.manifest;

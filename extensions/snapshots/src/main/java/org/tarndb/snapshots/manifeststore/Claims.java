@@ -11,29 +11,28 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.manifest.ManifestClaim;
 import org.tarndb.snapshots.manifest.ManifestRow;
 
-/** Looks whether claims hold, and adds their rows; the locations are locked. Immutable. */
+/** A transaction body that checks claims and inserts their rows. The bases must already be locked. */
 final class Claims implements SqlWork<Boolean> {
-    /** Ascending versions: each may follow the one before. */
+    /** Orders by ascending version so that a claim can follow another in the same batch. */
     private static final Comparator<ManifestRow> ORDER =
             Comparator.comparing(ManifestRow::base).thenComparing(ManifestRow::version, Long::compareUnsigned);
 
     private final ManifestTable table;
     private final List<ManifestClaim> claims;
 
-    /** @throws IllegalArgumentException when there is no claim, or two of one version */
     Claims(ManifestTable table, List<ManifestClaim> claims) {
         this.table = table;
         this.claims = claims.stream()
                 .sorted(Comparator.comparing(ManifestClaim::row, ORDER))
                 .toList();
         if (claims.isEmpty()) {
-            throw new IllegalArgumentException("there is no claim");
+            throw new IllegalArgumentException("at least one claim is required");
         }
         for (int i = 1; i < claims.size(); i++) {
             ManifestRow row = this.claims.get(i).row();
             if (ORDER.compare(this.claims.get(i - 1).row(), row) == 0) {
-                throw new IllegalArgumentException("there are two claims of version "
-                        + Long.toUnsignedString(row.version()) + " of " + row.base());
+                throw new IllegalArgumentException(
+                        "duplicate claim for version " + Long.toUnsignedString(row.version()) + " of " + row.base());
             }
         }
     }
@@ -54,7 +53,7 @@ final class Claims implements SqlWork<Boolean> {
         return true;
     }
 
-    /** That there is no such row yet is for the insertion to find out. */
+    /** Checks the predecessor condition. The insert itself detects a duplicate row. */
     private boolean holds(Connection connection, ManifestClaim claim) throws SQLException {
         if (!claim.followsLatest()) {
             return true;

@@ -3,14 +3,14 @@ package org.tarndb.snapshots.manifeststore;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** Gives connections. Thread-safe. */
+/** A source of JDBC connections. Thread-safe. */
 interface ConnectionSource extends AutoCloseable {
     Connection take() throws SQLException;
 
     /**
-     * Takes a connection back, which has no transaction open.
+     * Releases a connection that has no open transaction.
      *
-     * @param usable whether it may serve again; otherwise others that were opened before are not trusted either
+     * @param usable whether it can be reused; if not, idle connections are discarded too
      */
     void giveBack(Connection connection, boolean usable);
 

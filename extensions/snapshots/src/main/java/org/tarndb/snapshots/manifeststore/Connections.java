@@ -11,16 +11,16 @@ final class Connections {
 
     private Connections() {}
 
-    /** What was committed stays so; a connection that can't be closed is the server's to notice. */
+    /** Closes a connection. A failure is only logged because it cannot affect committed work. */
     static void close(Connection connection) {
         try {
             connection.close();
         } catch (SQLException e) {
-            LOGGER.log(Level.DEBUG, () -> "a connection could not be closed, SQLSTATE " + SqlFailure.state(e));
+            LOGGER.log(Level.DEBUG, () -> "could not close connection, SQLSTATE " + SqlFailure.state(e));
         }
     }
 
-    /** Asks the server, for five seconds at most. */
+    /** Pings the server with a five-second timeout. */
     static boolean isValid(Connection connection) {
         try {
             return connection.isValid(5);
@@ -29,13 +29,13 @@ final class Connections {
         }
     }
 
-    /** @return whether the connection may be used again */
+    /** Rolls back and returns whether the connection can be reused. */
     static boolean rollBack(Connection connection) {
         try {
             connection.rollback();
             return true;
         } catch (SQLException e) {
-            LOGGER.log(Level.DEBUG, () -> "a connection could not be rolled back, SQLSTATE " + SqlFailure.state(e));
+            LOGGER.log(Level.DEBUG, () -> "could not roll back transaction, SQLSTATE " + SqlFailure.state(e));
             return false;
         }
     }

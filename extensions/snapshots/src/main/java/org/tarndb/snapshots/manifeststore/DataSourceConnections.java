@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
-/** Connections of a data source of the user's, which pools them if it likes. */
+/** Connections from a user-supplied data source, which is responsible for any pooling. */
 record DataSourceConnections(DataSource dataSource) implements ConnectionSource {
     @Override
     public Connection take() throws SQLException {
@@ -16,7 +16,7 @@ record DataSourceConnections(DataSource dataSource) implements ConnectionSource 
         Connections.close(connection);
     }
 
-    /** The data source is its owner's to close. */
+    /** Does nothing, because the user owns the data source. */
     @Override
     public void close() {}
 }

@@ -10,16 +10,15 @@ import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** One holder at a time, among threads and processes. Who waits looks again and again: the file system tells nobody. */
+/** An exclusive lock across threads and processes. Waiters poll with exponential backoff. */
 final class DirectoryLock {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long FIRST_PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
-    private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final Env env;
     private final Path directory;
 
-    /** Something done under the lock. */
     @FunctionalInterface
     interface Action<T> {
         T run() throws IOException;
@@ -30,7 +29,11 @@ final class DirectoryLock {
         this.directory = directory;
     }
 
-    /** @throws NotWrittenException when the lock can't be had: the action has not begun; or when the action says so */
+    /**
+     * Runs an action while holding the lock.
+     *
+     * @throws NotWrittenException if the lock cannot be acquired, or if the action throws it
+     */
     <T> T holding(Action<T> action) throws IOException {
         try (FileLease lease = acquire()) {
             return action.run();
@@ -53,20 +56,20 @@ final class DirectoryLock {
         long pauseNanos = FIRST_PAUSE_NANOS;
         while (true) {
             try {
-                return env.files().lock(directory.resolve("lock"), "a writer of manifest rows");
+                return env.files().lock(directory.resolve("lock"), "manifest store writer");
             } catch (TarnException e) {
                 if (e.code() != ErrorCode.DATABASE_IN_USE) {
                     throw e;
                 }
                 if (env.clock().nanoTime() - deadlineNanos >= 0) {
                     throw new NotWrittenException(
-                            "The manifest store " + directory + " has been locked by another writer for "
-                                    + TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NANOS) + " s. Try again",
+                            "could not lock manifest store \"" + directory + "\" within "
+                                    + TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NANOS) + " s",
                             e);
                 }
             }
             env.waits().awaitUninterruptibly(new Signal(), env.clock().deadlineAfter(pauseNanos));
-            pauseNanos = Math.min(2 * pauseNanos, LONGEST_PAUSE_NANOS);
+            pauseNanos = Math.min(2 * pauseNanos, MAX_PAUSE_NANOS);
         }
     }
 }

@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.manifest.ExternalManifestStore;
 import org.tarndb.snapshots.manifest.ManifestClaim;
 import org.tarndb.snapshots.manifest.ManifestRow;
@@ -21,12 +19,12 @@ import org.tarndb.snapshots.objectstore.ObjectNotFoundException;
 import org.tarndb.storage.env.Env;
 
 /**
- * Rows as files of a local directory, {@code <hash of the base>/<version>}, for the processes of one machine.
+ * A manifest store for processes on one machine, with one file per row at {@code <hash of base>/<version>}.
  *
- * <p>All changes are made under a lock of the operating system, which ends with its holder. A row is created by a hard link all
- * the same. Several rows at once are written into the file {@code intent} first: from there on they are there for every
- * reader, and whoever changes something next finishes what a process that died left of them. Readers take no lock: they read
- * the intent before the rows, so that rows which leave the one are already in the others.
+ * <p>Writers hold an operating system lock, which is released if the process dies. Rows are additionally created
+ * atomically with hard links. A multi-row claim commits by writing all rows to the {@code intent} file; if the writer
+ * then crashes, the next writer applies them. Readers do not lock. They read the intent file before the row files, so
+ * they cannot miss a row that moves between the two.
  */
 public final class DirectoryManifestStore implements ExternalManifestStore {
     private static final String INTENT = "intent";
@@ -35,7 +33,7 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
     private final LocalObjectStore files;
     private final DirectoryLock lock;
 
-    /** @param directory is made when it is missing */
+    /** Opens a store. The directory is created on the first write. */
     public DirectoryManifestStore(Env env, Path directory) {
         Path absolute = directory.toAbsolutePath().normalize();
         this.files = new LocalObjectStore(env, absolute);
@@ -44,11 +42,11 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
 
     @Override
     public Optional<ManifestRow> get(String base, long version) throws IOException {
-        List<ManifestRow> intended = intended();
+        List<ManifestRow> intentRows = intentRows();
         Optional<ManifestRow> row = read(base, version);
         return row.isPresent()
                 ? row
-                : intended.stream()
+                : intentRows.stream()
                         .filter(r -> r.base().equals(base) && r.version() == version)
                         .findFirst();
     }
@@ -56,31 +54,28 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
     @Override
     public Optional<ManifestRow> getLatestVersion(String base) throws IOException {
         while (true) {
-            NavigableMap<Long, ManifestRow> intended = intended(base);
+            NavigableMap<Long, ManifestRow> intentRows = intentRows(base);
             long latest = 0;
             for (long version : versions(base)) {
-                latest = Math.max(latest, version); // a detached one is negative
+                latest = Math.max(latest, version); // detached versions are negative
             }
-            for (long version : intended.keySet()) {
+            for (long version : intentRows.keySet()) {
                 latest = Math.max(latest, version);
             }
             if (latest == 0) {
                 return Optional.empty();
             }
-            Optional<ManifestRow> row = read(base, latest).or(orNull(intended.get(latest)));
+            Optional<ManifestRow> intentRow = Optional.ofNullable(intentRows.get(latest));
+            Optional<ManifestRow> row = read(base, latest).or(() -> intentRow);
             if (row.isPresent()) {
                 return row;
-            } // else it has been deleted since
+            } // deleted concurrently; retry
         }
-    }
-
-    private static Supplier<Optional<ManifestRow>> orNull(@Nullable ManifestRow row) {
-        return () -> Optional.ofNullable(row);
     }
 
     @Override
     public List<ManifestRow> list(String base) throws IOException {
-        NavigableMap<Long, ManifestRow> rows = intended(base);
+        NavigableMap<Long, ManifestRow> rows = intentRows(base);
         for (long version : versions(base)) {
             read(base, version).ifPresent(row -> rows.put(row.version(), row));
         }
@@ -90,7 +85,7 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
     @Override
     public boolean putIfNotExists(List<ManifestClaim> claims) throws IOException {
         return lock.holding(() -> {
-            settle();
+            applyIntent();
             for (ManifestClaim claim : claims) {
                 if (!holds(claim)) {
                     return false;
@@ -99,7 +94,7 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
             List<ManifestRow> rows = claims.stream().map(ManifestClaim::row).toList();
             if (rows.size() > 1) {
                 files.put(INTENT, RowCodec.encode(rows));
-                settleClaimed();
+                applyCommittedIntent();
                 return true;
             }
             return create(rows.get(0));
@@ -126,22 +121,25 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
                 .isPresent();
     }
 
-    /** With the intent the rows are there, also where a row's file is not written. */
-    private void settleClaimed() throws IOException {
+    /**
+     * Applies an intent that was just written. The claim is committed, so a failure must not be reported as "not
+     * written".
+     */
+    private void applyCommittedIntent() throws IOException {
         try {
-            settle();
+            applyIntent();
         } catch (NotWrittenException e) {
             throw new IOException(e.getMessage(), e);
         }
     }
 
-    /** Makes rows of what was intended; under the lock. */
-    private void settle() throws IOException {
-        List<ManifestRow> intended = intended();
-        for (ManifestRow row : intended) {
+    /** Creates the row files listed in the intent file and deletes it. Requires the lock. */
+    private void applyIntent() throws IOException {
+        List<ManifestRow> intentRows = intentRows();
+        for (ManifestRow row : intentRows) {
             create(row);
         }
-        if (!intended.isEmpty()) {
+        if (!intentRows.isEmpty()) {
             files.delete(INTENT);
         }
     }
@@ -149,7 +147,7 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
     @Override
     public boolean putIfExists(ManifestRow row, String expectedPath) throws IOException {
         return lock.holding(() -> {
-            settle();
+            applyIntent();
             Optional<ManifestRow> before = read(row.base(), row.version());
             if (before.isEmpty() || !before.get().path().equals(expectedPath)) {
                 return false;
@@ -162,7 +160,7 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
     @Override
     public void delete(String base, long version, String path) throws IOException {
         lock.holding(() -> {
-            settle();
+            applyIntent();
             Optional<ManifestRow> row = read(base, version);
             if (row.isPresent() && row.get().path().equals(path)) {
                 files.delete(key(base, version));
@@ -171,11 +169,11 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
         });
     }
 
-    /** The latest goes last, so that at no moment an older one stands for it. */
+    /** Deletes the rows in ascending order so that an older version never appears to be the latest. */
     @Override
     public void delete(String base) throws IOException {
         lock.holding(() -> {
-            settle();
+            applyIntent();
             List<Long> versions = new ArrayList<>(versions(base));
             versions.sort(Comparator.naturalOrder());
             for (long version : versions) {
@@ -190,7 +188,6 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
         return Integer.MAX_VALUE;
     }
 
-    /** There is nothing to let go of. */
     @Override
     public void close() {}
 
@@ -209,7 +206,7 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
         return Optional.of(rows.get(0));
     }
 
-    private List<ManifestRow> intended() throws IOException {
+    private List<ManifestRow> intentRows() throws IOException {
         try {
             return RowCodec.decode(files.get(INTENT), INTENT);
         } catch (ObjectNotFoundException e) {
@@ -217,9 +214,9 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
         }
     }
 
-    private NavigableMap<Long, ManifestRow> intended(String base) throws IOException {
+    private NavigableMap<Long, ManifestRow> intentRows(String base) throws IOException {
         NavigableMap<Long, ManifestRow> rows = new TreeMap<>(Long::compareUnsigned);
-        for (ManifestRow row : intended()) {
+        for (ManifestRow row : intentRows()) {
             if (row.base().equals(base)) {
                 rows.put(row.version(), row);
             }

@@ -14,15 +14,14 @@ import org.tarndb.snapshots.manifest.ManifestClaim;
 import org.tarndb.snapshots.manifest.ManifestRow;
 
 /**
- * Rows in a table of a database: Tarn itself, H2, PostgreSQL; of another one, what the SQL standard has must be enough.
- * Several rows are added in one transaction, also of different locations. Transactions that add or delete rows of one location
- * run one after another.
+ * A manifest store in a SQL database. It is tested with Tarn, H2 and PostgreSQL and uses standard SQL for other
+ * databases.
  *
- * <p>Each call is a transaction of its own, so it sees all that was committed before at every isolation level from READ
- * COMMITTED on. A write is as durable as the database's commit. A server that is a standby is refused.
+ * <p>Each call runs in its own transaction at READ COMMITTED or higher, and is as durable as the database's commits.
+ * Transactions that insert or delete rows of the same table are serialized. Standby servers are rejected.
  *
- * <p>What fails is tried again where it can't have happened ({@link JdbcManifestStoreOptions#attempts}). Messages name table,
- * version and location, and no password. Thread-safe.
+ * <p>A transient failure is retried if it is known to have had no effect. Passwords are redacted from error messages.
+ * Thread-safe.
  */
 public final class JdbcManifestStore implements ExternalManifestStore {
     private final ConnectionSource connections;
@@ -36,32 +35,32 @@ public final class JdbcManifestStore implements ExternalManifestStore {
     }
 
     /**
-     * Opens a store on a data source, which stays the caller's to close; creates its two tables if they are not there.
+     * Opens a store and creates its two SQL tables if necessary. The caller retains ownership of the data source.
      *
-     * @throws IOException when the database can't be reached, can't be trusted, or has another table of that name
+     * @throws IOException if the database is unreachable, is unsafely configured, or has an incompatible table
      */
     public static JdbcManifestStore open(DataSource dataSource, JdbcManifestStoreOptions options) throws IOException {
         return open(new DataSourceConnections(dataSource), options, SecretRedaction.ofUnknown());
     }
 
     /**
-     * Opens a store on a URL of JDBC; creates its two tables if they are not there. Up to four connections are kept open until the
-     * store is closed.
+     * Opens a store and creates its two SQL tables if necessary. Keeps up to four idle connections until it is closed.
      *
-     * @param properties of the connections: user, password and what else the driver takes; see its documentation
-     * @throws IOException as for the other one, and when no driver knows the URL
+     * @param properties the driver's connection properties
+     * @throws IOException if no driver accepts the URL, or the database is unreachable, is unsafely configured, or has
+     *     an incompatible table
      */
     public static JdbcManifestStore open(String url, Properties properties, JdbcManifestStoreOptions options)
             throws IOException {
-        Properties all = new Properties();
-        properties.stringPropertyNames().forEach(name -> all.setProperty(name, properties.getProperty(name)));
-        SqlDialect.ofUrl(url).setDefaults(all);
-        SecretRedaction redaction = SecretRedaction.of(url, all);
+        Properties effective = new Properties();
+        properties.stringPropertyNames().forEach(name -> effective.setProperty(name, properties.getProperty(name)));
+        SqlDialect.ofUrl(url).setDefaults(effective);
+        SecretRedaction redaction = SecretRedaction.of(url, effective);
         ConnectionSource connections;
         try {
-            connections = new KeptConnections(url, all, options.env().clock());
+            connections = new KeptConnections(url, effective, options.env().clock());
         } catch (SQLException e) {
-            throw new IOException("there is no JDBC driver for the manifest store at " + redaction.redact(url), e);
+            throw new IOException("no JDBC driver found for manifest store " + redaction.redact(url), e);
         }
         try {
             return open(connections, options, redaction);
@@ -74,20 +73,20 @@ public final class JdbcManifestStore implements ExternalManifestStore {
     private static JdbcManifestStore open(
             ConnectionSource connections, JdbcManifestStoreOptions options, SecretRedaction redaction)
             throws IOException {
-        JdbcTransactions opening = new JdbcTransactions(connections, SqlDialect.STANDARD, options, redaction);
-        SqlDialect dialect = opening.read(
-                "ask the database what it is",
+        JdbcTransactions setup = new JdbcTransactions(connections, SqlDialect.STANDARD, options, redaction);
+        SqlDialect dialect = setup.read(
+                "identify the database",
                 connection -> SqlDialect.of(connection.getMetaData().getDatabaseProductName()));
         ManifestTable table = new ManifestTable(options.table(), dialect, options.statementTimeoutSeconds());
-        new ManifestTableSetup(table, dialect, opening, options).run();
+        new ManifestTableSetup(table, dialect, setup, options).run();
         return new JdbcManifestStore(
                 connections, new JdbcTransactions(connections, dialect, options, redaction), table);
     }
 
     @Override
     public Optional<ManifestRow> get(String base, long version) throws IOException {
-        return first(
-                transactions.read("read " + of(base, version), connection -> table.get(connection, base, version)));
+        return first(transactions.read(
+                "read " + describe(base, version), connection -> table.get(connection, base, version)));
     }
 
     @Override
@@ -104,20 +103,21 @@ public final class JdbcManifestStore implements ExternalManifestStore {
             ManifestTable.checkFits(claim.row());
         }
         ManifestRow first = claims.get(0).row();
-        String others = claims.size() == 1 ? "" : " and " + (claims.size() - 1) + " rows more";
-        return writeLocked("add " + of(first.base(), first.version()) + others, work.bases(), work);
+        String others = claims.size() == 1 ? "" : " and " + (claims.size() - 1) + " more rows";
+        return writeLocked("add " + describe(first.base(), first.version()) + others, work.bases(), work);
     }
 
     @Override
     public boolean putIfExists(ManifestRow row, String expectedPath) throws IOException {
         ManifestTable.checkFits(row);
         return transactions.write(
-                "replace " + of(row.base(), row.version()), connection -> table.update(connection, row, expectedPath));
+                "replace " + describe(row.base(), row.version()),
+                connection -> table.update(connection, row, expectedPath));
     }
 
     @Override
     public void delete(String base, long version, String path) throws IOException {
-        writeLocked("delete " + of(base, version), new TreeSet<>(Set.of(base)), connection -> {
+        writeLocked("delete " + describe(base, version), new TreeSet<>(Set.of(base)), connection -> {
             table.delete(connection, base, version, path);
             return true;
         });
@@ -131,10 +131,13 @@ public final class JdbcManifestStore implements ExternalManifestStore {
         });
     }
 
-    /** Ends, for the rows that are locked are never deleted. */
-    private boolean writeLocked(String what, SortedSet<String> bases, SqlWork<Boolean> work) throws IOException {
+    /**
+     * Runs a write with the bases locked, creating missing lock rows. The loop terminates because lock rows are never
+     * deleted.
+     */
+    private boolean writeLocked(String operation, SortedSet<String> bases, SqlWork<Boolean> work) throws IOException {
         LockedWork locked = new LockedWork(table, bases, work);
-        while (!transactions.write(what, locked)) {
+        while (!transactions.write(operation, locked)) {
             String missing = locked.missingBase();
             if (missing == null) {
                 return false;
@@ -163,7 +166,7 @@ public final class JdbcManifestStore implements ExternalManifestStore {
         return rows.stream().findFirst();
     }
 
-    private static String of(String base, long version) {
+    private static String describe(String base, long version) {
         return "version " + Long.toUnsignedString(version) + " of " + base;
     }
 }

@@ -5,15 +5,13 @@ import java.util.regex.Pattern;
 import org.tarndb.storage.env.Env;
 
 /**
- * How a {@link JdbcManifestStore} works.
+ * The options of a {@link JdbcManifestStore}.
  *
- * @param table the table's name, or schema.name; letters, digits and '_', not quoted. There is another one beside it, {@code
- *     <name>_bases}
- * @param attempts how often a call is tried whose failure is known to have changed nothing, at least 1
- * @param retryDelayNanos longest wait before the second attempt; doubled for each further one. The wait is drawn at random, so
- *     that writers that met do not meet again
- * @param statementTimeoutSeconds after which the database is asked to give a statement up; 0: never
- * @param env gives the clock and the random numbers of the waits
+ * @param table the unquoted, optionally schema-qualified table name; {@code <table>_bases} is created next to it
+ * @param attempts the maximum number of attempts for retryable failures, at least 1
+ * @param retryDelayNanos the upper bound of the random delay before the first retry; doubled for each further retry
+ * @param statementTimeoutSeconds the statement timeout, or 0 for none
+ * @param env the source of time and randomness for retry delays
  */
 public record JdbcManifestStoreOptions(
         String table, int attempts, long retryDelayNanos, int statementTimeoutSeconds, Env env) {
@@ -23,14 +21,14 @@ public record JdbcManifestStoreOptions(
     public JdbcManifestStoreOptions {
         if (!TABLE.matcher(table).matches()) {
             throw new IllegalArgumentException(
-                    "'" + table + "' is no name for a manifest table: use letters, digits and '_'");
+                    "invalid manifest table name \"" + table + "\": only letters, digits and underscores are allowed");
         }
         if (attempts < 1 || retryDelayNanos < 0 || statementTimeoutSeconds < 0) {
-            throw new IllegalArgumentException("attempts must be at least 1, times at least 0");
+            throw new IllegalArgumentException("attempts must be positive and durations must not be negative");
         }
     }
 
-    /** Table {@code tarn_manifests}, five attempts, 10 ms, 30 s, the real machine. */
+    /** Returns the defaults: table {@code tarn_manifests}, five attempts, a 10 ms retry delay and a 30 s timeout. */
     public static JdbcManifestStoreOptions defaults() {
         return new JdbcManifestStoreOptions("tarn_manifests", 5, TimeUnit.MILLISECONDS.toNanos(10), 30, Env.system());
     }

@@ -7,15 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Signal;
 
 /**
- * Runs transactions, and runs them again where nothing can have happened:
+ * A transaction runner that retries transient failures when that is safe.
  *
- * <ul>
- *   <li>Reads: always.
- *   <li>Writes: when they fail before the commit was sent, for then the server rolls back; and when it answers the commit
- *       with a rollback (class 40).
- *   <li>Not when the commit's answer was lost. Whether it happened is the caller's to find out.
- * </ul>
- *
+ * <p>Reads are always safe to retry. A write is retried if it failed before the commit was sent or the server reported
+ * a rollback (SQLSTATE class 40). If the commit's response was lost, the caller must determine the outcome.
  * Thread-safe.
  */
 final class JdbcTransactions {
@@ -37,14 +32,18 @@ final class JdbcTransactions {
         this.redaction = redaction;
     }
 
-    /** @param what is done, as the words after "could not" */
-    <T> T read(String what, SqlWork<T> work) throws IOException {
+    /**
+     * Runs a read in auto-commit mode.
+     *
+     * @param operation a verb phrase that follows "could not" in error messages
+     */
+    <T> T read(String operation, SqlWork<T> work) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
                 return readOnce(work);
             } catch (SQLException e) {
                 if (attempt == options.attempts() || !SqlFailure.isPassing(e)) {
-                    throw failed(what, "", e);
+                    throw failed(operation, "", e);
                 }
                 pauseAfter(attempt);
             }
@@ -52,13 +51,13 @@ final class JdbcTransactions {
     }
 
     /**
-     * Runs statements as one transaction, durable on return.
+     * Runs a write transaction, which is durable on return.
      *
-     * @param what is done, as the words after "could not"
-     * @param work says whether to commit; otherwise all is rolled back
-     * @return what the work said; false also when it met a key that is there
+     * @param operation a verb phrase that follows "could not" in error messages
+     * @param work returns true to commit or false to roll back
+     * @return whether the transaction committed; false also after a duplicate key
      */
-    boolean write(String what, SqlWork<Boolean> work) throws IOException {
+    boolean write(String operation, SqlWork<Boolean> work) throws IOException {
         for (int attempt = 1; ; attempt++) {
             Outcome outcome = writeOnce(work);
             SQLException failure = outcome.failure();
@@ -66,10 +65,10 @@ final class JdbcTransactions {
                 return outcome.committed();
             }
             if (outcome.commitSent() && !SqlFailure.isRolledBack(failure)) {
-                throw failed(what, "; whether it happened is not known", failure);
+                throw failed(operation, " (outcome unknown)", failure);
             }
             if (attempt == options.attempts() || !SqlFailure.isPassing(failure)) {
-                throw failed(what, "; nothing was changed", failure);
+                throw failed(operation, " (nothing was changed)", failure);
             }
             pauseAfter(attempt);
         }
@@ -79,7 +78,7 @@ final class JdbcTransactions {
         Connection connection = connections.take();
         boolean usable = false;
         try {
-            // One statement, one transaction: it sees all that was committed before.
+            // Auto-commit lets each statement see all earlier commits at any isolation level.
             connection.setAutoCommit(true);
             T result = work.run(connection);
             usable = true;
@@ -99,7 +98,7 @@ final class JdbcTransactions {
         boolean usable = false;
         try {
             Outcome outcome = runOn(connection, work);
-            usable = outcome.committed() || endedClean(connection, outcome.failure());
+            usable = outcome.committed() || rollBackForReuse(connection, outcome.failure());
             return outcome;
         } finally {
             connections.giveBack(connection, usable);
@@ -122,32 +121,32 @@ final class JdbcTransactions {
         }
     }
 
-    private static boolean endedClean(Connection connection, @Nullable SQLException failure) {
+    private static boolean rollBackForReuse(Connection connection, @Nullable SQLException failure) {
         return Connections.rollBack(connection) && (failure == null || !SqlFailure.isConnectionLost(failure));
     }
 
     private void pauseAfter(int attempt) {
-        long longest = options.retryDelayNanos() << Math.min(attempt - 1, MAX_DOUBLINGS);
-        long nanos = longest == 0 ? 0 : Math.floorMod(options.env().entropy().nextLong(), longest);
+        long maxDelayNanos = options.retryDelayNanos() << Math.min(attempt - 1, MAX_DOUBLINGS);
+        long nanos =
+                maxDelayNanos == 0 ? 0 : Math.floorMod(options.env().entropy().nextLong(), maxDelayNanos);
         options.env()
                 .waits()
                 .awaitUninterruptibly(new Signal(), options.env().clock().deadlineAfter(nanos));
     }
 
-    private IOException failed(String what, String outcome, SQLException e) {
-        SQLException told = redaction.redact(e);
+    private IOException failed(String operation, String outcome, SQLException e) {
+        SQLException redacted = redaction.redact(e);
         return new IOException(
-                redaction.redact("could not " + what + ", manifest table " + options.table() + outcome + ": SQLSTATE "
-                        + SqlFailure.state(e) + ", " + told.getMessage()),
-                told);
+                redaction.redact("could not " + operation + " in manifest table " + options.table() + outcome
+                        + ": SQLSTATE " + SqlFailure.state(e) + ", " + redacted.getMessage()),
+                redacted);
     }
 
     /**
-     * How one run of a transaction ended.
+     * The result of one attempt.
      *
-     * @param committed it is durable
-     * @param commitSent it may be committed even if a failure was told
-     * @param failure null also when the key was there
+     * @param commitSent whether the transaction may have committed despite a failure
+     * @param failure the error, or null; a duplicate key is not an error
      */
     private record Outcome(
             boolean committed, boolean commitSent, @Nullable SQLException failure) {}

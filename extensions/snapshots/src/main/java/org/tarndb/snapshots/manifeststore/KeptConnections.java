@@ -15,15 +15,14 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Clock;
 
 /**
- * Connections by a URL; a few that are not in use are kept open. It is no pool: nobody waits, and as many are opened as are
- * used at once. Thread-safe.
+ * A connection source that keeps a few idle connections for reuse. It does not limit active connections, so callers
+ * never wait. Thread-safe.
  */
 final class KeptConnections implements ConnectionSource {
-    private static final int KEPT = 4;
-    /** A connection that was not used for longer may have been lost meanwhile without anybody's noticing. */
-    private static final long TRUST_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int MAX_IDLE = 4;
+    /** Connections idle for longer than this are validated before reuse. */
+    private static final long VALIDATE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** @param sinceNanos when it was given back */
     private record Idle(Connection connection, long sinceNanos) {}
 
     private final String url;
@@ -37,7 +36,7 @@ final class KeptConnections implements ConnectionSource {
     @GuardedBy("this")
     private boolean closed;
 
-    /** @throws SQLException when no driver knows the URL; the message does not quote it */
+    /** Looks up the driver. A failure message omits the URL, which may contain a password. */
     KeptConnections(String url, Properties properties, Clock clock) throws SQLException {
         this.url = url;
         this.properties = properties;
@@ -47,11 +46,12 @@ final class KeptConnections implements ConnectionSource {
 
     @Override
     public Connection take() throws SQLException {
-        for (Idle kept; (kept = kept()) != null; ) {
-            if (clock.nanoTime() - kept.sinceNanos() < TRUST_NANOS || Connections.isValid(kept.connection())) {
-                return kept.connection();
+        for (Idle candidate; (candidate = pollIdle()) != null; ) {
+            if (clock.nanoTime() - candidate.sinceNanos() < VALIDATE_AFTER_NANOS
+                    || Connections.isValid(candidate.connection())) {
+                return candidate.connection();
             }
-            Connections.close(kept.connection());
+            Connections.close(candidate.connection());
         }
         Connection connection = driver.connect(url, properties);
         if (connection == null) {
@@ -60,7 +60,7 @@ final class KeptConnections implements ConnectionSource {
         return connection;
     }
 
-    private synchronized @Nullable Idle kept() throws SQLException {
+    private synchronized @Nullable Idle pollIdle() throws SQLException {
         if (closed) {
             throw new SQLException("the manifest store is closed", "08003");
         }
@@ -69,20 +69,20 @@ final class KeptConnections implements ConnectionSource {
 
     @Override
     public void giveBack(Connection connection, boolean usable) {
-        List<Connection> unwanted = new ArrayList<>();
+        List<Connection> toClose = new ArrayList<>();
         synchronized (this) {
             if (!usable) {
-                // The server has ended, most likely: what it had opened before is lost too.
-                idle.forEach(each -> unwanted.add(each.connection()));
+                // The server probably restarted, so the idle connections are broken too.
+                idle.forEach(entry -> toClose.add(entry.connection()));
                 idle.clear();
             }
-            if (usable && !closed && idle.size() < KEPT) {
+            if (usable && !closed && idle.size() < MAX_IDLE) {
                 idle.addLast(new Idle(connection, clock.nanoTime()));
             } else {
-                unwanted.add(connection);
+                toClose.add(connection);
             }
         }
-        unwanted.forEach(Connections::close);
+        toClose.forEach(Connections::close);
     }
 
     @Override
@@ -93,6 +93,6 @@ final class KeptConnections implements ConnectionSource {
             all = List.copyOf(idle);
             idle.clear();
         }
-        all.forEach(each -> Connections.close(each.connection()));
+        all.forEach(entry -> Connections.close(entry.connection()));
     }
 }

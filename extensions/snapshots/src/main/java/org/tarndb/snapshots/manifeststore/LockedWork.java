@@ -5,10 +5,7 @@ import java.sql.SQLException;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Locks locations, then works on their rows. All lock in the order of the set, so that none waits for one that waits for it.
- * May run several times. For one thread.
- */
+/** A transaction body that first locks its bases, in sorted order to avoid deadlocks. Can be rerun. */
 final class LockedWork implements SqlWork<Boolean> {
     private final ManifestTable table;
     private final SortedSet<String> bases;
@@ -21,7 +18,7 @@ final class LockedWork implements SqlWork<Boolean> {
         this.work = work;
     }
 
-    /** Why the last run did nothing: this location must be made lockable first. Null when it was for another reason. */
+    /** Returns the base whose lock row was missing in the last run, or null. */
     @Nullable
     String missingBase() {
         return missingBase;

@@ -5,21 +5,18 @@ import org.tarndb.snapshots.manifest.ExternalManifestStore;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.TarnException;
 
-/**
- * Opens manifest stores of one kind. Found by {@link java.util.ServiceLoader}; its module need only be on the class path.
- * Thread-safe.
- */
+/** A manifest store plugin, discovered with {@link java.util.ServiceLoader}. Implementations must be thread-safe. */
 public interface ManifestStoreProvider {
-    /** What stands before the colon of a store's name, in lower case. */
+    /** Returns the lower-case prefix before the colon in the {@code manifest_store} option. */
     String kind();
 
     /**
-     * Opens a store, and looks whether it can be trusted.
+     * Opens a store and verifies that its configuration is safe.
      *
-     * @param place what stands behind the colon; each provider documents its own. Is not told in messages as a whole
-     * @param env gives clock, waits and random numbers
-     * @throws IOException when the store can't be reached, or is not one to rely on
-     * @throws TarnException {@code INVALID_PARAMETER_VALUE} for a place that it does not take
+     * @param address the provider-specific text after the colon; it may contain secrets and must not be quoted in
+     *     messages
+     * @throws IOException if the store is unreachable or unsafe
+     * @throws TarnException INVALID_PARAMETER_VALUE if the address is invalid
      */
-    ExternalManifestStore open(String place, Env env) throws IOException;
+    ExternalManifestStore open(String address, Env env) throws IOException;
 }

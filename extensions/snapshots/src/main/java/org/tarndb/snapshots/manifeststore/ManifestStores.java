@@ -16,20 +16,23 @@ import org.tarndb.storage.env.UserPath;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Opens the manifest store of a name: directories and databases by itself, others by the providers on the class path. */
+/**
+ * A factory for manifest stores. Directory and JDBC stores are built in; others come from a
+ * {@link ManifestStoreProvider}.
+ */
 public final class ManifestStores {
     private static final String DIRECTORY = "directory";
     private static final String JDBC = "jdbc";
-    /** URLs of databases in memory without a name: Tarn's, and those of others that have them. */
+    /** Matches JDBC URLs of unnamed in-memory databases, which are private to one connection. */
     private static final Pattern UNNAMED_IN_MEMORY = Pattern.compile(
             "jdbc:((tarn|h2):mem:\\s*(;.*)?|sqlite:(:memory:)?(\\?.*)?|duckdb:(:memory:)?(;.*)?)",
             Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
-    /** URLs that have the name of a host. Tarn has no server. */
+    /** Matches JDBC URLs with a host name. Tarn URLs are always local. */
     private static final Pattern SERVER =
             Pattern.compile("jdbc:(?!tarn:|[a-z0-9]+:file:)[^/?;]*//[^/].*", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
-    /** As {@code manifest_store} names that there is none: the object store decides by itself. Nothing to be opened. */
+    /** The {@code manifest_store} value for committing directly to the object store. */
     public static final String NONE = "object_store";
 
     private ManifestStores() {}
@@ -37,43 +40,39 @@ public final class ManifestStores {
     /**
      * Opens a store.
      *
-     * @param name {@code directory:/a/path}, the URL of a database, {@code jdbc:...}, or {@code kind:} and what the provider
-     *     of that kind takes
-     * @throws IOException when the store can't be reached, or is not one to rely on
-     * @throws TarnException {@code INVALID_PARAMETER_VALUE} for a name that nobody takes
+     * @param name {@code directory:<path>}, a JDBC URL, or {@code <kind>:<address>} for a plugin
+     * @throws IOException if the store is unreachable or unsafe
+     * @throws TarnException INVALID_PARAMETER_VALUE if the name is invalid
      */
     public static ExternalManifestStore open(String name, Env env) throws IOException {
         check(name);
-        String place = place(name);
+        String address = address(name);
         return switch (kind(name)) {
-            case DIRECTORY -> new DirectoryManifestStore(env, directory(place));
+            case DIRECTORY -> new DirectoryManifestStore(env, directory(address));
             case JDBC -> JdbcManifestStore.open(name, new Properties(), JdbcManifestStoreOptions.defaults());
-            default -> provider(kind(name)).open(place, env);
+            default -> provider(kind(name)).open(address, env);
         };
     }
 
     /**
-     * Looks at a name, and reaches for nothing.
+     * Validates a store name without connecting.
      *
-     * @throws TarnException {@code INVALID_PARAMETER_VALUE} for a name that nobody takes, or whose store would be another one each
-     *     time that it is opened
+     * @throws TarnException INVALID_PARAMETER_VALUE if the name is invalid or refers to an unnamed in-memory database
      */
     public static void check(String name) {
         switch (kind(name)) {
-            case DIRECTORY -> directory(place(name));
+            case DIRECTORY -> directory(address(name));
             case JDBC -> {
                 if (UNNAMED_IN_MEMORY.matcher(name).matches()) {
-                    throw invalid(
-                            "the database of the manifest store is a new and empty one for each connection; name"
-                                    + " one that is kept",
-                            null);
+                    throw invalid("manifest store cannot be an unnamed in-memory database", null)
+                            .withDetail("Each connection would see a new, empty database.");
                 }
             }
             default -> provider(kind(name));
         }
     }
 
-    /** Whether it is on a server, which many may be connected to for as long as they like: no files of this machine. */
+    /** Returns whether the store is remote, so that keeping it open does not lock out other processes. */
     public static boolean isServer(String name) {
         return switch (kind(name)) {
             case DIRECTORY -> false;
@@ -86,18 +85,18 @@ public final class ManifestStores {
         return name.substring(0, Math.max(name.indexOf(':'), 0)).toLowerCase(Locale.ROOT);
     }
 
-    private static String place(String name) {
+    private static String address(String name) {
         return name.substring(name.indexOf(':') + 1);
     }
 
-    private static Path directory(String place) {
-        if (place.isBlank()) {
-            throw invalid("the manifest store 'directory:' names no directory; add its path", null);
+    private static Path directory(String address) {
+        if (address.isBlank()) {
+            throw invalid("manifest store \"directory:\" requires a path", null);
         }
         try {
-            return UserPath.of(place);
+            return UserPath.of(address);
         } catch (InvalidPathException e) {
-            throw invalid("the directory of the manifest store has no valid path: " + e.getReason(), e);
+            throw invalid("invalid manifest store directory: " + e.getReason(), e);
         }
     }
 
@@ -114,10 +113,9 @@ public final class ManifestStores {
             }
             known.add(provider.kind());
         }
-        // The name is not told: a URL may have a password.
-        throw invalid(
-                "the name of a manifest store begins with its kind and a colon; known are " + known + ", and " + NONE
-                        + " for none. For another kind add the module that has it to the class path",
-                null);
+        // Omit the name, which may contain a password.
+        throw invalid("unrecognized manifest store type", null)
+                .withDetail("Available types: " + known + ".")
+                .withHint("Specify \"type:address\" or \"" + NONE + "\", or add the store's module to the class path.");
     }
 }

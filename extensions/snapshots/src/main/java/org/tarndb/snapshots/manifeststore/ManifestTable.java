@@ -12,18 +12,16 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The statements of two tables. One has the rows. A version is a BIGINT: those of detached versions are negative, and among
- * them, as among the others, the signed order is the unsigned one.
+ * The SQL statements of a JDBC manifest store. Immutable.
  *
- * <p>The other one, {@code ..._bases}, has a row for each table location, which every transaction updates first that adds or
- * deletes rows of it. So these run one after another, and what one reads of the location is not changed by another one before
- * it commits. It is updated, not only locked: in Tarn a transaction's locks are free as soon as its place in the order is
- * known, and who then updates the same row builds on it. Rows of this table stay when the location's rows are deleted.
+ * <p>The main table holds the manifest rows. Versions are stored as BIGINT, so detached versions are negative.
  *
- * <p>Immutable.
+ * <p>The {@code _bases} table has one permanent lock row per published table. A transaction updates this row before it
+ * inserts or deletes manifest rows, which serializes such transactions. Locking the row without updating it would not
+ * be enough: Tarn releases locks at prepare, and only an update makes the next transaction build on the prepared one.
  */
 final class ManifestTable {
-    /** In an index of PostgreSQL an entry has at most 2,704 bytes. */
+    /** Bounded because a PostgreSQL index entry is limited to 2,704 bytes. */
     static final int MAX_BASE_CHARS = 1000;
 
     static final int MAX_PATH_CHARS = 1000;
@@ -39,13 +37,13 @@ final class ManifestTable {
         this.timeoutSeconds = timeoutSeconds;
     }
 
-    /** Whether the tables are there, with these columns. */
+    /** Returns whether both tables exist with the expected columns. */
     boolean exists(Connection connection) {
-        return answers(connection, select("WHERE 1 = 0"))
-                && answers(connection, "SELECT base_uri, writes FROM " + bases() + " WHERE 1 = 0");
+        return canQuery(connection, select("WHERE 1 = 0"))
+                && canQuery(connection, "SELECT base_uri, writes FROM " + bases() + " WHERE 1 = 0");
     }
 
-    private static boolean answers(Connection connection, String query) {
+    private static boolean canQuery(Connection connection, String query) {
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(query)) {
             return !rows.next();
@@ -54,7 +52,7 @@ final class ManifestTable {
         }
     }
 
-    /** What creates the tables, each on its own: another one may have been faster with one of them. */
+    /** Returns the CREATE TABLE statements. They run separately because a concurrent client may create either table. */
     List<String> definitions() {
         String base = "base_uri VARCHAR(" + MAX_BASE_CHARS + ") NOT NULL";
         return List.of(
@@ -64,7 +62,7 @@ final class ManifestTable {
                         + ") NOT NULL, size_bytes BIGINT NOT NULL, sha256 VARCHAR(64), PRIMARY KEY (base_uri, version))");
     }
 
-    /** Locks the location until the transaction ends; false when there is nothing to lock yet. */
+    /** Locks a base until the transaction ends. Returns false if it has no lock row yet. */
     boolean lockBase(Connection connection, String base) throws SQLException {
         try (PreparedStatement statement =
                 prepare(connection, "UPDATE " + bases() + " SET writes = writes + 1 WHERE base_uri = ?")) {
@@ -73,7 +71,7 @@ final class ManifestTable {
         }
     }
 
-    /** Makes the location's row; false when there is one, some databases throw instead. */
+    /** Inserts a lock row. On a duplicate, returns false or throws, depending on the database. */
     boolean insertBase(Connection connection, String base) throws SQLException {
         try (PreparedStatement statement = prepare(
                 connection, "INSERT INTO " + bases() + " (base_uri, writes) VALUES (?, 0)" + dialect.insertSuffix())) {
@@ -107,7 +105,7 @@ final class ManifestTable {
         }
     }
 
-    /** @return false when there is a row already; some databases throw instead */
+    /** Inserts a manifest row. On a duplicate, returns false or throws, depending on the database. */
     boolean insert(Connection connection, ManifestRow row) throws SQLException {
         try (PreparedStatement statement = prepare(
                 connection,
@@ -153,34 +151,32 @@ final class ManifestTable {
         }
     }
 
-    /** @throws TarnException LIMIT_EXCEEDED for a row that the columns have no room for: some databases would cut it */
+    /** Throws LIMIT_EXCEEDED if a value is too long, because some databases would silently truncate it. */
     static void checkFits(ManifestRow row) {
         checkFits(row.base());
         if (row.path().length() > MAX_PATH_CHARS) {
-            throw tooLong("the path " + row.path(), row.path().length(), MAX_PATH_CHARS);
+            throw tooLong("path \"" + row.path() + "\"", row.path().length(), MAX_PATH_CHARS);
         }
     }
 
-    /** The same for a row of a location, before there is one. */
     static void checkFits(String base) {
         if (base.length() > MAX_BASE_CHARS) {
-            throw tooLong("the location " + base, base.length(), MAX_BASE_CHARS);
+            throw tooLong("location \"" + base + "\"", base.length(), MAX_BASE_CHARS);
         }
     }
 
-    private static TarnException tooLong(String what, int length, int most) {
-        return new TarnException(
-                ErrorCode.LIMIT_EXCEEDED,
-                what + " has " + length + " characters, and a manifest store in a database takes " + most
-                        + "; use a shorter location, or another manifest store");
+    private static TarnException tooLong(String subject, int length, int max) {
+        return new TarnException(ErrorCode.LIMIT_EXCEEDED, subject + " is too long for a JDBC manifest store")
+                .withDetail("It has " + length + " characters, but the maximum is " + max + ".")
+                .withHint("Use a shorter location or another manifest store.");
     }
 
     private String bases() {
         return name + "_bases";
     }
 
-    private String select(String rest) {
-        return "SELECT " + COLUMNS + " FROM " + name + " " + rest;
+    private String select(String clauses) {
+        return "SELECT " + COLUMNS + " FROM " + name + " " + clauses;
     }
 
     private PreparedStatement prepare(Connection connection, String sql) throws SQLException {
@@ -200,8 +196,8 @@ final class ManifestTable {
             while (result.next()) {
                 ManifestRow row = row(result);
                 if (!row.base().equals(base)) {
-                    throw new SQLException("asked for " + base + ", the database gave " + row.base()
-                            + ": it compares text inexactly; choose a binary collation for the table's columns");
+                    throw new SQLException("query for \"" + base + "\" returned \"" + row.base()
+                            + "\": the manifest table requires a binary collation");
                 }
                 rows.add(row);
             }

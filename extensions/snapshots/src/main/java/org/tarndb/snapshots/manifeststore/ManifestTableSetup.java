@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
 
-/** Looks at a database before the first row is read, and creates the table there. */
+/** The startup step that validates the database configuration and creates the SQL tables. */
 final class ManifestTableSetup {
     private final ManifestTable table;
     private final SqlDialect dialect;
@@ -22,25 +22,25 @@ final class ManifestTableSetup {
     }
 
     void run() throws IOException {
-        Optional<String> refusal = transactions.read("create the table if it is not there", this::refusal);
-        if (refusal.isPresent()) {
-            throw new IOException("manifest table " + options.table() + " can't be used: " + refusal.get());
+        Optional<String> problem = transactions.read("initialize storage", this::initialize);
+        if (problem.isPresent()) {
+            throw new IOException("cannot use manifest table \"" + options.table() + "\": " + problem.get());
         }
     }
 
-    private Optional<String> refusal(Connection connection) throws SQLException {
+    private Optional<String> initialize(Connection connection) throws SQLException {
         if (connection.getTransactionIsolation() < Connection.TRANSACTION_READ_COMMITTED) {
-            return Optional.of("the connection reads what is not committed; set its isolation to READ COMMITTED");
+            return Optional.of("isolation level must be at least READ COMMITTED");
         }
-        String refusal = dialect.refusal(connection);
-        if (refusal == null) {
-            createUnlessThere(connection);
+        String problem = dialect.refusal(connection);
+        if (problem == null) {
+            createIfAbsent(connection);
         }
-        return Optional.ofNullable(refusal);
+        return Optional.ofNullable(problem);
     }
 
-    /** Several may create the tables at once: who fails looks again whether another one has done it. */
-    private void createUnlessThere(Connection connection) throws SQLException {
+    /** Creates the tables. A failure is ignored if a concurrent client has created them. */
+    private void createIfAbsent(Connection connection) throws SQLException {
         if (table.exists(connection)) {
             return;
         }

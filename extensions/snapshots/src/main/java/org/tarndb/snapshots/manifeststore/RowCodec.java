@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.snapshots.manifest.ManifestRow;
 
-/** Rows as lines of text: a header, then five lines for each row. */
+/** The text format of row files: a header line followed by five lines per row. */
 final class RowCodec {
     private static final String HEADER = "tarn-manifest-rows 1";
     private static final int LINES = 5;
@@ -31,16 +31,16 @@ final class RowCodec {
 
     private static String line(String value) {
         if (value.indexOf('\n') >= 0) {
-            throw new IllegalArgumentException("A line break in a location or path: " + value);
+            throw new IllegalArgumentException("location or path contains a line break: " + value);
         }
         return value + "\n";
     }
 
-    /** @param name of the file, for errors */
+    /** Parses a row file. {@code name} is used in error messages. */
     static List<ManifestRow> decode(byte[] bytes, String name) throws IOException {
-        String[] lines = new String(bytes, UTF_8).split("\n", -1); // the last line break leaves an empty one
+        String[] lines = new String(bytes, UTF_8).split("\n", -1); // the last element is empty
         if (!lines[0].equals(HEADER) || lines.length % LINES != 2) {
-            throw new IOException(name + " is not a file of manifest rows");
+            throw new IOException(name + " is not a valid manifest row file");
         }
         List<ManifestRow> rows = new ArrayList<>();
         try {
@@ -53,7 +53,7 @@ final class RowCodec {
                         lines[i + 4].isEmpty() ? null : lines[i + 4]));
             }
         } catch (NumberFormatException e) {
-            throw new IOException(name + " is not a file of manifest rows: " + e.getMessage(), e);
+            throw new IOException(name + " is not a valid manifest row file: " + e.getMessage(), e);
         }
         return rows;
     }

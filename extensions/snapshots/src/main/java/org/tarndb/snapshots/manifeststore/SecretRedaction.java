@@ -12,10 +12,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes passwords out of messages. Drivers quote the URL they were given, and messages end in logs. Immutable.
+ * A filter that removes passwords from error messages, because drivers often quote the connection URL. Immutable.
  *
- * <p>Known secrets are replaced wherever they are; of others what looks like a secret by its name, or by its place before
- * the '@' of a URL.
+ * <p>Known secrets are replaced wherever they occur. Others are recognized by their property name or as URL user info.
  */
 final class SecretRedaction {
     private static final String HIDDEN = "***";
@@ -34,7 +33,7 @@ final class SecretRedaction {
         return new SecretRedaction(List.of());
     }
 
-    /** Knows the passwords of a connection's URL and properties. */
+    /** Creates a filter for the secrets in a connection's URL and properties. */
     static SecretRedaction of(String url, Properties properties) {
         Set<String> secrets = new LinkedHashSet<>();
         for (String name : properties.stringPropertyNames()) {
@@ -47,18 +46,18 @@ final class SecretRedaction {
                 .map(found -> found.group(2))
                 .forEach(secret -> {
                     secrets.add(secret);
-                    secrets.add(decoded(secret));
+                    secrets.add(decode(secret));
                 });
         secrets.remove("");
         return new SecretRedaction(List.copyOf(secrets));
     }
 
-    /** In a URL it may be percent-encoded, in a driver's message no longer. */
-    private static String decoded(String text) {
+    /** Percent-decodes a secret, because a driver may report the decoded form. */
+    private static String decode(String text) {
         try {
             return URLDecoder.decode(text, StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            return text; // it was not encoded
+            return text; // not percent-encoded
         }
     }
 
@@ -74,7 +73,7 @@ final class SecretRedaction {
         return USER_INFO.matcher(redacted).replaceAll("$1" + HIDDEN + "@");
     }
 
-    /** The exception itself if neither it nor a cause of it tells a secret, otherwise what is left of it. */
+    /** Returns the exception if its whole chain is free of secrets, otherwise a redacted copy without causes. */
     SQLException redact(SQLException e) {
         if (isClean(e)) {
             return e;

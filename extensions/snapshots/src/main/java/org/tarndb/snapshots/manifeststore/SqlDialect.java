@@ -8,12 +8,12 @@ import java.util.Locale;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
-/** What databases do differently, as far as the manifest table needs it. */
+/** The database-specific behavior of a JDBC manifest store. */
 enum SqlDialect {
-    /** The SQL standard alone. That a key is there is told by SQLSTATE 23505. */
+    /** Standard SQL. Duplicate keys are detected by SQLSTATE 23505. */
     STANDARD,
 
-    /** A commit is forced to the disk whatever the connection's default is. */
+    /** Tarn. Commits are synced regardless of the connection's durability setting. */
     TARN {
         @Override
         void beginWrite(Connection connection) throws SQLException {
@@ -21,7 +21,7 @@ enum SqlDialect {
         }
     },
 
-    /** A key that is there raises no error, which the server would log for each lost race. */
+    /** PostgreSQL. ON CONFLICT avoids an error in the server log for each lost race. */
     POSTGRESQL {
         @Override
         String insertSuffix() {
@@ -36,12 +36,11 @@ enum SqlDialect {
                             "SELECT pg_is_in_recovery(), current_setting('synchronous_commit')")) {
                 result.next();
                 if (result.getBoolean(1)) {
-                    return "the server is a standby, whose rows may be old; connect to the primary"
+                    return "server is a standby and may return stale rows; connect to the primary"
                             + " (targetServerType=primary)";
                 }
                 return result.getString(2).equals("off")
-                        ? "synchronous_commit is off, so a commit could be lost after it was reported; set it to on for"
-                                + " the role or the database"
+                        ? "synchronous_commit is off, so acknowledged commits could be lost"
                         : null;
             }
         }
@@ -66,21 +65,21 @@ enum SqlDialect {
         return url.startsWith("jdbc:postgresql:") ? POSTGRESQL : STANDARD;
     }
 
-    /** Follows {@code INSERT INTO ... VALUES (...)}. */
+    /** Returns the clause to append to INSERT statements. */
     String insertSuffix() {
         return "";
     }
 
-    /** Called first in each transaction that writes. */
+    /** Configures a write transaction before its first statement. */
     void beginWrite(Connection connection) throws SQLException {}
 
-    /** Why the server's answers would not be consistent or not durable; null when they are. */
+    /** Returns the reason why the server cannot guarantee consistency or durability, or null if it can. */
     @Nullable
     String refusal(Connection connection) throws SQLException {
         return null;
     }
 
-    /** Properties of a connection that its user has not given. */
+    /** Adds defaults for connection properties that the user did not set. */
     void setDefaults(Properties properties) {}
 
     private static void execute(Connection connection, String sql) throws SQLException {

@@ -6,34 +6,34 @@ import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
 import java.util.Set;
 
-/** What an SQL error says, by its SQLSTATE (ISO/IEC 9075-2, subclause 24.1; PostgreSQL's classes 53, 55 and 57). */
+/** Classification of errors by SQLSTATE (ISO/IEC 9075-2, subclause 24.1, and PostgreSQL's classes 53, 55 and 57). */
 final class SqlFailure {
     private static final String STATEMENT_COMPLETION_UNKNOWN = "40003";
-    /** A lock was waited for in vain, or there is no connection left; both pass. */
+    /** Lock timeouts and "too many connections". */
     private static final Set<String> BUSY = Set.of("55P03", "HYT00", "53300");
-    /** The server is being stopped, has crashed, or is starting. */
-    private static final Set<String> GOING_OR_COMING = Set.of("57P01", "57P02", "57P03");
+    /** The server is shutting down, has crashed or is starting. */
+    private static final Set<String> SERVER_UNAVAILABLE = Set.of("57P01", "57P02", "57P03");
 
     private SqlFailure() {}
 
-    /** A row with that key is there. */
     static boolean isDuplicateKey(SQLException e) {
         String state = state(e);
         return state.equals("23505")
                 || (state.equals("23000") && e instanceof SQLIntegrityConstraintViolationException);
     }
 
-    /** The database says that it has rolled the transaction back, and that it may work next time. */
+    /** Returns whether the database reported that it rolled the transaction back. */
     static boolean isRolledBack(SQLException e) {
         return state(e).startsWith("40") && !state(e).equals(STATEMENT_COMPLETION_UNKNOWN);
     }
 
-    /** The connection is of no use any more. */
     static boolean isConnectionLost(SQLException e) {
-        return state(e).startsWith("08") || GOING_OR_COMING.contains(state(e)) || e instanceof SQLRecoverableException;
+        return state(e).startsWith("08")
+                || SERVER_UNAVAILABLE.contains(state(e))
+                || e instanceof SQLRecoverableException;
     }
 
-    /** May work next time. What the transaction has done so far is no matter: it was not committed. */
+    /** Returns whether a retry of an uncommitted transaction may succeed. */
     static boolean isPassing(SQLException e) {
         return isRolledBack(e)
                 || isConnectionLost(e)

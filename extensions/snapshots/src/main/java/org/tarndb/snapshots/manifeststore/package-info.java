@@ -1,4 +1,4 @@
-/** Manifest stores: a directory, a table of any database, the object store itself. */
+/** The built-in directory and JDBC manifest stores, and the plugin interface for others. */
 @NullMarked
 package org.tarndb.snapshots.manifeststore;
 

@@ -3,16 +3,16 @@ package org.tarndb.snapshots.objectstore;
 import org.tarndb.storage.error.Cancellation;
 
 /**
- * What ends a store's calls before its time-outs do.
+ * The cancellations that abort object store requests before they time out.
  *
- * @param work ends reads and puts
- * @param cleanup ends what removes something: when work has been broken off, that may still go on
+ * @param work cancels reads and writes
+ * @param cleanup cancels deletions, which may continue after {@code work} is canceled
  */
 public record BreakOff(Cancellation work, Cancellation cleanup) {
-    /** Nothing does. */
+    /** Never cancels a request. */
     public static final BreakOff NEVER = new BreakOff(Cancellation.never(), Cancellation.never());
 
-    /** One for both. */
+    /** Uses the same cancellation for all requests. */
     public static BreakOff of(Cancellation all) {
         return new BreakOff(all, all);
     }

@@ -10,7 +10,7 @@ import org.tarndb.storage.env.FileSystem.OpenMode;
 final class FileCopies {
     private static final int BUFFER_BYTES = 1 << 18;
 
-    /** What is to be in a file. */
+    /** A producer of a file's content. */
     @FunctionalInterface
     interface Content {
         void writeTo(FileHandle file) throws IOException;
@@ -24,7 +24,7 @@ final class FileCopies {
             long position = 0;
             for (int count; (count = source.read(position, buffer, 0, buffer.length)) > 0; position += count) {
                 to.write(position, buffer, 0, count);
-                Thread.yield(); // what a thread does in the kernel is not interrupted for one that waits
+                Thread.yield(); // let waiting threads run; kernel I/O may not be preempted
             }
         }
     }

@@ -3,41 +3,40 @@ package org.tarndb.snapshots.objectstore;
 import java.net.URI;
 import java.net.URISyntaxException;
 
-/** What is a key of an object. */
+/** Validation and encoding of object keys. */
 public final class Keys {
-    /** How the names of temporary files begin, where there are any. */
+    /** The name prefix reserved for temporary files. */
     static final String TEMPORARY = ".tarn-tmp-";
 
     private Keys() {}
 
     /**
-     * Checks a key, by one rule for all stores.
+     * Validates a key and returns it. The same rules apply to all stores.
      *
-     * @throws IllegalArgumentException for a key that has an empty part, "." or "..", which could leave the location; that has the name
-     *     of a temporary file, or U+0000, which no file's name may have
+     * @throws IllegalArgumentException if the key contains U+0000, or a segment that is empty, ".", ".." or reserved
+     *     for temporary files
      */
     public static String check(String key) {
         if (key.indexOf('\0') >= 0) {
-            throw new IllegalArgumentException("a key of an object can't have the character U+0000");
+            throw new IllegalArgumentException("object key must not contain U+0000");
         }
         for (String part : key.split("/", -1)) {
             if (part.isEmpty() || part.equals(".") || part.equals("..")) {
-                throw new IllegalArgumentException("'" + key + "' is no key of an object");
+                throw new IllegalArgumentException("invalid object key \"" + key + "\"");
             }
             if (part.startsWith(TEMPORARY)) {
-                throw new IllegalArgumentException("'" + key + "' is no key of an object: names that begin with "
-                        + TEMPORARY + " are those of temporary files");
+                throw new IllegalArgumentException("object key \"" + key + "\" uses reserved prefix " + TEMPORARY);
             }
         }
         return key;
     }
 
-    /** The key as the end of a path in a URI (RFC 3986, section 3.3). */
+    /** Percent-encodes a key as a relative URI path (RFC 3986, section 3.3). */
     static String encode(String key) {
         try {
             return new URI(null, null, "/" + check(key), null).getRawPath().substring(1);
         } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("'" + key + "' is no key of an object", e);
+            throw new IllegalArgumentException("invalid object key \"" + key + "\"", e);
         }
     }
 }

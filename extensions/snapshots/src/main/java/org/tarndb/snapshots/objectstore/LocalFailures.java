@@ -9,27 +9,27 @@ import org.tarndb.storage.error.TarnException;
 
 /** The file system's errors, as those of an object store. */
 final class LocalFailures {
-    /** Something done to files. */
     @FunctionalInterface
     interface Action<T> {
         T run() throws IOException;
     }
 
-    private static final List<String> REFUSALS =
+    private static final List<String> REJECTION_REASONS =
             List.of("read-only file system", "no space left on device", "quota exceeded");
 
     private LocalFailures() {}
 
     /**
-     * Whether the operating system refused what was asked, and did nothing: EACCES, EROFS, ENOSPC and EDQUOT. For the last three the
-     * JDK has no exceptions; the reasons are those of Linux and macOS, in English. In doubt, no.
+     * Returns whether the operating system rejected a call without any effect (EACCES, EROFS, ENOSPC or EDQUOT). The
+     * JDK has no exception types for the last three, so their English messages are matched. Returns false if in doubt.
      */
     static boolean isRefusal(TarnException e) {
         if (!(e.getCause() instanceof FileSystemException failure)) {
             return false;
         }
         String reason = String.valueOf(failure.getReason()).toLowerCase(Locale.ROOT);
-        return failure instanceof AccessDeniedException || REFUSALS.stream().anyMatch(reason::contains);
+        return failure instanceof AccessDeniedException
+                || REJECTION_REASONS.stream().anyMatch(reason::contains);
     }
 
     static <T> T asIoException(Action<T> action) throws IOException {

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.tarndb.storage.env.FileHandle;
 
-/** An open file: what is put under its name or deleted later does not change what it reads. */
+/** A reader over an open file. Replacing or deleting the object does not affect it. */
 final class LocalObjectReader implements ObjectReader {
     private final Path path;
     private final FileHandle file;
@@ -26,7 +26,8 @@ final class LocalObjectReader implements ObjectReader {
     public void readFully(long position, byte[] target, int offset, int length) throws IOException {
         int read = LocalFailures.asIoException(() -> file.read(position, target, offset, length));
         if (read < length) {
-            throw new EOFException(path + " has " + sizeBytes + " bytes; there are no " + length + " at " + position);
+            throw new EOFException("cannot read " + length + " bytes at offset " + position + " of " + path + " ("
+                    + sizeBytes + " bytes)");
         }
     }
 

@@ -21,25 +21,23 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Objects as files below a directory. The bytes go to a temporary file beside the place, are forced to the disk, and get their
- * name whole: by a rename where the object may be replaced, by a hard link where it must be absent, which the file system
- * refuses to all but one. Then the directory is forced.
+ * An object store in a local directory.
  *
- * <p>A volume without hard links is refused ({@link PutIfAbsentProbe}), and there is no other way for it: a lock file or a
- * check before a rename binds only those who take part in it, for instance no process that died between the two.
+ * <p>A put writes and syncs a temporary file, links or renames it into place, and syncs the directory. Put-if-absent
+ * uses a hard link, which fails atomically if the name exists. {@link PutIfAbsentProbe} rejects file systems without
+ * hard links; a lock file would not be a safe substitute because it only constrains cooperating processes.
  *
- * <p>Unlike other stores it can't have an object "a" beside an object "a/b": that is an error of the put, OBJECT_NOT_IN_STATE where
- * nothing was written.
+ * <p>Unlike in other stores, the keys "a" and "a/b" cannot coexist.
  */
 public final class LocalObjectStore implements ObjectStore {
-    /** Longer than any put takes: what is older was left by a process that died. */
-    private static final Duration ABANDONED = Duration.ofDays(1);
+    /** The age at which a temporary file is assumed to belong to a crashed process. */
+    private static final Duration ABANDONED_AGE = Duration.ofDays(1);
 
     private final Env env;
     private final FileSystem files;
     private final Path root;
 
-    /** @param root need not exist before the first put */
+    /** Opens a store. The root directory is created on the first put. */
     public LocalObjectStore(Env env, Path root) {
         this.env = env;
         this.files = env.files();
@@ -48,7 +46,7 @@ public final class LocalObjectStore implements ObjectStore {
 
     @Override
     public URI location() {
-        String uri = root.toUri().toString(); // ends with a slash only if the directory is there
+        String uri = root.toUri().toString(); // has a trailing slash only if the directory exists
         return URI.create(uri.endsWith("/") ? uri : uri + "/");
     }
 
@@ -67,7 +65,7 @@ public final class LocalObjectStore implements ObjectStore {
         return LocalFailures.asIoException(() -> {
             rename(writeTemporary(path, content, FileHandle::force), path);
             files.syncDirectory(parent(path));
-            return written(key, path);
+            return stat(key, path);
         });
     }
 
@@ -85,7 +83,7 @@ public final class LocalObjectStore implements ObjectStore {
         return new Batch();
     }
 
-    /** All files are written before the first is forced: the file system then has one large write to do, and few small ones. */
+    /** A batch that writes all files before syncing any, which lets the file system combine the writes. */
     private final class Batch implements PutBatch {
         private final Queue<Path> unforced = new ConcurrentLinkedQueue<>();
 
@@ -112,7 +110,7 @@ public final class LocalObjectStore implements ObjectStore {
             LocalFailures.asIoException(() -> {
                 Set<Path> directories = new LinkedHashSet<>();
                 for (Path path; (path = unforced.poll()) != null; ) {
-                    if (files.exists(path)) { // and was not given up since
+                    if (files.exists(path)) { // may have been discarded since the put
                         force(path);
                         directories.add(parent(path));
                     }
@@ -137,16 +135,19 @@ public final class LocalObjectStore implements ObjectStore {
             Path temporary = writeTemporary(path, file -> file.write(0, content, 0, content.length), FileHandle::force);
             try {
                 boolean created = link(temporary, path);
-                // Also for one who comes second: what is taken is durable once that is said.
+                // Sync even if another writer won: an object that is reported as existing must be durable.
                 files.syncDirectory(parent(path));
-                return created ? Optional.of(written(key, path)) : Optional.empty();
+                return created ? Optional.of(stat(key, path)) : Optional.empty();
             } finally {
                 discard(temporary);
             }
         });
     }
 
-    /** @throws NotWrittenException where the file system says why there is no link; after an error of the disk there may be one */
+    /**
+     * Creates a hard link. Throws {@link NotWrittenException} only for a definite rejection; after an I/O error the
+     * link may exist.
+     */
     private boolean link(Path temporary, Path path) throws NotWrittenException {
         try {
             return files.link(temporary, path);
@@ -158,7 +159,7 @@ public final class LocalObjectStore implements ObjectStore {
         }
     }
 
-    /** A link would be refused as for an object that is there, and nobody would see one. */
+    /** Rejects a directory at the path, which would otherwise look like a conflict with an invisible object. */
     private void requireNoDirectory(Path path) throws NotWrittenException {
         try {
             if (files.status(path).filter(FileStatus::directory).isEmpty()) {
@@ -167,21 +168,20 @@ public final class LocalObjectStore implements ObjectStore {
         } catch (TarnException e) {
             throw new NotWrittenException(String.valueOf(e.getMessage()), e);
         }
-        throw new TarnException(
-                ErrorCode.OBJECT_NOT_IN_STATE,
-                path + " is a directory, where a file is to be; remove it, or use another location");
+        throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "\"" + path + "\" is a directory")
+                .withHint("Remove the directory, or use another location.");
     }
 
-    /** @throws NotWrittenException whatever fails: the object has no name so far */
-    private Path writeTemporary(Path path, FileCopies.Content content, Consumer<FileHandle> end)
+    /** Writes a temporary file. Every failure is definite because the object is not visible yet. */
+    private Path writeTemporary(Path path, FileCopies.Content content, Consumer<FileHandle> beforeClose)
             throws NotWrittenException {
-        Thread.yield(); // to those who wait while an object was made
+        Thread.yield(); // let waiting threads run after the CPU-bound encoding
         Path temporary = path.resolveSibling(Keys.TEMPORARY + env.entropy().nextUuid());
         try {
             files.createDirectories(parent(path));
             try (FileHandle file = files.open(temporary, OpenMode.CREATE)) {
                 content.writeTo(file);
-                end.accept(file);
+                beforeClose.accept(file);
             }
             return temporary;
         } catch (TarnException | IOException e) {
@@ -190,18 +190,18 @@ public final class LocalObjectStore implements ObjectStore {
         }
     }
 
-    /** What can't be removed now is removed by a later {@link #list}. */
+    /** Tries to delete a temporary file. */
     private void discard(Path temporary) {
         try {
             if (files.status(temporary).isPresent()) {
                 files.delete(temporary);
             }
         } catch (TarnException e) {
-            // the object's own fate is what the caller is told of; see above for the file's
+            // Must not mask the outcome of the put. A later list() deletes the file.
         }
     }
 
-    private ObjectInfo written(String key, Path path) throws IOException {
+    private ObjectInfo stat(String key, Path path) throws IOException {
         FileStatus status = files.status(path).orElseThrow(() -> new ObjectNotFoundException(uriOf(key)));
         return info(key, status);
     }
@@ -224,7 +224,7 @@ public final class LocalObjectStore implements ObjectStore {
 
     @Override
     public ObjectReader open(String key) throws IOException {
-        Thread.yield(); // to those who wait while the object before it was made use of
+        Thread.yield(); // let waiting threads run between files
         Path path = pathOf(key);
         if (head(key).isEmpty()) {
             throw new ObjectNotFoundException(uriOf(key));
@@ -255,7 +255,7 @@ public final class LocalObjectStore implements ObjectStore {
     private void walk(String directory, String prefix, List<ObjectInfo> found) {
         for (Path path : files.list(root.resolve(directory))) {
             String name = String.valueOf(path.getFileName());
-            Optional<FileStatus> status = files.status(path); // empty: removed since
+            Optional<FileStatus> status = files.status(path); // empty if deleted concurrently
             if (status.isEmpty()) {
                 continue;
             }
@@ -273,7 +273,7 @@ public final class LocalObjectStore implements ObjectStore {
     }
 
     private void removeIfAbandoned(Path temporary, FileStatus status) {
-        if (status.modified().isBefore(env.clock().now().minus(ABANDONED))) {
+        if (status.modified().isBefore(env.clock().now().minus(ABANDONED_AGE))) {
             discard(temporary);
         }
     }
@@ -300,7 +300,6 @@ public final class LocalObjectStore implements ObjectStore {
         files.syncDirectory(parent(path));
     }
 
-    /** There is nothing to let go of. */
     @Override
     public void close() {}
 

@@ -4,13 +4,11 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a store tells of an object.
+ * The metadata of an object.
  *
- * @param key relative to the store's location
- * @param sizeBytes of its content
- * @param modified when it was written last, by the store's clock
- * @param eTag tells two contents of a key apart for the caller of the moment; never stored and never compared with one of
- *     another call; null where the store has none
+ * @param key the key, relative to the store's location
+ * @param modified the last modification time according to the store's clock
+ * @param eTag the ETag that this call observed, or null; not to be stored or compared across calls
  */
 public record ObjectInfo(
         String key,
@@ -19,7 +17,7 @@ public record ObjectInfo(
         @Nullable String eTag) {
     public ObjectInfo {
         if (sizeBytes < 0) {
-            throw new IllegalArgumentException("size of " + key + ": " + sizeBytes);
+            throw new IllegalArgumentException("negative size for " + key + ": " + sizeBytes);
         }
     }
 }

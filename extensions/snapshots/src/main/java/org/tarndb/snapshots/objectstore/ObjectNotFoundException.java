@@ -3,11 +3,11 @@ package org.tarndb.snapshots.objectstore;
 import java.io.IOException;
 import java.net.URI;
 
-/** The store answered that there is no such object. */
+/** A definite response from the store that an object does not exist. */
 public final class ObjectNotFoundException extends IOException {
     private static final long serialVersionUID = 1;
 
     public ObjectNotFoundException(URI object) {
-        super("there is no object " + object);
+        super("object \"" + object + "\" does not exist");
     }
 }

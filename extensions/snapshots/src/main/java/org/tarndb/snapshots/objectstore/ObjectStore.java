@@ -7,86 +7,82 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Objects below one location, by key. Keys are relative to the location, with '/' between their parts, without an empty part,
- * "." or "..".
+ * A store of objects under one location. Keys are relative, slash-separated paths without empty, "." or ".." segments.
  *
  * <ul>
- *   <li>What a put returned from is durable, and visible to every {@code head}, {@code get} and {@code list} that begins later,
- *       of any process. Nobody sees an object in part.
- *   <li>{@link #putIfAbsent} is atomic against all other puts of that key by any process. A store that cannot do it is
- *       refused when it is opened ({@code PutIfAbsentProbe}).
- *   <li>A {@link NotWrittenException} of a write says that it did not happen and will not. Any other {@link IOException} of one
- *       says nothing of that: the answer may have been lost. In doubt it is the other. One of a read never means that the object
- *       is absent.
+ *   <li>A completed put is durable and visible to every later read or listing from any process. Partial objects are
+ *       never visible.
+ *   <li>{@link #putIfAbsent} is atomic with respect to all other puts of the key. {@link PutIfAbsentProbe} rejects
+ *       stores that ignore the condition.
+ *   <li>{@link NotWrittenException} means that a write had no effect. After any other {@link IOException} its outcome
+ *       is unknown.
+ *   <li>Only {@link ObjectNotFoundException} or an empty result means that an object is absent.
  * </ul>
  *
- * <p>Thread-safe. Calls may take as long as the store's time-outs allow, and do not react to interrupts before; see {@link
- * #brokenOffBy}.
+ * <p>Implementations must be thread-safe. Calls ignore interrupts and may block until they time out; see
+ * {@link #brokenOffBy}.
  */
 public interface ObjectStore extends AutoCloseable {
-    /** The location: absolute, ends with a slash. */
+    /** Returns the absolute location, with a trailing slash. */
     URI location();
 
-    /** Where an object is, as other tools address it. */
+    /** Returns the absolute URI of an object. */
     default URI uriOf(String key) {
-        // Not URI.resolve, which makes file:/x of file:///x.
+        // URI.resolve would turn file:///x into file:/x.
         return URI.create(location() + Keys.encode(key));
     }
 
-    /** Creates the object, or replaces it: durable on return. */
+    /** Creates or replaces an object. It is durable on return. */
     ObjectInfo put(String key, byte[] content) throws IOException;
 
-    /** Creates the object, or replaces it, with a file's bytes; for data files, which may be large: durable on return. */
+    /** Creates or replaces an object from a local file, which may be large. It is durable on return. */
     ObjectInfo putFile(String key, Path file) throws IOException;
 
-    /** Begins to put objects that become durable together. */
+    /** Starts a batch of puts that are made durable together. */
     default PutBatch batch() {
         return PutBatch.oneByOne(this);
     }
 
     /**
-     * Creates the object unless there is one: durable on return.
+     * Creates an object if it does not exist. It is durable on return.
      *
-     * @return empty when there is one; it may be the caller's own, of an attempt whose answer was lost
-     * @throws NotWrittenException when there is none of these bytes, for certain
+     * @return empty if the object exists, possibly from the caller's own earlier request whose response was lost
+     * @throws NotWrittenException if the content was definitely not written
      */
     Optional<ObjectInfo> putIfAbsent(String key, byte[] content) throws IOException;
 
-    /** What is known of an object without its bytes; empty when it is absent. */
+    /** Returns an object's metadata, or empty if it does not exist. */
     Optional<ObjectInfo> head(String key) throws IOException;
 
     /**
-     * The object's bytes, all of them.
+     * Reads a whole object.
      *
-     * @throws ObjectNotFoundException when it is absent
+     * @throws ObjectNotFoundException if it does not exist
      */
     byte[] get(String key) throws IOException;
 
     /**
-     * Opens an object for reading parts of it.
+     * Opens an object for random access.
      *
-     * @throws ObjectNotFoundException when it is absent
+     * @throws ObjectNotFoundException if it does not exist
      */
     ObjectReader open(String key) throws IOException;
 
-    /** All objects whose keys begin with the prefix, in no particular order. */
+    /** Lists the objects whose keys start with the prefix, in unspecified order. */
     List<ObjectInfo> list(String prefix) throws IOException;
 
-    /** Deletes the object; it is no error when it is absent. */
+    /** Deletes an object if it exists. */
     void delete(String key) throws IOException;
 
     /**
-     * The same store as one caller sees it: its calls end soon when they are broken off, by the cancellation's {@code
-     * TarnException}. A put or a deletion that was broken off may have happened, and may happen yet. A store whose calls are short,
-     * as those of files are, gives itself.
-     *
-     * @return not to be closed
+     * Returns a view whose calls fail promptly with the cancellation reason when canceled. A canceled put or delete may
+     * still take effect. Stores with short calls may return themselves. The view must not be closed.
      */
-    default ObjectStore brokenOffBy(BreakOff breakOff) {
+    default ObjectStore brokenOffBy(BreakOff cancellation) {
         return this;
     }
 
-    /** Lets go of connections and threads. */
+    /** Releases the store's connections and threads. */
     @Override
     void close();
 }

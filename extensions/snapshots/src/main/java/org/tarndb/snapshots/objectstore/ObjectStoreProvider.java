@@ -7,28 +7,25 @@ import java.util.Set;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.TarnException;
 
-/**
- * Opens the stores of some schemes. Found by {@link java.util.ServiceLoader}; its module need only be on the class path.
- * Thread-safe.
- */
+/** An object store plugin, discovered with {@link java.util.ServiceLoader}. Implementations must be thread-safe. */
 public interface ObjectStoreProvider {
-    /** In lower case, without the colon. */
+    /** Returns the supported URI schemes, in lower case. */
     Set<String> schemes();
 
     /**
-     * Looks at a location and its options, and reaches for nothing: what {@link #open} would refuse is told when it is written down.
+     * Validates a location and its options without connecting.
      *
-     * @throws TarnException {@code INVALID_PARAMETER_VALUE} as {@link #open}
+     * @throws TarnException INVALID_PARAMETER_VALUE if {@link #open} would reject them
      */
     void check(URI location, Map<String, String> options);
 
     /**
-     * Opens a store. Need not reach it, nor look whether it is safe: {@link ObjectStores} does.
+     * Opens a store. It need not connect or probe the store; {@link ObjectStores} does that.
      *
-     * @param location with one of the schemes; without user info, query and fragment
-     * @param options by their names in lower case; each provider documents its own
-     * @param env gives the files of {@link ObjectStore#putFile}, clock, waits and random numbers
-     * @throws TarnException {@code INVALID_PARAMETER_VALUE} for a location or an option that it does not take
+     * @param location a URI with a supported scheme and no user info, query or fragment
+     * @param options the provider-specific options, keyed by lower-case name
+     * @param env the source of local files, time and randomness
+     * @throws TarnException INVALID_PARAMETER_VALUE if the location or an option is invalid
      */
     ObjectStore open(URI location, Map<String, String> options, Env env) throws IOException;
 }

@@ -13,20 +13,20 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Opens the store of a location: files by itself, others by the providers on the class path. */
+/** A factory for object stores. {@code file:} is built in; other schemes come from an {@link ObjectStoreProvider}. */
 public final class ObjectStores {
     private static final String FILE = "file";
 
     private ObjectStores() {}
 
     /**
-     * Opens a store for reading and writing, after {@link PutIfAbsentProbe} has found it safe.
+     * Opens a store for writing and verifies it with {@link PutIfAbsentProbe}.
      *
-     * @param location an absolute URI; of a directory, with or without a slash at its end
-     * @param options as the provider has them; files have none
-     * @throws IOException when the store can't be reached
-     * @throws TarnException {@code INVALID_PARAMETER_VALUE} for a location or an option that nobody takes; {@code
-     *     OBJECT_STORE_UNSAFE}
+     * @param location an absolute URI, with an optional trailing slash
+     * @param options the provider-specific options; local directories have none
+     * @throws IOException if the store is unreachable
+     * @throws TarnException INVALID_PARAMETER_VALUE if the location or an option is invalid; OBJECT_STORE_UNSAFE if the
+     *     probe fails
      */
     public static ObjectStore open(URI location, Map<String, String> options, Env env) throws IOException {
         ObjectStore store = openToRead(location, options, env);
@@ -39,9 +39,9 @@ public final class ObjectStores {
         }
     }
 
-    /** Opens a store for one who only reads, and may not be allowed to write: nothing is tried. */
+    /** Opens a store without probing it, so write permission is not required. */
     public static ObjectStore openToRead(URI location, Map<String, String> options, Env env) throws IOException {
-        checkShape(location);
+        checkSyntax(location);
         if (isFile(location)) {
             return new LocalObjectStore(env, directory(location, options));
         }
@@ -49,12 +49,12 @@ public final class ObjectStores {
     }
 
     /**
-     * Looks at a location and its options, and reaches for nothing.
+     * Validates a location and its options without connecting.
      *
-     * @throws TarnException {@code INVALID_PARAMETER_VALUE} for what {@link #open} would refuse
+     * @throws TarnException INVALID_PARAMETER_VALUE if {@link #open} would reject them
      */
     public static void check(URI location, Map<String, String> options) {
-        checkShape(location);
+        checkSyntax(location);
         if (isFile(location)) {
             directory(location, options);
         } else {
@@ -62,18 +62,19 @@ public final class ObjectStores {
         }
     }
 
-    /** Keys belong to the credentials' chain, and a URI with user info would be told in messages. */
-    private static void checkShape(URI location) {
+    /** Validates the URI syntax. User info is rejected because locations appear in error messages. */
+    private static void checkSyntax(URI location) {
         if (location.getScheme() == null || location.isOpaque()) {
-            throw invalid("the location of an object store is a URI like file:///path/ or s3://bucket/path/");
+            throw invalid("object store location must be an absolute URI")
+                    .withHint("Use a URI such as file:///path/ or s3://bucket/path/.");
         }
         String authority = location.getRawAuthority();
         if (authority != null && authority.contains("@")) {
-            throw invalid(
-                    "the location of an object store has user info before its '@'; credentials are not taken there");
+            throw invalid("object store location must not contain user info");
         }
         if (location.getRawQuery() != null || location.getRawFragment() != null) {
-            throw invalid("the location " + location + " has a query or a fragment; give options as options");
+            throw invalid("location \"" + location + "\" must not contain a query or fragment")
+                    .withHint("Specify options separately from the location.");
         }
     }
 
@@ -86,12 +87,14 @@ public final class ObjectStores {
     }
 
     private static Path directory(URI location, Map<String, String> options) {
-        OptionValues.requireKnown("a directory", options.keySet(), Set.of());
+        OptionValues.requireKnown("a local directory", options.keySet(), Set.of());
         try {
             return Path.of(location);
         } catch (IllegalArgumentException e) {
             throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE, location + " is no path of a directory: " + e.getMessage(), e);
+                    ErrorCode.INVALID_PARAMETER_VALUE,
+                    "invalid directory path \"" + location + "\": " + e.getMessage(),
+                    e);
         }
     }
 
@@ -102,16 +105,17 @@ public final class ObjectStores {
                 return provider;
             }
         }
-        throw invalid("there is no object store for " + scheme + ": locations; known are " + known()
-                + ". Add the module that has it to the class path");
+        throw invalid("unrecognized object store scheme \"" + scheme + "\"")
+                .withDetail("Available schemes: " + availableSchemes() + ".")
+                .withHint("Add the store's module to the class path.");
     }
 
-    /** Of this class's loader: another one would be found by one thread and not by the next. */
+    /** Loads providers with this class's loader, because the context class loader varies between threads. */
     private static ServiceLoader<ObjectStoreProvider> providers() {
         return ServiceLoader.load(ObjectStoreProvider.class, ObjectStoreProvider.class.getClassLoader());
     }
 
-    private static Set<String> known() {
+    private static Set<String> availableSchemes() {
         Set<String> schemes = new TreeSet<>(Set.of(FILE));
         for (ObjectStoreProvider provider : providers()) {
             schemes.addAll(provider.schemes());

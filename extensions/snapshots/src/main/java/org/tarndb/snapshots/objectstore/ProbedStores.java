@@ -1,48 +1,46 @@
 package org.tarndb.snapshots.objectstore;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.IOException;
 import java.net.URI;
-import java.util.HashMap;
+import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.tarndb.storage.env.Env;
 
 /**
- * Remembers for an hour which stores {@link PutIfAbsentProbe} has found safe: a probe is five requests, more than a small
- * publication needs otherwise. Thread-safe.
+ * A one-hour cache of the stores that passed {@link PutIfAbsentProbe}. A probe takes five requests, which would be a
+ * large share of a small run. Thread-safe.
  */
 public final class ProbedStores {
-    private static final long TRUST_NANOS = TimeUnit.HOURS.toNanos(1);
 
     private record Store(URI location, Map<String, String> options) {}
 
-    /** When each was probed. */
-    @GuardedBy("this")
-    private final Map<Store, Long> probed = new HashMap<>();
+    private final Env env;
+    private final Cache<Store, Boolean> passed;
+
+    public ProbedStores(Env env) {
+        this.env = env;
+        this.passed = Caffeine.newBuilder()
+                .executor(Runnable::run)
+                .ticker(env.clock()::nanoTime)
+                .expireAfterWrite(Duration.ofHours(1))
+                .build();
+    }
 
     /**
-     * Probes a store that is to be written to, unless that was done within the hour.
+     * Probes a store unless it passed within the last hour.
      *
-     * @param options that it was opened with
-     * @throws IOException when it can't be reached
-     * @throws org.tarndb.storage.error.TarnException {@code OBJECT_STORE_UNSAFE}
+     * @param options the options that the store was opened with
+     * @throws IOException if the store is unreachable
+     * @throws org.tarndb.storage.error.TarnException OBJECT_STORE_UNSAFE if the probe fails
      */
-    public void check(ObjectStore store, Map<String, String> options, Env env) throws IOException {
-        Store probing = new Store(store.location(), Map.copyOf(options));
-        long now = env.clock().nanoTime();
-        if (!isTrusted(probing, now)) {
+    public void check(ObjectStore store, Map<String, String> options) throws IOException {
+        Store key = new Store(store.location(), Map.copyOf(options));
+        // Not a loading get: waiting for another caller's probe could not be canceled.
+        if (passed.getIfPresent(key) == null) {
             PutIfAbsentProbe.check(store, "", env.entropy());
-            trust(probing, now);
+            passed.put(key, true);
         }
-    }
-
-    private synchronized boolean isTrusted(Store store, long now) {
-        probed.values().removeIf(since -> now - since >= TRUST_NANOS);
-        return probed.containsKey(store);
-    }
-
-    private synchronized void trust(Store store, long now) {
-        probed.put(store, now);
     }
 }

@@ -4,21 +4,22 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Puts of objects that nobody knows of yet, whose durability is waited for once: to force several files one after the other takes
- * hardly longer than one. Each is visible on return, and whole; durable when {@link #settle} has returned. After a crash before that
- * it may be there without being whole. Thread-safe.
+ * A group of puts that are synced together, which is much cheaper than syncing each one.
+ *
+ * <p>Each object is visible when its put returns and durable when {@link #settle} returns. A crash in between may leave
+ * partial objects, so nothing may reference them until then. Thread-safe.
  */
 public interface PutBatch {
-    /** As {@link ObjectStore#put}, but for the durability. */
+    /** Writes an object like {@link ObjectStore#put}, with deferred durability. */
     void put(String key, byte[] content) throws IOException;
 
-    /** As {@link ObjectStore#putFile}, but for the durability. */
+    /** Writes an object like {@link ObjectStore#putFile}, with deferred durability. */
     void putFile(String key, Path file) throws IOException;
 
-    /** All that was put before is durable on return. After a failure it may never be: the objects are to be given up. */
+    /** Makes all earlier puts durable. If this fails, the caller must abandon the objects. */
     void settle() throws IOException;
 
-    /** A batch of puts that are durable one by one. */
+    /** Returns a batch in which every put is immediately durable. */
     static PutBatch oneByOne(ObjectStore store) {
         return new PutBatch() {
             @Override

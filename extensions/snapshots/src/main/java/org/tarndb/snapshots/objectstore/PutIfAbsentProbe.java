@@ -9,8 +9,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Finds a store that takes a conditional put and ignores its condition, as some servers of S3 do, some of them only for
- * buckets with a certain past. It can't find one that looks and puts in two steps.
+ * A check for stores that accept a conditional put but ignore the condition, as some S3-compatible servers do. It
+ * cannot detect a store that evaluates the condition non-atomically.
  */
 public final class PutIfAbsentProbe {
     private static final String KEY_PREFIX = "tarn-probe-";
@@ -18,26 +18,24 @@ public final class PutIfAbsentProbe {
     private PutIfAbsentProbe() {}
 
     /**
-     * Tries it with an object of its own, which it deletes.
+     * Probes the store with a temporary object.
      *
-     * @param prefix of the key, where the caller may write; empty or ends with a slash
-     * @throws TarnException {@code OBJECT_STORE_UNSAFE} when a put replaced an object that it was to leave alone, or an object is
-     *     not there that was put
+     * @param prefix a writable key prefix; empty or ending with a slash
+     * @throws TarnException OBJECT_STORE_UNSAFE if the store overwrites or loses the object
      */
     public static void check(ObjectStore store, String prefix, Entropy entropy) throws IOException {
         String key = prefix + KEY_PREFIX + entropy.nextUuid();
         byte[] first = ("first " + entropy.nextUuid()).getBytes(UTF_8);
         byte[] second = ("second " + entropy.nextUuid()).getBytes(UTF_8);
         try {
-            // "Taken" at the first put may be the answer to a repetition of it whose own answer was lost.
+            // Ignore the first result: a client retry after a lost response reports the key as existing.
             store.putIfAbsent(key, first);
             boolean replaced = store.putIfAbsent(key, second).isPresent();
             if (replaced || !Arrays.equals(store.get(key), first)) {
-                throw unsafe(
-                        store, "ignores put-if-absent (If-None-Match: *): two writers could publish the same version");
+                throw unsafe(store, "ignores put-if-absent (If-None-Match: *)");
             }
         } catch (ObjectNotFoundException e) {
-            TarnException unsafe = unsafe(store, "does not have an object that was put a moment ago");
+            TarnException unsafe = unsafe(store, "lacks read-after-write consistency");
             deleteAfter(store, key, unsafe);
             throw unsafe;
         } catch (TarnException | IOException e) {
@@ -55,10 +53,8 @@ public final class PutIfAbsentProbe {
         }
     }
 
-    private static TarnException unsafe(ObjectStore store, String what) {
-        return new TarnException(
-                ErrorCode.OBJECT_STORE_UNSAFE,
-                "The object store at " + store.location() + " " + what
-                        + ". Use a store that has conditional puts and strong consistency");
+    private static TarnException unsafe(ObjectStore store, String problem) {
+        return new TarnException(ErrorCode.OBJECT_STORE_UNSAFE, "object store \"" + store.location() + "\" " + problem)
+                .withHint("Use a store with conditional puts and strong consistency.");
     }
 }

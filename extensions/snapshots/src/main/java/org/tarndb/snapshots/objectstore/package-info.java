@@ -1,7 +1,6 @@
 /**
- * Object stores: named, immutable byte strings below one location. Whoever uses one assumes no more of it than {@link
- * org.tarndb.snapshots.objectstore.ObjectStore} promises: no rename, no append, no order of listing, and that any answer may be
- * lost after the work was done.
+ * The object store abstraction and its local implementation. Callers must not rely on rename, append or listing order,
+ * and must expect that a response can be lost after the request took effect.
  */
 @NullMarked
 package org.tarndb.snapshots.objectstore;

@@ -8,34 +8,29 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Reads values of options. What can't be read is INVALID_PARAMETER_VALUE, by a message that names the option; it has no URL, which
- * may have a password.
+ * Parsers for store options. Invalid values raise INVALID_PARAMETER_VALUE. Messages omit URLs, which may contain
+ * passwords.
  */
 public final class OptionValues {
     private OptionValues() {}
 
     /**
-     * Refuses options that a store does not have.
+     * Rejects unrecognized options.
      *
-     * @param store as a message begins with it
-     * @param given names, in lower case
+     * @param store a description of the store for the error message
+     * @param names the lower-case option names to check
      */
-    public static void requireKnown(String store, Collection<String> given, Collection<String> known) {
-        for (String name : new TreeSet<>(given)) {
+    public static void requireKnown(String store, Collection<String> names, Collection<String> known) {
+        for (String name : new TreeSet<>(names)) {
             if (!known.contains(name)) {
-                throw invalid(store + " has no option " + name + "; it has "
-                        + (known.isEmpty() ? "none" : new TreeSet<>(known))
-                        + ", and a published table has format, manifest_store, partition_by and sort_by");
+                throw invalid("unrecognized option \"" + name + "\" for " + store)
+                        .withHint("Valid table options are format, manifest_store, partition_by and sort_by."
+                                + (known.isEmpty() ? "" : " Valid store options are " + new TreeSet<>(known) + "."));
             }
         }
     }
 
-    /**
-     * The URL of a service.
-     *
-     * @param option its name
-     * @param text null for an option that is not given, then so is the result
-     */
+    /** Parses an HTTP or HTTPS endpoint. Returns null if {@code text} is null. */
     public static @Nullable URI endpoint(String option, @Nullable String text) {
         if (text == null) {
             return null;
@@ -46,45 +41,36 @@ public final class OptionValues {
                 return uri;
             }
         } catch (IllegalArgumentException e) {
-            throw invalid("the option " + option + " is no URL"); // the cause would tell it
+            throw invalid("option \"" + option + "\" is not a valid URL"); // the cause would reveal the URL
         }
-        throw invalid("the option " + option + " is a URL like https://host:port, without user info");
+        throw invalid("option \"" + option + "\" must be an HTTP or HTTPS URL without user info");
     }
 
     private static boolean isHttp(@Nullable String scheme) {
         return "http".equalsIgnoreCase(scheme) || "https".equalsIgnoreCase(scheme);
     }
 
-    /**
-     * Whether something is wanted.
-     *
-     * @param option its name
-     */
+    /** Parses {@code true} or {@code false}. */
     public static boolean flag(String option, String text) {
         return switch (text) {
             case "true" -> true;
             case "false" -> false;
-            default -> throw invalid("the option " + option + " is true or false, not '" + text + "'");
+            default -> throw invalid("option \"" + option + "\" must be true or false, not \"" + text + "\"");
         };
     }
 
-    /**
-     * A number from 1 on.
-     *
-     * @param option its name
-     * @param text null for an option that is not given
-     * @param otherwise what it is then
-     */
-    public static int number(String option, @Nullable String text, int otherwise, int most) {
+    /** Parses an integer between 1 and {@code max}. Returns {@code defaultValue} if {@code text} is null. */
+    public static int number(String option, @Nullable String text, int defaultValue, int max) {
         try {
-            int number = text == null ? otherwise : Integer.parseInt(text);
-            if (number >= 1 && number <= most) {
+            int number = text == null ? defaultValue : Integer.parseInt(text);
+            if (number >= 1 && number <= max) {
                 return number;
             }
         } catch (NumberFormatException e) {
-            throw invalid("the option " + option + " is a number from 1 to " + most + ", not '" + text + "'");
+            throw invalid(
+                    "option \"" + option + "\" must be an integer between 1 and " + max + ", not \"" + text + "\"");
         }
-        throw invalid("the option " + option + " is a number from 1 to " + most + ", not " + text);
+        throw invalid("option \"" + option + "\" must be an integer between 1 and " + max + ", not " + text);
     }
 
     private static TarnException invalid(String message) {

@@ -1,4 +1,4 @@
-/** Options of stores, as text: what kinds of values there are. */
+/** Option parsing shared by object stores and manifest stores. */
 @NullMarked
 package org.tarndb.snapshots.option;
 

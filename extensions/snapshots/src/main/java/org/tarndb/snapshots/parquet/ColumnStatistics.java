@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.storage.type.Values;
 
-/** Gathers what is known of a column's values while they are written. For one thread. */
+/** An accumulator of one column's statistics. */
 final class ColumnStatistics {
     private final FileColumn column;
     private long values;
@@ -28,7 +28,7 @@ final class ColumnStatistics {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // it is only a matter of comparing a value that comes again once
+    @SuppressWarnings("ReferenceEquality") // identity only skips a redundant comparison
     private void widen(Object value) {
         if (low == null || (value != low && Values.compare(value, low) < 0)) {
             low = value;

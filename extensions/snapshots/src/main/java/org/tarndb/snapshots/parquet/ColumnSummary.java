@@ -4,12 +4,12 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.schema.FileColumn;
 
 /**
- * What is known of a column's values in one file.
+ * The statistics of one column in a file.
  *
- * @param sizeBytes of its pages, compressed
- * @param values rows, those with NULL among them
- * @param low the least value that is neither NULL nor NaN, in the file's form; null when there is none
- * @param high the greatest such value
+ * @param sizeBytes the compressed size
+ * @param values the number of values, including NULLs
+ * @param low the minimum excluding NULL and NaN, or null if there is none
+ * @param high the corresponding maximum
  */
 public record ColumnSummary(
         FileColumn column,

@@ -11,14 +11,17 @@ import org.jspecify.annotations.Nullable;
  * out as well, after it has made the dictionary, which takes longer than all else that is done to a value.
  */
 final class DictionaryChoice {
-    /** Rows that are looked at. */
+    /** The number of leading rows sampled to choose encodings. */
     static final int ROWS = 4096;
 
-    private static final double MOST_DISTINCT = 0.95;
+    private static final double MAX_DISTINCT = 0.95;
 
     private DictionaryChoice() {}
 
-    /** Whether values of the column come again in the rows. */
+    /**
+     * Returns whether the sampled values repeat enough for dictionary encoding. Parquet would reach the same decision,
+     * but only after building the dictionary, which dominates the cost of writing.
+     */
     static boolean isWorthIt(List<@Nullable Object[]> rows, int column) {
         Set<Object> distinct = new HashSet<>();
         int values = 0;
@@ -29,6 +32,6 @@ final class DictionaryChoice {
                 distinct.add(value instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : value);
             }
         }
-        return distinct.size() <= MOST_DISTINCT * values;
+        return distinct.size() <= MAX_DISTINCT * values;
     }
 }

@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A file that was written.
+ * The size and statistics of a written file.
  *
- * @param rowGroupOffsets where a reader may begin, in bytes
+ * @param rowGroupOffsets the byte offset of each row group
  */
 public record FileSummary(
         Path path, long sizeBytes, long rows, List<ColumnSummary> columns, List<Long> rowGroupOffsets) {

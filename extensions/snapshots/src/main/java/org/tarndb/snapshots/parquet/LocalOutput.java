@@ -7,7 +7,7 @@ import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 
-/** A new file of this machine, written from its start; it is not forced. */
+/** A Parquet output that writes a new local file sequentially, without syncing it. */
 final class LocalOutput implements OutputFile {
     private static final int BUFFER_BYTES = 1 << 16;
 
@@ -45,23 +45,18 @@ final class LocalOutput implements OutputFile {
         return path.toString();
     }
 
-    /**
-     * Writes the checksum into the file, whose stream has been closed.
-     *
-     * @param tailStart of the file's end
-     */
+    /** Writes the checksum of the bytes from {@code tailStart} onward. The stream must be closed. */
     void seal(long tailStart) {
         try (FileHandle file = files.open(path, OpenMode.READ_WRITE)) {
             TailChecksum.write(file, tailStart);
         }
     }
 
-    /** Of the file so far: without what is buffered, until its stream has been closed. */
+    /** Returns the number of bytes flushed to the file. */
     long sizeBytes() {
         return sizeBytes;
     }
 
-    /** For one thread. */
     private final class Stream extends PositionOutputStream {
         private final FileHandle file;
         private final byte[] buffer = new byte[BUFFER_BYTES];

@@ -26,26 +26,25 @@ import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Reads one required column of whole numbers that are written one after the other (Parquet's encoding PLAIN), and where in the
- * file each is: for long searches, as {@link ParquetTableReader} makes a row of each. Row groups and pages without a wanted number
- * are skipped. For one thread.
+ * A fast reader for one required, PLAIN-encoded integer column and its row positions. Unlike
+ * {@link ParquetTableReader}, it searches pages without materializing rows. Not thread-safe.
  */
 public final class NumberColumnReader implements AutoCloseable {
     private final OpenedFile file;
     private final ColumnDescriptor column;
     private final boolean isLong;
     private @Nullable PageReader pages;
-    /** Of the page, all of it. */
+    /** The values of the current page. */
     private ByteBuffer values = ByteBuffer.allocate(0);
 
     private int count;
-    /** Of the number at hand, in the page. */
+    /** The index of the current row in the page. */
     private int index = -1;
-    /** Of the page's first row, in the file. */
+    /** The file position of the page's first row. */
     private long pageStart;
-    /** Of the row group's first row, in the file. */
+    /** The file position of the row group's first row. */
     private long groupStart;
-    /** Of the row after the page, in the row group. */
+    /** The position of the next page's first row in the row group. */
     private long nextInGroup;
 
     private NumberColumnReader(OpenedFile file, PrimitiveType field) {
@@ -57,18 +56,17 @@ public final class NumberColumnReader implements AutoCloseable {
     }
 
     /**
-     * Opens a file.
+     * Opens a column. Takes ownership of {@code reader}, even on failure or an empty result.
      *
-     * @param name of the file, for messages
-     * @param reader closed with what is returned, or when this fails, or when it returns nothing
-     * @param wanted numbers of the column outside of it may be left out, and need not be
-     * @return empty when the column was written in another way
-     * @throws TarnException SNAPSHOT_CORRUPTED, OBJECT_STORE_FAILED
+     * @param name the file name for error messages
+     * @param range a pruning hint; values outside it may still be returned
+     * @return empty if the column has a different type or encoding
+     * @throws TarnException SNAPSHOT_CORRUPTED or OBJECT_STORE_FAILED
      */
     public static Optional<NumberColumnReader> open(
-            String name, ObjectReader reader, FileColumn column, ColumnPredicate.Range wanted) {
+            String name, ObjectReader reader, FileColumn column, ColumnPredicate.Range range) {
         Map<Integer, FileColumn> byId = Map.of(column.fieldId(), column);
-        OpenedFile file = OpenedFile.open(name, reader, byId, List.of(wanted));
+        OpenedFile file = OpenedFile.open(name, reader, byId, List.of(range));
         PrimitiveType field = file.fields().get(column.fieldId());
         if (field == null || !isNumber(field) || !isPlain(file, field)) {
             file.close();
@@ -83,7 +81,9 @@ public final class NumberColumnReader implements AutoCloseable {
                 && (type == PrimitiveTypeName.INT64 || type == PrimitiveTypeName.INT32);
     }
 
-    /** Levels are named among the encodings, and a required column has none. */
+    /**
+     * Returns whether all values are PLAIN-encoded. RLE and BIT_PACKED refer to levels, which a required column omits.
+     */
     private static boolean isPlain(OpenedFile file, PrimitiveType field) {
         return file.file().getFooter().getBlocks().stream()
                 .flatMap(group -> group.getColumns().stream())
@@ -97,42 +97,44 @@ public final class NumberColumnReader implements AutoCloseable {
                         encoding == Encoding.PLAIN || encoding == Encoding.RLE || encoding == Encoding.BIT_PACKED);
     }
 
-    /** Moves to the next row; false when there are no more. */
+    /** Advances to the next row. Returns false at the end. */
     public boolean next() {
         index++;
         return index < count || nextPage();
     }
 
     /**
-     * Moves on, from the row at hand, to the first whose number is not smaller. For a column in ascending order.
+     * Advances to the first row whose value is at least the target. The column must be in ascending order.
      *
-     * @return false when there is none
+     * @return false if there is no such row
      */
-    public boolean seek(long wanted) {
+    public boolean seek(long target) {
         index = Math.max(index, 0);
-        while (index >= count || at(count - 1) < wanted) {
+        while (index >= count || valueAt(count - 1) < target) {
             if (!nextPage()) {
                 return false;
             }
         }
-        if (at(index) < wanted) {
-            index = firstFrom(wanted);
+        if (valueAt(index) < target) {
+            index = search(target);
         }
         return true;
     }
 
-    /** The page's last number is not smaller, the one at hand is. Near ones are found soonest. */
-    private int firstFrom(long wanted) {
+    /**
+     * Runs an exponential search. The current value must be below the target, and the page's last value must not be.
+     */
+    private int search(long target) {
         int low = index;
         int step = 1;
-        while (low + step < count && at(low + step) < wanted) {
+        while (low + step < count && valueAt(low + step) < target) {
             low += step;
             step <<= 1;
         }
         int high = Math.min(low + step, count - 1);
         while (high - low > 1) {
             int middle = (low + high) >>> 1;
-            if (at(middle) < wanted) {
+            if (valueAt(middle) < target) {
                 low = middle;
             } else {
                 high = middle;
@@ -141,11 +143,11 @@ public final class NumberColumnReader implements AutoCloseable {
         return high;
     }
 
-    private long at(int place) {
-        return isLong ? values.getLong(place * Long.BYTES) : values.getInt(place * Integer.BYTES);
+    private long valueAt(int valueIndex) {
+        return isLong ? values.getLong(valueIndex * Long.BYTES) : values.getInt(valueIndex * Integer.BYTES);
     }
 
-    /** Moves to the first row of the next page that has rows. */
+    /** Advances to the first row of the next non-empty page. */
     private boolean nextPage() {
         try {
             do {
@@ -189,7 +191,7 @@ public final class NumberColumnReader implements AutoCloseable {
         values = bytes.toByteBuffer().slice().order(ByteOrder.LITTLE_ENDIAN);
         count = values.remaining() / (isLong ? Long.BYTES : Integer.BYTES);
         if (count != page.getValueCount()) {
-            throw file.damaged("a page has " + count + " numbers, not " + page.getValueCount());
+            throw file.damaged("page has " + count + " values, expected " + page.getValueCount());
         }
         long first = page.getFirstRowIndex().orElse(nextInGroup);
         pageStart = groupStart + first;
@@ -197,20 +199,20 @@ public final class NumberColumnReader implements AutoCloseable {
         index = 0;
     }
 
-    /** Of the row at hand. */
+    /** Returns the value of the current row. */
     public long number() {
-        return at(index);
+        return valueAt(index);
     }
 
-    /** The row's place in the file, from 0. */
+    /** Returns the zero-based position of the current row in the file. */
     public long position() {
         return pageStart + index;
     }
 
     /**
-     * Compares the file with what is known of it.
+     * Verifies the file's row count.
      *
-     * @throws TarnException SNAPSHOT_CORRUPTED when it has another number of rows
+     * @throws TarnException SNAPSHOT_CORRUPTED on a mismatch
      */
     public void check(long rows) {
         file.check(rows);

@@ -3,23 +3,23 @@ package org.tarndb.snapshots.parquet;
 import java.util.Set;
 
 /**
- * How a file is written.
+ * The settings for writing a Parquet file.
  *
- * @param rowGroupBytes encoded bytes that are held in memory before they are written as a row group
- * @param pageBytes encoded bytes of a column that are compressed together, and skipped together by readers
- * @param pageRows rows of a page at most
- * @param constants names of columns with the same long value in all rows: dictionary and statistics, which take longer than all else,
- *     are left out
+ * @param rowGroupBytes the encoded bytes buffered before a row group is flushed
+ * @param pageBytes the target encoded size of a page, the unit of compression and pruning
+ * @param pageRows the maximum number of rows per page
+ * @param constants columns that repeat one long value, for which costly dictionaries and statistics are disabled
  */
 public record ParquetOptions(int rowGroupBytes, int pageBytes, int pageRows, Set<String> constants) {
-    /** The least that Parquet's encoders take. */
+    /** The minimum that Parquet's encoders accept. */
     private static final int MIN_PAGE_BYTES = 64;
 
     private static final ParquetOptions DEFAULTS = new ParquetOptions(32 << 20, 1 << 20, 20_000);
 
     public ParquetOptions {
         if (rowGroupBytes < 1 || pageBytes < MIN_PAGE_BYTES || pageRows < 1) {
-            throw new IllegalArgumentException("row groups have a byte or more, pages " + MIN_PAGE_BYTES);
+            throw new IllegalArgumentException(
+                    "sizes must be positive, and pageBytes must be at least " + MIN_PAGE_BYTES);
         }
         constants = Set.copyOf(constants);
     }

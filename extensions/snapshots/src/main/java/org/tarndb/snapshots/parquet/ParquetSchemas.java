@@ -13,7 +13,7 @@ import org.apache.parquet.schema.Types;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.storage.type.SqlType;
 
-/** The Parquet types of file columns: those of the Iceberg specification, appendix A "Parquet". */
+/** The mapping of file columns to Parquet types (Iceberg specification, appendix A). */
 final class ParquetSchemas {
     private static final int MAX_INT_DIGITS = 9;
     private static final int MAX_LONG_DIGITS = 18;
@@ -90,12 +90,12 @@ final class ParquetSchemas {
                         : PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY;
     }
 
-    /** The least number of bytes that hold every decimal of so many digits, in two's complement. */
+    /** Returns the minimum two's complement length for a decimal precision. */
     static int decimalBytes(int precision) {
         return BigInteger.TEN.pow(precision).subtract(BigInteger.ONE).bitLength() / Byte.SIZE + 1;
     }
 
-    /** Whether a field of a file can be the column, or can have been when its type was narrower. */
+    /** Returns whether a field has the column's type or a type that can be widened to it. */
     static boolean isOf(PrimitiveType field, FileColumn column) {
         PrimitiveTypeName type = field.getPrimitiveTypeName();
         boolean isType = switch (column.fileType()) {

@@ -21,25 +21,26 @@ import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Reads the rows of one data file that meet all predicates. Only the columns asked for are read; row groups and pages that the
- * file's statistics rule out are skipped. A column that the file does not have, being of a later version of the table, is NULL.
- * It holds the pages of one row group in memory, of the columns read. For one thread.
+ * A reader for the rows of one data file that match all predicates.
+ *
+ * <p>It reads only the required columns and uses statistics to skip row groups and pages. Columns added after the file
+ * was written read as NULL. One row group is held in memory at a time. Not thread-safe.
  */
 public final class ParquetTableReader implements AutoCloseable {
     private final OpenedFile file;
     private final int width;
-    private final List<FileColumn> read;
+    private final List<FileColumn> readColumns;
     private final ColumnPredicate[] predicates;
     private final MessageType fileColumns;
     private final RowSlots slots;
     private @Nullable RecordReader<@Nullable Object[]> records;
-    /** Of the row group's first row, in the file. */
+    /** The file position of the row group's first row. */
     private long groupStart;
-    /** The rows of the group that are read, by their places in it; null where none is skipped. */
+    /** The selected positions in the row group, or null if all rows are read. */
     private PrimitiveIterator.@Nullable OfLong positions;
 
     private long nextInGroup;
-    private long left;
+    private long remainingInGroup;
     private long position = -1;
     private @Nullable Object[] row = {};
     private boolean atEnd;
@@ -47,13 +48,13 @@ public final class ParquetTableReader implements AutoCloseable {
     private ParquetTableReader(
             OpenedFile file,
             int width,
-            List<FileColumn> read,
+            List<FileColumn> readColumns,
             List<ColumnPredicate> predicates,
             MessageType fileColumns,
             RowSlots slots) {
         this.file = file;
         this.width = width;
-        this.read = read;
+        this.readColumns = readColumns;
         this.predicates = predicates.toArray(ColumnPredicate[]::new);
         this.fileColumns = fileColumns;
         this.slots = slots;
@@ -61,14 +62,12 @@ public final class ParquetTableReader implements AutoCloseable {
     }
 
     /**
-     * Opens a file.
+     * Opens a file. Takes ownership of {@code reader}, even on failure.
      *
-     * @param name of the file, for messages
-     * @param reader closed with the reader that is returned, or when this fails
-     * @param projection the columns of a row, in this order
-     * @param predicates on any of the table's columns
-     * @param columns of the table: where those of predicates are found
-     * @throws TarnException SNAPSHOT_CORRUPTED when it is no whole Parquet file, OBJECT_STORE_FAILED
+     * @param name the file name for error messages
+     * @param projection the columns to return, in output order
+     * @param columns all table columns, used to resolve the predicates
+     * @throws TarnException SNAPSHOT_CORRUPTED or OBJECT_STORE_FAILED
      */
     public static ParquetTableReader open(
             String name,
@@ -76,56 +75,56 @@ public final class ParquetTableReader implements AutoCloseable {
             List<FileColumn> projection,
             List<ColumnPredicate> predicates,
             List<FileColumn> columns) {
-        List<FileColumn> read = new ArrayList<>(projection);
+        List<FileColumn> readColumns = new ArrayList<>(projection);
         for (ColumnPredicate predicate : predicates) {
             columns.stream()
-                    .filter(column -> column.fieldId() == predicate.fieldId() && !read.contains(column))
-                    .forEach(read::add);
+                    .filter(column -> column.fieldId() == predicate.fieldId() && !readColumns.contains(column))
+                    .forEach(readColumns::add);
         }
         Map<Integer, FileColumn> byId = new HashMap<>();
-        read.forEach(column -> byId.put(column.fieldId(), column));
+        readColumns.forEach(column -> byId.put(column.fieldId(), column));
         OpenedFile file = OpenedFile.open(name, reader, byId, predicates);
-        return of(file, projection.size(), read, predicates);
+        return of(file, projection.size(), readColumns, predicates);
     }
 
     private static ParquetTableReader of(
-            OpenedFile file, int width, List<FileColumn> read, List<ColumnPredicate> predicates) {
+            OpenedFile file, int width, List<FileColumn> readColumns, List<ColumnPredicate> predicates) {
         List<Type> present = new ArrayList<>();
         List<FileColumn> presentColumns = new ArrayList<>();
-        int[] places = new int[read.size()];
-        for (int i = 0; i < read.size(); i++) {
-            PrimitiveType field = file.fields().get(read.get(i).fieldId());
+        int[] slotIndexes = new int[readColumns.size()];
+        for (int i = 0; i < readColumns.size(); i++) {
+            PrimitiveType field = file.fields().get(readColumns.get(i).fieldId());
             if (field != null) {
-                places[present.size()] = i;
+                slotIndexes[present.size()] = i;
                 present.add(field);
-                presentColumns.add(read.get(i));
+                presentColumns.add(readColumns.get(i));
             }
         }
         MessageType fileColumns = file.part(present.toArray(Type[]::new));
-        RowSlots slots = new RowSlots(read.size(), fileColumns, presentColumns, Arrays.copyOf(places, present.size()));
-        return new ParquetTableReader(file, width, read, predicates, fileColumns, slots);
+        RowSlots slots = new RowSlots(
+                readColumns.size(), fileColumns, presentColumns, Arrays.copyOf(slotIndexes, present.size()));
+        return new ParquetTableReader(file, width, readColumns, predicates, fileColumns, slots);
     }
 
     /**
-     * Compares the file with what is known of it: not each footer has a checksum.
+     * Verifies the file against its manifest entry, because footers from other writers have no checksum.
      *
-     * @param rows that it has
-     * @param fieldIds of columns that it has; not necessarily all
-     * @throws TarnException SNAPSHOT_CORRUPTED
+     * @param fieldIds fields that the file must contain
+     * @throws TarnException SNAPSHOT_CORRUPTED on a mismatch
      */
     public void check(long rows, Set<Integer> fieldIds) {
         file.check(rows);
         if (!file.fields().keySet().containsAll(fieldIds)) {
             throw file.damaged(
-                    "of its columns " + fieldIds + " it has " + file.fields().keySet());
+                    "expected fields " + fieldIds + ", found " + file.fields().keySet());
         }
     }
 
-    /** Moves to the next row; false when there are no more. */
+    /** Advances to the next matching row. Returns false at the end. */
     public boolean next() {
         try {
             while (advance()) {
-                if (meetsAll()) {
+                if (matchesPredicates()) {
                     return true;
                 }
             }
@@ -136,16 +135,16 @@ public final class ParquetTableReader implements AutoCloseable {
     }
 
     private boolean advance() throws IOException {
-        while (left == 0) {
+        while (remainingInGroup == 0) {
             if (atEnd || !nextRowGroup()) {
                 atEnd = true;
                 return false;
             }
         }
-        left--;
+        remainingInGroup--;
         position = groupStart + (positions != null ? positions.nextLong() : nextInGroup++);
-        RecordReader<@Nullable Object[]> from = records;
-        row = from == null ? new @Nullable Object[read.size()] : from.read();
+        RecordReader<@Nullable Object[]> recordReader = records;
+        row = recordReader == null ? new @Nullable Object[readColumns.size()] : recordReader.read();
         return true;
     }
 
@@ -154,7 +153,7 @@ public final class ParquetTableReader implements AutoCloseable {
         if (pages == null) {
             return false;
         }
-        left = pages.getRowCount();
+        remainingInGroup = pages.getRowCount();
         positions = pages.getRowIndexes().orElse(null);
         groupStart = pages.getRowIndexOffset().orElse(0L);
         nextInGroup = 0;
@@ -166,7 +165,7 @@ public final class ParquetTableReader implements AutoCloseable {
         return true;
     }
 
-    private boolean meetsAll() {
+    private boolean matchesPredicates() {
         for (ColumnPredicate predicate : predicates) {
             if (!predicate.test(valueOf(predicate.fieldId()))) {
                 return false;
@@ -176,20 +175,20 @@ public final class ParquetTableReader implements AutoCloseable {
     }
 
     private @Nullable Object valueOf(int fieldId) {
-        for (int i = 0; i < read.size(); i++) {
-            if (read.get(i).fieldId() == fieldId) {
+        for (int i = 0; i < readColumns.size(); i++) {
+            if (readColumns.get(i).fieldId() == fieldId) {
                 return row[i];
             }
         }
         return null;
     }
 
-    /** The row's place in the file, from 0. */
+    /** Returns the zero-based position of the current row in the file. */
     public long position() {
         return position;
     }
 
-    /** The row's values, one for each column of the projection. The array is the caller's. */
+    /** Returns the projected values of the current row. The caller may keep the array. */
     public @Nullable Object[] row() {
         return row.length == width ? row : Arrays.copyOf(row, width);
     }

@@ -23,23 +23,23 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Writes one data file of this machine: Parquet, pages compressed with Zstandard. It holds up to one row group in memory and a page
- * for each column, see {@link ParquetOptions}. The file is complete after {@link #finish}, and not forced. For one thread.
+ * A writer for one local, Zstandard-compressed Parquet file. It buffers up to one row group plus one page per column.
+ * The file is complete, but not synced, after {@link #finish}. Not thread-safe.
  */
 public final class ParquetTableWriter implements AutoCloseable {
     private static final int MAX_ROWS_BETWEEN_SIZE_CHECKS = 1000;
-    /** The size is asked for after each row, and takes longer to find out than to write a value: it is looked at that often. */
-    private static final int ROWS_SHARE_BETWEEN_SIZES = 100;
+    /** Computing the size is expensive, so it is refreshed only when the row count has grown by 1%. */
+    private static final int SIZE_REFRESH_DIVISOR = 100;
 
     private final Path path;
     private final LocalOutput output;
     private final List<FileColumn> columns;
     private final ColumnStatistics[] statistics;
     private final Builder builder;
-    /** By which the encodings are chosen; they are written when there are enough. */
-    private final List<@Nullable Object[]> firstRows = new ArrayList<>();
+    /** Rows buffered until there are enough to choose the encodings. */
+    private final List<@Nullable Object[]> sampleRows = new ArrayList<>();
 
-    private long firstBytes;
+    private long sampleBytes;
 
     private @Nullable ParquetWriter<@Nullable Object[]> writer;
     private long rows;
@@ -56,44 +56,43 @@ public final class ParquetTableWriter implements AutoCloseable {
     }
 
     /**
-     * Begins a file.
+     * Creates a writer for a file that must not exist yet.
      *
-     * @param path where there is no file
-     * @param afterPart run, in the thread that writes, each time a part of a page has been compressed
+     * @param yieldPoint called in the writing thread after each compression step
      */
     public static ParquetTableWriter create(
-            FileSystem files, Path path, List<FileColumn> columns, ParquetOptions options, Runnable afterPart) {
+            FileSystem files, Path path, List<FileColumn> columns, ParquetOptions options, Runnable yieldPoint) {
         LocalOutput output = new LocalOutput(files, path);
         return new ParquetTableWriter(
-                path, output, columns, new Builder(output, columns, options).configured(options, afterPart));
+                path, output, columns, new Builder(output, columns, options).configured(options, yieldPoint));
     }
 
     /**
-     * Adds a row: one value for each column, in the form that {@link org.tarndb.snapshots.schema.FileType} says. The array is the
-     * writer's from then on.
+     * Adds a row in the representation defined by {@link org.tarndb.snapshots.schema.FileType}. Takes ownership of the
+     * array.
      */
     public void write(@Nullable Object[] row) {
         for (int i = 0; i < row.length; i++) {
             statistics[i].add(row[i]);
         }
         rows++;
-        ParquetWriter<@Nullable Object[]> begun = writer;
-        if (begun == null) {
-            firstRows.add(row);
-            firstBytes += bytesOf(row);
-            if (firstRows.size() >= DictionaryChoice.ROWS || firstBytes >= builder.pageBytes) {
+        ParquetWriter<@Nullable Object[]> delegate = writer;
+        if (delegate == null) {
+            sampleRows.add(row);
+            sampleBytes += bytesOf(row);
+            if (sampleRows.size() >= DictionaryChoice.ROWS || sampleBytes >= builder.pageBytes) {
                 begin();
             }
             return;
         }
         try {
-            begun.write(row);
+            delegate.write(row);
         } catch (IOException e) {
             throw failed(path, e);
         }
     }
 
-    /** Roughly, as it will be encoded. */
+    /** Estimates the encoded size of a row. */
     private static long bytesOf(@Nullable Object[] row) {
         long bytes = 0;
         for (Object value : row) {
@@ -106,14 +105,14 @@ public final class ParquetTableWriter implements AutoCloseable {
 
     private ParquetWriter<@Nullable Object[]> begin() {
         try {
-            ParquetWriter<@Nullable Object[]> begun =
-                    builder.withDictionariesFor(firstRows).build();
-            writer = begun;
-            for (@Nullable Object[] row : firstRows) {
-                begun.write(row);
+            ParquetWriter<@Nullable Object[]> delegate =
+                    builder.withDictionariesFor(sampleRows).build();
+            writer = delegate;
+            for (@Nullable Object[] row : sampleRows) {
+                delegate.write(row);
             }
-            firstRows.clear();
-            return begun;
+            sampleRows.clear();
+            return delegate;
         } catch (IOException e) {
             throw failed(path, e);
         }
@@ -123,34 +122,34 @@ public final class ParquetTableWriter implements AutoCloseable {
         return rows;
     }
 
-    /** What has been written, and what is buffered: about the file's size if it ended here, or a hundredth of its rows earlier. */
+    /** Estimates the file size including buffered data. The estimate may lag by 1% of the rows. */
     public long sizeBytes() {
-        ParquetWriter<@Nullable Object[]> begun = writer;
-        if (begun != null && rows >= nextSizeAtRow) {
-            knownSizeBytes = begun.getDataSize();
-            nextSizeAtRow = rows + 1 + rows / ROWS_SHARE_BETWEEN_SIZES;
+        ParquetWriter<@Nullable Object[]> delegate = writer;
+        if (delegate != null && rows >= nextSizeAtRow) {
+            knownSizeBytes = delegate.getDataSize();
+            nextSizeAtRow = rows + 1 + rows / SIZE_REFRESH_DIVISOR;
         }
         return knownSizeBytes;
     }
 
-    /** What the file has so far; whole row groups go to it. */
+    /** Returns the number of bytes flushed to the file, which grows one row group at a time. */
     public long writtenBytes() {
         return output.sizeBytes();
     }
 
-    /** Ends the file; written, not durable, on return. */
+    /** Completes the file without syncing it. */
     public FileSummary finish() {
         finished = true;
-        ParquetWriter<@Nullable Object[]> begun = writer != null ? writer : begin();
+        ParquetWriter<@Nullable Object[]> delegate = writer != null ? writer : begin();
         try {
-            begun.close();
+            delegate.close();
         } catch (IOException e) {
             throw failed(path, e);
         }
-        output.seal(TailChecksum.startIn(begun.getFooter()));
+        output.seal(TailChecksum.startIn(delegate.getFooter()));
         Map<String, Long> sizes = new HashMap<>();
         List<Long> offsets = new ArrayList<>();
-        for (BlockMetaData group : begun.getFooter().getBlocks()) {
+        for (BlockMetaData group : delegate.getFooter().getBlocks()) {
             offsets.add(group.getStartingPos());
             for (ColumnChunkMetaData chunk : group.getColumns()) {
                 sizes.merge(chunk.getPath().toDotString(), chunk.getTotalSize(), Long::sum);
@@ -164,14 +163,14 @@ public final class ParquetTableWriter implements AutoCloseable {
         return new FileSummary(path, output.sizeBytes(), rows, summaries, offsets);
     }
 
-    /** Lets go of the file; what there is of it, when it was not finished, is of no use. */
+    /** Closes the file. It is unusable unless {@link #finish} was called first. */
     @Override
     public void close() {
-        ParquetWriter<@Nullable Object[]> begun = writer;
-        if (!finished && begun != null) {
+        ParquetWriter<@Nullable Object[]> delegate = writer;
+        if (!finished && delegate != null) {
             finished = true;
             try {
-                begun.close();
+                delegate.close();
             } catch (IOException e) {
                 throw failed(path, e);
             }
@@ -180,7 +179,7 @@ public final class ParquetTableWriter implements AutoCloseable {
 
     private static TarnException failed(Path path, IOException cause) {
         return new TarnException(
-                ErrorCode.IO_ERROR, "the data file " + path + " could not be written: " + cause.getMessage(), cause);
+                ErrorCode.IO_ERROR, "could not write data file \"" + path + "\": " + cause.getMessage(), cause);
     }
 
     private static final class Builder extends ParquetWriter.Builder<@Nullable Object[], Builder> {
@@ -197,19 +196,19 @@ public final class ParquetTableWriter implements AutoCloseable {
             this.columns = columns;
         }
 
-        Builder withDictionariesFor(List<@Nullable Object[]> firstRows) {
+        Builder withDictionariesFor(List<@Nullable Object[]> sampleRows) {
             for (int i = 0; i < columns.size(); i++) {
                 FileColumn column = columns.get(i);
                 withDictionaryEncoding(
-                        column.name(), !constants.contains(column.name()) && DictionaryChoice.isWorthIt(firstRows, i));
+                        column.name(), !constants.contains(column.name()) && DictionaryChoice.isWorthIt(sampleRows, i));
             }
             return this;
         }
 
-        Builder configured(ParquetOptions options, Runnable afterPart) {
+        Builder configured(ParquetOptions options, Runnable yieldPoint) {
             options.constants().forEach(column -> withStatisticsEnabled(column, false));
             return withConf(new PlainParquetConfiguration())
-                    .withCodecFactory(new ZstdCodec(path, afterPart))
+                    .withCodecFactory(new ZstdCodec(path, yieldPoint))
                     .withCompressionCodec(CompressionCodecName.ZSTD)
                     .withRowGroupSize((long) options.rowGroupBytes())
                     .withPageSize(options.pageBytes())
@@ -226,9 +225,9 @@ public final class ParquetTableWriter implements AutoCloseable {
         }
 
         @Override
-        @SuppressWarnings("deprecation") // it must be there, and is not called
+        @SuppressWarnings("deprecation") // required override that is never called
         protected WriteSupport<@Nullable Object[]> getWriteSupport(Configuration configuration) {
-            throw TarnException.internal("A file was written with a configuration of Hadoop");
+            throw TarnException.internal("unexpected Hadoop configuration");
         }
 
         @Override

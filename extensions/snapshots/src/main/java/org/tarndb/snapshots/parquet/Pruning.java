@@ -17,43 +17,44 @@ import org.tarndb.snapshots.schema.ColumnPredicate.Range;
 import org.tarndb.snapshots.schema.FileColumn;
 
 /**
- * Predicates as Parquet's filters, by which row groups and pages are skipped. A filter may let through what the predicate does
- * not, never the other way round: bounds are always inclusive, and what the orders of SQL and Parquet differ in is not pushed.
+ * Conversion of column predicates to Parquet filters for skipping row groups and pages. A filter may match more rows
+ * than its predicate, but never fewer: bounds become inclusive, and types that SQL and Parquet order differently are
+ * not pushed down.
  */
 final class Pruning {
     private Pruning() {}
 
     /**
-     * The filter that all predicates together are.
+     * Returns the conjunction of the predicates.
      *
-     * @param fields of the file by field id; predicates on others are left out
+     * @param fields the file's fields by ID; predicates on other fields are ignored
      */
     static FilterCompat.Filter filter(
             List<ColumnPredicate> predicates, Map<Integer, PrimitiveType> fields, Map<Integer, FileColumn> columns) {
-        FilterPredicate all = null;
+        FilterPredicate conjunction = null;
         for (ColumnPredicate predicate : predicates) {
             PrimitiveType field = fields.get(predicate.fieldId());
             FileColumn column = columns.get(predicate.fieldId());
-            FilterPredicate one =
-                    field != null && column != null && predicate instanceof Range range && hasPath(field.getName())
+            FilterPredicate term =
+                    field != null && column != null && predicate instanceof Range range && isFilterable(field.getName())
                             ? range(range, field, column)
                             : null;
-            if (one != null) {
-                all = all == null ? one : FilterApi.and(all, one);
+            if (term != null) {
+                conjunction = conjunction == null ? term : FilterApi.and(conjunction, term);
             }
         }
-        return all == null ? FilterCompat.NOOP : FilterCompat.get(all);
+        return conjunction == null ? FilterCompat.NOOP : FilterCompat.get(conjunction);
     }
 
-    /** Filters take a name with a dot for a path into a group, and a column that is not in the file for one of NULLs. */
-    private static boolean hasPath(String name) {
+    /** Returns false for dotted names. Parquet would parse them as nested paths and treat the column as all NULL. */
+    private static boolean isFilterable(String name) {
         return name.indexOf('.') < 0;
     }
 
     private static @Nullable FilterPredicate range(Range range, PrimitiveType field, FileColumn column) {
         String name = field.getName();
         return switch (column.fileType()) {
-            case INTEGER, BIGINT, DATE, TIMESTAMP, TIME -> whole(range, field, column);
+            case INTEGER, BIGINT, DATE, TIMESTAMP, TIME -> integerRange(range, field, column);
             case STRING -> between(FilterApi.binaryColumn(name), text(range.low()), text(range.high()));
             case BINARY -> between(FilterApi.binaryColumn(name), bytes(range.low()), bytes(range.high()));
             case DECIMAL -> decimal(range, field, column);
@@ -61,7 +62,7 @@ final class Pruning {
         };
     }
 
-    private static @Nullable FilterPredicate whole(Range range, PrimitiveType field, FileColumn column) {
+    private static @Nullable FilterPredicate integerRange(Range range, PrimitiveType field, FileColumn column) {
         Long low = number(range.low(), column);
         Long high = number(range.high(), column);
         return switch (field.getPrimitiveTypeName()) {
@@ -76,7 +77,7 @@ final class Pruning {
         return value == null ? null : isTime ? (Long) value / ValueWriter.NANOS_PER_MICRO : (Long) value;
     }
 
-    /** A bound that no value of 32 bits is beyond need not be exact. */
+    /** Clamps a bound to the int range, which cannot exclude a matching INT32 value. */
     private static @Nullable Integer clamp(@Nullable Long value) {
         return value == null ? null : (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, value));
     }
@@ -85,11 +86,11 @@ final class Pruning {
         BigInteger low = unscaled(range.low(), column, false);
         BigInteger high = unscaled(range.high(), column, true);
         boolean isLong = (low == null || low.bitLength() < Long.SIZE) && (high == null || high.bitLength() < Long.SIZE);
-        Long least = low == null || !isLong ? null : (Long) low.longValue();
-        Long most = high == null || !isLong ? null : (Long) high.longValue();
+        Long min = low == null || !isLong ? null : (Long) low.longValue();
+        Long max = high == null || !isLong ? null : (Long) high.longValue();
         return switch (field.getPrimitiveTypeName()) {
-            case INT32 -> between(FilterApi.intColumn(field.getName()), clamp(least), clamp(most));
-            case INT64 -> between(FilterApi.longColumn(field.getName()), least, most);
+            case INT32 -> between(FilterApi.intColumn(field.getName()), clamp(min), clamp(max));
+            case INT64 -> between(FilterApi.longColumn(field.getName()), min, max);
             default -> null;
         };
     }

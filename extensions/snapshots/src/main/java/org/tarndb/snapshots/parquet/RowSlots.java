@@ -8,24 +8,19 @@ import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.schema.FileColumn;
 
-/** Puts the values of a row together while Parquet reads them. For one thread. */
+/** A materializer that assembles each row in an array. */
 final class RowSlots extends RecordMaterializer<@Nullable Object[]> {
     private final ValueConverter[] converters;
     private final GroupConverter root;
     private @Nullable Object[] row;
 
-    /**
-     * Slots for columns of a file.
-     *
-     * @param columns what is read, null where the file's column is not asked for
-     * @param places of each of them in the row
-     */
-    RowSlots(int width, MessageType fileColumns, List<FileColumn> columns, int[] places) {
+    /** Creates a materializer that stores {@code columns.get(i)} at array index {@code slotIndexes[i]}. */
+    RowSlots(int width, MessageType fileColumns, List<FileColumn> columns, int[] slotIndexes) {
         this.row = new @Nullable Object[width];
-        this.converters = new ValueConverter[places.length];
-        for (int i = 0; i < places.length; i++) {
+        this.converters = new ValueConverter[slotIndexes.length];
+        for (int i = 0; i < slotIndexes.length; i++) {
             converters[i] = new ValueConverter(
-                    this, places[i], columns.get(i), fileColumns.getType(i).asPrimitiveType());
+                    this, slotIndexes[i], columns.get(i), fileColumns.getType(i).asPrimitiveType());
         }
         this.root = new Root();
     }
@@ -34,7 +29,6 @@ final class RowSlots extends RecordMaterializer<@Nullable Object[]> {
         row[slot] = value;
     }
 
-    /** The row that was read, which is the caller's from now on. */
     @Override
     public @Nullable Object[] getCurrentRecord() {
         return row;

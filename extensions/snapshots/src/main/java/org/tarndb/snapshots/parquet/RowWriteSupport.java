@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.storage.error.TarnException;
 
-/** Hands rows to Parquet, value by value. For one thread. */
+/** An adapter that passes row arrays to Parquet. */
 final class RowWriteSupport extends WriteSupport<@Nullable Object[]> {
     private final List<FileColumn> columns;
     private final ValueWriter[] writers;
@@ -22,9 +22,9 @@ final class RowWriteSupport extends WriteSupport<@Nullable Object[]> {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // it must be there, and is not called
+    @SuppressWarnings("deprecation") // required override that is never called
     public WriteContext init(Configuration configuration) {
-        throw TarnException.internal("A file was written with a configuration of Hadoop");
+        throw TarnException.internal("unexpected Hadoop configuration");
     }
 
     @Override
@@ -39,23 +39,23 @@ final class RowWriteSupport extends WriteSupport<@Nullable Object[]> {
 
     @Override
     public void write(@Nullable Object[] row) {
-        RecordConsumer to = consumer;
-        if (to == null) {
-            throw TarnException.internal("A row was written to a file that is not open");
+        RecordConsumer output = consumer;
+        if (output == null) {
+            throw TarnException.internal("data file is not open");
         }
-        to.startMessage();
+        output.startMessage();
         for (int i = 0; i < writers.length; i++) {
             Object value = row[i];
             if (value != null) {
                 String name = columns.get(i).name();
-                to.startField(name, i);
-                writers[i].write(to, value);
-                to.endField(name, i);
+                output.startField(name, i);
+                writers[i].write(output, value);
+                output.endField(name, i);
             } else if (columns.get(i).isRequired()) {
                 throw TarnException.internal(
-                        "Column " + columns.get(i).name() + " of a row key is NULL in a row that is published");
+                        "null value in key column \"" + columns.get(i).name() + "\"");
             }
         }
-        to.endMessage();
+        output.endMessage();
     }
 }

@@ -5,16 +5,15 @@ import java.util.Arrays;
 import org.apache.parquet.io.ParquetDecodingException;
 import org.tarndb.snapshots.objectstore.LocationMention;
 import org.tarndb.snapshots.objectstore.ObjectReader;
-import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * A data file in its store. Its end is read at once, compared with its checksum, and kept. It tells the store's failures from
- * Parquet's, which has IOExceptions for bytes that it can't read, too.
+ * A reader that verifies and caches the tail of a data file (its page indexes and footer). Store failures are thrown as
+ * {@link TarnException} to distinguish them from the IOExceptions that Parquet throws for corrupted data.
  */
 final class StoredFile implements ObjectReader {
-    /** More than the end of most files. */
-    private static final int LAST_BYTES = 1 << 16;
+    /** The initial read size, which covers the tail of most files. */
+    private static final int TAIL_READ_BYTES = 1 << 16;
 
     private final String name;
     private final ObjectReader reader;
@@ -22,40 +21,40 @@ final class StoredFile implements ObjectReader {
     private final byte[] tail;
 
     /**
-     * Reads the end.
+     * Reads and verifies the tail.
      *
-     * @param name of the file, for messages
-     * @throws ParquetDecodingException when it is damaged
+     * @param name the file name for error messages
+     * @throws ParquetDecodingException if the tail is corrupted
      */
     StoredFile(String name, ObjectReader reader) {
         this.name = name;
         this.reader = reader;
         long size = reader.sizeBytes();
-        int length = (int) Math.min(size, LAST_BYTES);
-        byte[] last = new byte[length];
-        readStored(size - length, last, 0, length);
-        long start = startOf(last, size);
+        int length = (int) Math.min(size, TAIL_READ_BYTES);
+        byte[] bytes = new byte[length];
+        readStored(size - length, bytes, 0, length);
+        long start = startOf(bytes, size);
         if (start < size - length) {
-            last = new byte[Math.toIntExact(size - start)];
-            readStored(start, last, 0, last.length);
+            bytes = new byte[Math.toIntExact(size - start)];
+            readStored(start, bytes, 0, bytes.length);
         }
-        this.tailStart = size - last.length;
-        this.tail = last;
-        if (TailChecksum.isBroken(Arrays.copyOfRange(last, (int) (start - tailStart), last.length))) {
-            throw new ParquetDecodingException("the checksum of its indexes and its footer is of other bytes");
+        this.tailStart = size - bytes.length;
+        this.tail = bytes;
+        if (TailChecksum.isBroken(Arrays.copyOfRange(bytes, (int) (start - tailStart), bytes.length))) {
+            throw new ParquetDecodingException("footer checksum mismatch");
         }
     }
 
-    private static long startOf(byte[] last, long size) {
+    private static long startOf(byte[] bytes, long size) {
         try {
-            long start = TailChecksum.startOf(last, size - last.length);
+            long start = TailChecksum.startOf(bytes, size - bytes.length);
             if (start >= 0 && start < size && size - start < Integer.MAX_VALUE) {
                 return start;
             }
         } catch (NumberFormatException e) {
-            throw new ParquetDecodingException("it does not say where its footer begins", e);
+            throw new ParquetDecodingException("invalid footer offset", e);
         }
-        throw new ParquetDecodingException("it is too short for its indexes and its footer");
+        throw new ParquetDecodingException("footer offset is out of range");
     }
 
     @Override
@@ -90,11 +89,6 @@ final class StoredFile implements ObjectReader {
     }
 
     private TarnException failed(IOException cause) {
-        return new TarnException(
-                ErrorCode.OBJECT_STORE_FAILED,
-                "a data file" + LocationMention.unlessIn(cause.getMessage(), " ", name) + " could not be read: "
-                        + cause.getMessage()
-                        + "; look after the object store, then try again",
-                cause);
+        return LocationMention.failed("read data file", name, cause);
     }
 }

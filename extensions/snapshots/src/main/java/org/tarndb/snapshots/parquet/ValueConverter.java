@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.time.ZoneOffset;
 import java.util.UUID;
 import org.apache.parquet.column.Dictionary;
+import org.apache.parquet.column.values.dictionary.PlainValuesDictionary;
 import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.io.api.PrimitiveConverter;
 import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotation;
@@ -15,14 +16,14 @@ import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.storage.type.Values;
 
 /**
- * Takes the values of one column as they are in a file, which may have been written when the column's type was narrower, and puts
- * them into a row. For one thread.
+ * A converter that stores one column's Parquet values in the current row, widening them if the file was written with a
+ * narrower type. Not thread-safe.
  */
 final class ValueConverter extends PrimitiveConverter {
     private final RowSlots slots;
     private final int slot;
     private final FileColumn column;
-    /** Digits after the point of decimals in this file. */
+    /** The decimal scale used in this file. */
     private final int scale;
 
     private @Nullable Object[] dictionary = {};
@@ -46,37 +47,36 @@ final class ValueConverter extends PrimitiveConverter {
         dictionary = new @Nullable Object[values.getMaxId() + 1];
         for (int id = 0; id < dictionary.length; id++) {
             dictionary[id] = switch (column.fileType()) {
-                case STRING, DECIMAL_TEXT, BINARY, UUID -> of(values.decodeToBinary(id));
-                case FLOAT, DOUBLE -> floating(values, id);
+                case STRING, DECIMAL_TEXT, BINARY, UUID -> convert(values.decodeToBinary(id));
+                case FLOAT, DOUBLE -> decodeFloating(values, id);
                 case DECIMAL -> decimal(values, id);
-                default -> whole(values, id);
+                default -> decodeInteger(values, id);
             };
         }
     }
 
-    private Object floating(Dictionary values, int id) {
+    private Object decodeFloating(Dictionary values, int id) {
         return isFloat(values) ? (double) values.decodeToFloat(id) : values.decodeToDouble(id);
     }
 
     private static boolean isFloat(Dictionary values) {
-        return values instanceof org.apache.parquet.column.values.dictionary.PlainValuesDictionary.PlainFloatDictionary;
+        return values instanceof PlainValuesDictionary.PlainFloatDictionary;
     }
 
     private static boolean isInt(Dictionary values) {
-        return values
-                instanceof org.apache.parquet.column.values.dictionary.PlainValuesDictionary.PlainIntegerDictionary;
+        return values instanceof PlainValuesDictionary.PlainIntegerDictionary;
     }
 
     private static boolean isLong(Dictionary values) {
-        return values instanceof org.apache.parquet.column.values.dictionary.PlainValuesDictionary.PlainLongDictionary;
+        return values instanceof PlainValuesDictionary.PlainLongDictionary;
     }
 
     private Object decimal(Dictionary values, int id) {
-        return isInt(values) || isLong(values) ? whole(values, id) : of(values.decodeToBinary(id));
+        return isInt(values) || isLong(values) ? decodeInteger(values, id) : convert(values.decodeToBinary(id));
     }
 
-    private Object whole(Dictionary values, int id) {
-        return of(isInt(values) ? values.decodeToInt(id) : values.decodeToLong(id));
+    private Object decodeInteger(Dictionary values, int id) {
+        return convert(isInt(values) ? values.decodeToInt(id) : values.decodeToLong(id));
     }
 
     @Override
@@ -91,12 +91,12 @@ final class ValueConverter extends PrimitiveConverter {
 
     @Override
     public void addInt(int value) {
-        slots.set(slot, of(value));
+        slots.set(slot, convert(value));
     }
 
     @Override
     public void addLong(long value) {
-        slots.set(slot, of(value));
+        slots.set(slot, convert(value));
     }
 
     @Override
@@ -111,10 +111,10 @@ final class ValueConverter extends PrimitiveConverter {
 
     @Override
     public void addBinary(Binary value) {
-        slots.set(slot, of(value));
+        slots.set(slot, convert(value));
     }
 
-    private Object of(long value) {
+    private Object convert(long value) {
         return switch (column.fileType()) {
             case DECIMAL -> BigDecimal.valueOf(value, scale);
             case TIME -> value * ValueWriter.NANOS_PER_MICRO;
@@ -123,7 +123,7 @@ final class ValueConverter extends PrimitiveConverter {
         };
     }
 
-    private Object of(Binary value) {
+    private Object convert(Binary value) {
         return switch (column.fileType()) {
             case DECIMAL -> new BigDecimal(new BigInteger(value.getBytes()), scale);
             case DECIMAL_TEXT -> new BigDecimal(value.toStringUsingUTF8());

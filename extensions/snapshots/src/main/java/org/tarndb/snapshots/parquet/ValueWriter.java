@@ -15,39 +15,42 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.Values;
 
-/** Writes one value, which is not NULL, of one column. What the file's type can't hold exactly is an internal error. */
+/**
+ * A writer for the non-null values of one column. A value that the file type cannot represent exactly is an internal
+ * error.
+ */
 @FunctionalInterface
 interface ValueWriter {
     int NANOS_PER_MICRO = 1000;
 
-    void write(RecordConsumer to, Object value);
+    void write(RecordConsumer output, Object value);
 
     static ValueWriter of(FileColumn column) {
         return switch (column.fileType()) {
-            case BOOLEAN -> (to, value) -> to.addBoolean((Boolean) value);
-            case INTEGER, DATE -> (to, value) -> to.addInteger(Math.toIntExact((Long) value));
-            case BIGINT, TIMESTAMP -> (to, value) -> to.addLong((Long) value);
-            case FLOAT -> (to, value) -> to.addFloat((float) (double) (Double) value);
-            case DOUBLE -> (to, value) -> to.addDouble((Double) value);
+            case BOOLEAN -> (output, value) -> output.addBoolean((Boolean) value);
+            case INTEGER, DATE -> (output, value) -> output.addInteger(Math.toIntExact((Long) value));
+            case BIGINT, TIMESTAMP -> (output, value) -> output.addLong((Long) value);
+            case FLOAT -> (output, value) -> output.addFloat((float) (double) (Double) value);
+            case DOUBLE -> (output, value) -> output.addDouble((Double) value);
             case DECIMAL -> decimal(column.sqlType());
-            case STRING -> (to, value) -> to.addBinary(text((String) value));
-            case DECIMAL_TEXT -> (to, value) -> to.addBinary(text(((BigDecimal) value).toPlainString()));
-            case BINARY -> (to, value) -> to.addBinary(Binary.fromConstantByteArray((byte[]) value));
-            case TIME -> (to, value) -> to.addLong(micros((Long) value, column));
-            case INSTANT -> (to, value) -> to.addLong(Values.toMicros(((OffsetDateTime) value).toInstant()));
-            case UUID -> (to, value) -> to.addBinary(Binary.fromConstantByteArray(bytes((UUID) value)));
+            case STRING -> (output, value) -> output.addBinary(text((String) value));
+            case DECIMAL_TEXT -> (output, value) -> output.addBinary(text(((BigDecimal) value).toPlainString()));
+            case BINARY -> (output, value) -> output.addBinary(Binary.fromConstantByteArray((byte[]) value));
+            case TIME -> (output, value) -> output.addLong(micros((Long) value, column));
+            case INSTANT -> (output, value) -> output.addLong(Values.toMicros(((OffsetDateTime) value).toInstant()));
+            case UUID -> (output, value) -> output.addBinary(Binary.fromConstantByteArray(bytes((UUID) value)));
         };
     }
 
-    /** As {@code Binary.fromString}, which goes by way of a buffer. */
+    /** Encodes a string without the intermediate buffer of {@code Binary.fromString}. */
     private static Binary text(String value) {
         return Binary.fromConstantByteArray(value.getBytes(StandardCharsets.UTF_8));
     }
 
     private static long micros(long nanos, FileColumn column) {
         if (nanos % NANOS_PER_MICRO != 0) {
-            throw TarnException.internal("Column " + column.name() + " of type " + column.sqlType()
-                    + " has a time with nanoseconds: " + nanos + " of the day");
+            throw TarnException.internal("time " + nanos + " ns exceeds the precision of column \"" + column.name()
+                    + "\" of type " + column.sqlType());
         }
         return nanos / NANOS_PER_MICRO;
     }
@@ -55,17 +58,17 @@ interface ValueWriter {
     private static ValueWriter decimal(SqlType type) {
         PrimitiveTypeName storage = ParquetSchemas.decimalStorage(type);
         if (storage == PrimitiveTypeName.INT32) {
-            return (to, value) -> to.addInteger(Math.toIntExact(unscaledLong(value, type)));
+            return (output, value) -> output.addInteger(Math.toIntExact(unscaledLong(value, type)));
         }
         if (storage == PrimitiveTypeName.INT64) {
-            return (to, value) -> to.addLong(unscaledLong(value, type));
+            return (output, value) -> output.addLong(unscaledLong(value, type));
         }
         int length = ParquetSchemas.decimalBytes(type.precision());
-        return (to, value) -> to.addBinary(
+        return (output, value) -> output.addBinary(
                 Binary.fromConstantByteArray(extend(unscaled(value, type).toByteArray(), length)));
     }
 
-    /** Without a BigInteger in between. */
+    /** Returns the unscaled value without allocating a BigInteger. */
     private static long unscaledLong(Object value, SqlType type) {
         return ((BigDecimal) value).scaleByPowerOfTen(type.scale()).longValueExact();
     }
@@ -74,7 +77,7 @@ interface ValueWriter {
         return ((BigDecimal) value).setScale(type.scale()).unscaledValue();
     }
 
-    /** Two's complement in so many bytes. */
+    /** Sign-extends a two's complement number. */
     private static byte[] extend(byte[] bytes, int length) {
         byte[] extended = new byte[length];
         int pad = length - bytes.length;

@@ -17,30 +17,26 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Compression of pages by Zstandard (RFC 8878), and none; Parquet's own codecs are Hadoop's. For one file, whose writer or reader
- * releases it, and one thread.
+ * Zstandard (RFC 8878) page compression, used because Parquet's built-in codecs require Hadoop. Each instance serves
+ * one file writer. Not thread-safe.
  */
 final class ZstdCodec implements CompressionCodecFactory {
     private static final int LEVEL = 3;
-    /** Of a page, what is compressed together: some hundred microseconds. */
+    /** The input size of one compression step, which takes a few hundred microseconds. */
     private static final int PART_BYTES = 1 << 16;
 
     private final String file;
-    private final Runnable afterPart;
+    private final Runnable yieldPoint;
     private final List<Compressor> compressors = new ArrayList<>();
 
-    /** @param file for messages */
     ZstdCodec(String file) {
         this(file, () -> {});
     }
 
-    /**
-     * @param file for messages
-     * @param afterPart run when a part of a page has been compressed
-     */
-    ZstdCodec(String file, Runnable afterPart) {
+    /** Creates a codec that calls {@code yieldPoint} after each compression step. */
+    ZstdCodec(String file, Runnable yieldPoint) {
         this.file = file;
-        this.afterPart = afterPart;
+        this.yieldPoint = yieldPoint;
     }
 
     @Override
@@ -48,7 +44,7 @@ final class ZstdCodec implements CompressionCodecFactory {
         if (name != CompressionCodecName.ZSTD) {
             return new NoCompressor(check(name));
         }
-        Compressor compressor = new Compressor(afterPart);
+        Compressor compressor = new Compressor(yieldPoint);
         compressors.add(compressor);
         return compressor;
     }
@@ -73,16 +69,16 @@ final class ZstdCodec implements CompressionCodecFactory {
         compressors.forEach(Compressor::release);
     }
 
-    /** What it returns is good until the next page: Parquet copies it before, as its own codecs ask for too. */
+    /** A compressor that reuses its output buffer. Parquet copies each result before it compresses the next page. */
     private static final class Compressor implements BytesInputCompressor {
-        private final Runnable afterPart;
+        private final Runnable yieldPoint;
         private final Page page = new Page();
         private byte[] compressed = {};
         private @Nullable ZstdCompressCtx context;
         private @Nullable Parts parts;
 
-        Compressor(Runnable afterPart) {
-            this.afterPart = afterPart;
+        Compressor(Runnable yieldPoint) {
+            this.yieldPoint = yieldPoint;
         }
 
         @Override
@@ -96,12 +92,12 @@ final class ZstdCodec implements CompressionCodecFactory {
             ZstdCompressCtx frame = context();
             int length = page.size() <= PART_BYTES
                     ? frame.compressByteArray(compressed, 0, compressed.length, page.bytes(), 0, page.size())
-                    : parts().compress(frame, page, compressed, afterPart);
-            afterPart.run();
+                    : parts().compress(frame, page, compressed, yieldPoint);
+            yieldPoint.run();
             return BytesInput.from(compressed, 0, length);
         }
 
-        /** It holds memory outside the heap. */
+        /** Returns the context, which is created lazily because it holds native memory. */
         private ZstdCompressCtx context() {
             ZstdCompressCtx known = context;
             if (known == null) {
@@ -135,13 +131,13 @@ final class ZstdCodec implements CompressionCodecFactory {
         }
     }
 
-    /** Compresses a page part by part, so that the thread can give up the processor in between. */
+    /** A streaming compressor for large pages that lets the thread yield between steps. */
     private static final class Parts {
         private final ByteBuffer from = ByteBuffer.allocateDirect(PART_BYTES);
         private final ByteBuffer to = ByteBuffer.allocateDirect(PART_BYTES);
         private int length;
 
-        int compress(ZstdCompressCtx frame, Page page, byte[] compressed, Runnable afterPart) {
+        int compress(ZstdCompressCtx frame, Page page, byte[] compressed, Runnable yieldPoint) {
             frame.reset();
             frame.setPledgedSrcSize(page.size());
             length = 0;
@@ -151,7 +147,7 @@ final class ZstdCodec implements CompressionCodecFactory {
                 while (from.hasRemaining()) {
                     step(frame, EndDirective.CONTINUE, compressed);
                 }
-                afterPart.run();
+                yieldPoint.run();
             }
             from.clear().put(page.bytes(), start, page.size() - start).flip();
             boolean isDone;
@@ -164,14 +160,14 @@ final class ZstdCodec implements CompressionCodecFactory {
         private boolean step(ZstdCompressCtx frame, EndDirective directive, byte[] compressed) {
             to.clear();
             boolean isDone = frame.compressDirectByteBufferStream(to, from, directive);
-            int made = to.flip().remaining();
-            to.get(compressed, length, made);
-            length += made;
+            int produced = to.flip().remaining();
+            to.get(compressed, length, produced);
+            length += produced;
             return isDone;
         }
     }
 
-    /** The bytes of a page in one array, which serves all pages. */
+    /** A reusable buffer that exposes its array. */
     private static final class Page extends ByteArrayOutputStream {
         byte[] bytes() {
             return buf;
@@ -211,7 +207,7 @@ final class ZstdCodec implements CompressionCodecFactory {
         }
 
         private static byte[] decompress(byte[] compressed, int compressedBytes, int sizeBytes) {
-            // The size is of the page's header, which no checksum covers: it is not trusted with an allocation.
+            // No checksum covers the page header, so validate its size before allocating.
             long known = Zstd.getFrameContentSize(compressed, 0, compressedBytes);
             if (sizeBytes < 0 || (known > 0 && known != sizeBytes)) {
                 throw new ParquetDecodingException("a compressed page has " + known + " bytes, not " + sizeBytes);

@@ -14,13 +14,13 @@ import org.apache.iceberg.io.FileIO;
 import org.tarndb.snapshots.iceberg.SnapshotManifests;
 
 /**
- * Files that only expired snapshots use, in an order in which they can be deleted: what names a file goes after it. So who is broken
- * off finds again what is left, and what is not there any more has nothing left below it.
+ * A finder of the files that only expired snapshots use. Each file is listed before the manifest that references it, so
+ * an interrupted deletion can be resumed.
  */
 final class ExpiredFiles {
     private final FileIO io;
     private final Map<Integer, PartitionSpec> specs;
-    private final Map<String, ManifestFile> kept = new LinkedHashMap<>();
+    private final Map<String, ManifestFile> retained = new LinkedHashMap<>();
     private final Map<String, ManifestFile> expired = new LinkedHashMap<>();
 
     private ExpiredFiles(FileIO io, Map<Integer, PartitionSpec> specs) {
@@ -28,32 +28,27 @@ final class ExpiredFiles {
         this.specs = specs;
     }
 
-    /**
-     * Finds them.
-     *
-     * @param expired snapshots that no version has any more
-     * @param kept all others
-     */
+    /** Returns the locations used by {@code expired} but not by {@code retained}, in deletion order. */
     static List<String> of(
-            FileIO io, Map<Integer, PartitionSpec> specs, Collection<Snapshot> expired, Collection<Snapshot> kept) {
-        return expired.isEmpty() ? List.of() : new ExpiredFiles(io, specs).find(expired, kept);
+            FileIO io, Map<Integer, PartitionSpec> specs, Collection<Snapshot> expired, Collection<Snapshot> retained) {
+        return expired.isEmpty() ? List.of() : new ExpiredFiles(io, specs).find(expired, retained);
     }
 
-    private List<String> find(Collection<Snapshot> gone, Collection<Snapshot> others) {
-        others.forEach(snapshot ->
-                SnapshotManifests.of(snapshot, io).forEach(manifest -> kept.put(manifest.path(), manifest)));
-        for (Snapshot snapshot : gone) {
+    private List<String> find(Collection<Snapshot> expiredSnapshots, Collection<Snapshot> retainedSnapshots) {
+        retainedSnapshots.forEach(snapshot ->
+                SnapshotManifests.of(snapshot, io).forEach(manifest -> retained.put(manifest.path(), manifest)));
+        for (Snapshot snapshot : expiredSnapshots) {
             manifestsOf(snapshot).forEach(manifest -> expired.put(manifest.path(), manifest));
         }
-        expired.keySet().removeAll(kept.keySet());
+        expired.keySet().removeAll(retained.keySet());
         Set<String> files = new LinkedHashSet<>();
         expired.values().forEach(manifest -> files.addAll(filesOf(manifest)));
         if (!files.isEmpty()) {
-            // A manifest may have been written anew for files that are as they were.
-            kept.values().forEach(manifest -> files(manifest).forEach(files::remove));
+            // A rewritten manifest may still reference these files.
+            retained.values().forEach(manifest -> files(manifest).forEach(files::remove));
         }
         files.addAll(expired.keySet());
-        gone.forEach(snapshot -> files.add(snapshot.manifestListLocation()));
+        expiredSnapshots.forEach(snapshot -> files.add(snapshot.manifestListLocation()));
         return List.copyOf(files);
     }
 
@@ -61,7 +56,7 @@ final class ExpiredFiles {
         try {
             return SnapshotManifests.of(snapshot, io);
         } catch (NotFoundException e) {
-            return List.of(); // an earlier run has deleted it, and before it all that it names
+            return List.of(); // an earlier run deleted the list and its manifests
         }
     }
 
@@ -69,7 +64,7 @@ final class ExpiredFiles {
         try {
             return files(manifest);
         } catch (NotFoundException e) {
-            return List.of(); // as above
+            return List.of(); // an earlier run deleted the manifest and its files
         }
     }
 

@@ -22,98 +22,98 @@ import org.tarndb.txn.snapshot.RetentionPolicy;
 import org.tarndb.txn.snapshot.SnapshotCall;
 
 /**
- * Lets go of versions that need not be kept, in an order that can be broken off anywhere: first the newest metadata forgets their
- * snapshots, so that nobody finds them any more; then files that only they used go; then the versions of the metadata. As long as
- * those are there they name the snapshots whose files may be left, so that the next expiry completes this one. Last goes what no
- * version ever used.
+ * The implementation of EXPIRE SNAPSHOTS, which can be interrupted at any point.
+ *
+ * <ol>
+ *   <li>Commit metadata without the expired snapshots.
+ *   <li>Delete the files that only those snapshots use.
+ *   <li>Delete the old metadata versions. Until then, they let a later run find the remaining files.
+ *   <li>Delete orphan files.
+ * </ol>
  */
 final class Expiry {
     private final SnapshotCall call;
-    private final OpenPlace place;
+    private final OpenPlace table;
     private int expired;
     private long files;
     private long bytes;
 
-    Expiry(SnapshotCall call, OpenPlace place) {
+    Expiry(SnapshotCall call, OpenPlace table) {
         this.call = call;
-        this.place = place;
+        this.table = table;
     }
 
-    /**
-     * Expires them.
-     *
-     * @return what this and the earlier calls have done
-     */
+    /** Runs one attempt and returns the totals of all attempts so far. */
     ExpiredSnapshots expire(RetentionPolicy policy, @Nullable Duration orphansOlderThan) {
-        TableHistory history = TableHistory.read(place);
+        TableHistory history = TableHistory.read(table);
         history.requireWritable();
         requireDeletable(history.metadata());
-        List<TableHistory.Entry> gone = gone(history, policy);
+        List<TableHistory.Entry> expiredEntries = expiredEntries(history, policy);
         call.cancellation().throwIfCancelled();
-        if (!gone.isEmpty()) {
-            forgetSnapshots(history, gone);
-            expired += gone.size();
+        if (!expiredEntries.isEmpty()) {
+            removeSnapshots(history, expiredEntries);
+            expired += expiredEntries.size();
         }
-        List<Long> versions = versionsToForget();
+        List<Long> versions = obsoleteVersions();
         deleteFiles(versions);
         for (long version : versions) {
             call.cancellation().throwIfCancelled();
-            place.manifests().forget(place.table(), version);
+            table.manifests().forget(table.table(), version);
         }
-        long orphans = orphansOlderThan == null ? 0 : new Orphans(call, place).delete(orphansOlderThan);
+        long orphans = orphansOlderThan == null ? 0 : new Orphans(call, table).delete(orphansOlderThan);
         return new ExpiredSnapshots(expired, files, bytes, orphans);
     }
 
-    /** Other programs say so where another table has files of this one. */
+    /** Honors {@code gc.enabled=false}, which other programs set when tables share files. */
     private void requireDeletable(TableMetadata metadata) {
         if (!metadata.propertyAsBoolean(TableProperties.GC_ENABLED, TableProperties.GC_ENABLED_DEFAULT)) {
             throw new TarnException(
-                    ErrorCode.OBJECT_NOT_IN_STATE,
-                    "no files of the table at " + place.uri() + " may be deleted, as its property "
-                            + TableProperties.GC_ENABLED + " is false; its versions expire when another program has set"
-                            + " it to true");
+                            ErrorCode.OBJECT_NOT_IN_STATE,
+                            "cannot expire snapshots of table at \"" + table.uri() + "\"")
+                    .withDetail("Table property " + TableProperties.GC_ENABLED + " is false.");
         }
     }
 
     /**
-     * Those and no others, by the metadata in which they were not tagged. Iceberg's {@code ExpireSnapshots} would go on from newer
-     * ones, in which they may be.
+     * Removes exactly these snapshots, or fails on a concurrent commit. Iceberg's {@code ExpireSnapshots} would retry
+     * on newer metadata, in which they may have been tagged.
      */
-    private static void forgetSnapshots(TableHistory history, List<TableHistory.Entry> gone) {
-        Set<Long> ids =
-                gone.stream().map(entry -> entry.snapshot().snapshotId()).collect(Collectors.toSet());
+    private static void removeSnapshots(TableHistory history, List<TableHistory.Entry> expiredEntries) {
+        Set<Long> ids = expiredEntries.stream()
+                .map(entry -> entry.snapshot().snapshotId())
+                .collect(Collectors.toSet());
         history.commit(
                 TableMetadata.buildFrom(history.metadata()).removeSnapshots(ids).build());
     }
 
-    private List<TableHistory.Entry> gone(TableHistory history, RetentionPolicy policy) {
+    private List<TableHistory.Entry> expiredEntries(TableHistory history, RetentionPolicy policy) {
         List<TableHistory.Entry> entries = history.entries();
         Set<Long> tagged = history.metadata().refs().values().stream()
                 .map(SnapshotRef::snapshotId)
                 .collect(Collectors.toSet());
         Duration age = policy.age();
-        Instant since = age == null ? Instant.MAX : call.env().clock().now().minus(age);
+        Instant cutoff = age == null ? Instant.MAX : call.env().clock().now().minus(age);
         return entries.subList(0, Math.max(0, entries.size() - policy.versions())).stream()
                 .filter(entry -> !tagged.contains(entry.snapshot().snapshotId()))
                 .filter(entry ->
-                        Instant.ofEpochMilli(entry.snapshot().timestampMillis()).isBefore(since))
+                        Instant.ofEpochMilli(entry.snapshot().timestampMillis()).isBefore(cutoff))
                 .toList();
     }
 
-    /** All versions of the metadata but the newest and those of what is kept; oldest first. */
-    private List<Long> versionsToForget() {
-        List<Long> versions = place.manifests().versions(place.table());
-        // Read after the list: it knows all of those versions.
-        Set<Long> kept = new HashSet<>();
-        TableHistory.read(place).entries().forEach(entry -> kept.add(entry.version()));
+    /** Returns the metadata versions that are neither the latest nor those of retained snapshots, oldest first. */
+    private List<Long> obsoleteVersions() {
+        List<Long> versions = table.manifests().versions(table.table());
+        // Read the history after the listing so that it covers every listed version.
+        Set<Long> retained = new HashSet<>();
+        TableHistory.read(table).entries().forEach(entry -> retained.add(entry.version()));
         return versions.subList(0, Math.max(0, versions.size() - 1)).stream()
-                .filter(version -> !kept.contains(version))
+                .filter(version -> !retained.contains(version))
                 .toList();
     }
 
-    /** Those of snapshots that these versions of the metadata have, and the newest one has not. */
+    /** Deletes the files of snapshots that appear in these metadata versions but not in the latest one. */
     private void deleteFiles(List<Long> versions) {
-        TableMetadata newest = place.operations().current();
+        TableMetadata newest = table.operations().current();
         if (newest == null) {
             return;
         }
@@ -123,26 +123,26 @@ final class Expiry {
             snapshots(version).forEach(snapshot -> expired.putIfAbsent(snapshot.snapshotId(), snapshot));
         }
         newest.snapshots().forEach(snapshot -> expired.remove(snapshot.snapshotId()));
-        ObjectStoreFileIO io = place.operations().io();
+        ObjectStoreFileIO io = table.operations().io();
         for (String location : ExpiredFiles.of(io, newest.specsById(), expired.values(), newest.snapshots())) {
             call.cancellation().throwIfCancelled();
-            long sizeBytes = place.sizeOf(location);
+            long sizeBytes = table.sizeOf(location);
             if (sizeBytes > 0) {
                 io.deleteFile(location);
                 bytes += sizeBytes;
                 files++;
-            } // else an earlier run has deleted it: none is empty
+            } // files are never empty, so size 0 means already deleted
         }
     }
 
     private List<Snapshot> snapshots(long version) {
-        PublishedTableOperations operations = place.operations();
+        PublishedTableOperations operations = table.operations();
         try {
             TableMetadata metadata = operations.open(version) ? operations.current() : null;
             return metadata == null ? List.of() : metadata.snapshots();
         } catch (TarnException e) {
             if (e.code() == ErrorCode.SNAPSHOT_NOT_FOUND) {
-                return List.of(); // an earlier run was broken off between its manifest and its row
+                return List.of(); // an earlier run deleted the manifest but not its row
             }
             throw e;
         }

@@ -12,8 +12,8 @@ import org.tarndb.txn.snapshot.PublishedTable;
 import org.tarndb.txn.snapshot.SnapshotCall;
 
 /**
- * Publishes tables in a format of another module: all as of one version, one after the other. When one fails, those before it are
- * published, and publishing again completes the others.
+ * A publisher for plugin table formats. Tables are published one at a time from the same database version. After a
+ * failure, earlier tables stay published and a retry completes the rest.
  */
 final class FormatPublisher {
     private final TableFormat format;
@@ -26,32 +26,32 @@ final class FormatPublisher {
         this.request = request;
     }
 
-    /** @param places of the request's tables, in their order */
-    List<PublishedTable> publish(List<Place> places) {
+    /** Publishes each table of the request to the corresponding location. */
+    List<PublishedTable> publish(List<Place> locations) {
         SnapshotCall call = request.call();
-        // A format may ask the log in threads of its own; who called is told in the caller's.
+        // The format may use its own threads, but warnings must be delivered in the calling thread.
         Queue<String> warnings = new ConcurrentLinkedQueue<>();
         SnapshotCall collecting = new SnapshotCall(call.env(), warnings::add, call.cancellation());
-        try (OpenPlace open = OpenPlace.toWrite(collecting, places.get(0), stores)) {
-            return publish(places, collecting, open);
+        try (OpenPlace handle = OpenPlace.toWrite(collecting, locations.get(0), stores)) {
+            return publish(locations, collecting, handle);
         } finally {
             warnings.forEach(call.warnings());
         }
     }
 
-    private List<PublishedTable> publish(List<Place> places, SnapshotCall call, OpenPlace open) {
+    private List<PublishedTable> publish(List<Place> locations, SnapshotCall call, OpenPlace handle) {
         UUID id = call.env().entropy().nextUuid();
         List<PublishedTable> published = new ArrayList<>();
-        for (int i = 0; i < places.size(); i++) {
+        for (int i = 0; i < locations.size(); i++) {
             published.add(format.publish(new TableExport(
                     call,
                     request.databaseId(),
                     id,
-                    places.size(),
+                    locations.size(),
                     request.version(),
                     request.tables().get(i),
-                    open.table(places.get(i).prefix(), format.naming()),
-                    open.manifests(),
+                    handle.table(locations.get(i).prefix(), format.naming()),
+                    handle.manifests(),
                     request.listener())));
         }
         return published;

@@ -8,35 +8,33 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * A cancellation that comes a while after another one: what is better brought to its end, a commit or the deletion of files that
- * nobody needs, has that time. Thread-safe.
+ * A cancellation that fires one second after another, which gives a commit or a cleanup time to finish. Thread-safe.
  */
 final class Grace implements AutoCloseable {
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Env env;
-    private final Cancellation first;
-    private final Cancellation late = new Cancellation();
+    private final Cancellation source;
+    private final Cancellation delayed = new Cancellation();
     private final Signal closed = new Signal();
     private final Cancellation.Registration registration;
 
-    /** @param first the other one */
-    Grace(Env env, Cancellation first) {
+    Grace(Env env, Cancellation source) {
         this.env = env;
-        this.first = first;
-        this.registration = first.onCancel(this::begin);
+        this.source = source;
+        this.registration = source.onCancel(this::begin);
     }
 
-    /** The late one. */
+    /** Returns the delayed cancellation. */
     Cancellation cancellation() {
-        return late;
+        return delayed;
     }
 
     private void begin() {
         try {
-            env.threads().start("tarn grace of a cancelled statement", this::run);
+            env.threads().start("tarn-cancellation-grace", this::run);
         } catch (OutOfMemoryError e) {
-            cancel(); // there is no thread to wait in
+            cancel(); // no thread could be started, so skip the delay
         }
     }
 
@@ -47,11 +45,11 @@ final class Grace implements AutoCloseable {
     }
 
     private void cancel() {
-        TarnException why = first.reason();
-        late.cancel(why != null ? why : new TarnException(ErrorCode.QUERY_CANCELED, "the statement was cancelled"));
+        TarnException reason = source.reason();
+        delayed.cancel(reason != null ? reason : new TarnException(ErrorCode.QUERY_CANCELED, "statement was canceled"));
     }
 
-    /** Nothing is cancelled any more. */
+    /** Stops the timer without canceling. */
     @Override
     public void close() {
         registration.close();

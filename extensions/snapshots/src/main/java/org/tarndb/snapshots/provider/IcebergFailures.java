@@ -15,52 +15,47 @@ import org.tarndb.storage.error.TarnException;
 final class IcebergFailures {
     private IcebergFailures() {}
 
-    /**
-     * Runs what may use Iceberg.
-     *
-     * @param where the location, for messages
-     */
-    static <T> T translated(Object where, Supplier<T> work) {
+    /** Runs an operation and translates its Iceberg exceptions. {@code location} is used in error messages. */
+    static <T> T translated(Object location, Supplier<T> work) {
         try {
             return work.get();
         } catch (RuntimeException e) {
-            throw translated(where, e);
+            throw translated(location, e);
         }
     }
 
-    /** What is to be thrown instead. */
-    static RuntimeException translated(Object where, RuntimeException e) {
+    /** Returns the equivalent Tarn error, or the exception itself if there is none. */
+    static RuntimeException translated(Object location, RuntimeException e) {
         if (e instanceof CommitStateUnknownException && e.getCause() instanceof TarnException unknown) {
             return unknown;
         }
         if (e instanceof CommitFailedException) {
-            return failure(
-                    ErrorCode.PUBLICATION_CONFLICT,
-                    "others were first" + at(where, e) + "; try again when they have ended",
-                    e);
+            return new TarnException(
+                            ErrorCode.PUBLICATION_CONFLICT,
+                            "concurrent commit" + locationSuffix(location, e) + ": " + e.getMessage(),
+                            e)
+                    .withHint("Retry the statement.");
         }
         String missing = Damage.missingObject(e);
         return missing == null
-                ? ofReading(where, e)
-                : Damage.loss(
-                        missing + ", which a version has: it is lost, or has expired meanwhile with its version", e);
+                ? translateIo(location, e)
+                : LocationMention.corrupted(missing, e)
+                        .withDetail("The object was lost, or the version that references it expired concurrently.");
     }
 
-    /** The store's failures are known already, but for those of deletions: what is left is of bytes that can't be read. */
-    private static RuntimeException ofReading(Object where, RuntimeException e) {
+    /**
+     * Translates I/O exceptions. {@link ObjectStoreFileIO} already reports failed reads and writes, so those that
+     * remain come from corrupted data or failed deletions.
+     */
+    private static RuntimeException translateIo(Object location, RuntimeException e) {
         if (e instanceof RuntimeIOException || e instanceof AvroRuntimeException) {
-            return Damage.of("a manifest of the table" + at(where, e), String.valueOf(e.getMessage()), e);
+            return LocationMention.corrupted(
+                    "manifest" + locationSuffix(location, e) + " is corrupted: " + e.getMessage(), e);
         }
-        return e instanceof UncheckedIOException
-                ? failure(ErrorCode.OBJECT_STORE_FAILED, "the object store" + at(where, e) + " failed", e)
-                : e;
+        return e instanceof UncheckedIOException ? LocationMention.failed("access object store", location, e) : e;
     }
 
-    private static String at(Object where, RuntimeException e) {
-        return LocationMention.unlessIn(e.getMessage(), " at ", where);
-    }
-
-    private static TarnException failure(ErrorCode code, String what, RuntimeException cause) {
-        return new TarnException(code, what + ": " + cause.getMessage(), cause);
+    private static String locationSuffix(Object location, RuntimeException e) {
+        return LocationMention.unlessIn(e.getMessage(), " at ", location);
     }
 }

@@ -15,12 +15,14 @@ import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
 
 /**
- * Things of one kind that are open: all who want the same one at the same time share it, and who comes within a minute finds it open.
- * None is given out any more an hour after it was opened, so that what is looked at when it is opened is looked at again. A thread
- * closes what nobody uses; there is one as long as there is such a thing. Thread-safe.
+ * A reference-counted cache of open resources. Thread-safe.
  *
- * @param <K> what is opened: two that are equal open the same
- * @param <R> is thread-safe
+ * <p>Callers with equal keys share a resource, which is never closed while it is leased. A sweeper thread, running only
+ * while there are idle resources, closes them after one minute. A resource is not leased again once it is an hour old,
+ * so the checks made when opening it are repeated periodically.
+ *
+ * @param <K> the key type
+ * @param <R> the resource type, which must be thread-safe
  */
 final class KeptOpen<K, R> implements AutoCloseable {
     static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -38,24 +40,23 @@ final class KeptOpen<K, R> implements AutoCloseable {
     @GuardedBy("this")
     private boolean closed;
 
-    private final Signal ended = new Signal();
+    private final Signal shutdown = new Signal();
 
     KeptOpen(Env env, Consumer<R> closer) {
         this.env = env;
         this.closer = closer;
     }
 
-    /** Opens a thing. */
     @FunctionalInterface
     interface Opener<R> {
         R open() throws IOException;
     }
 
-    /** One use of a thing that is open. */
+    /** A reference that keeps a resource open. */
     interface Lease<R> extends AutoCloseable {
         R get();
 
-        /** A second call does nothing. */
+        /** Releases the reference. Idempotent. */
         @Override
         void close();
     }
@@ -64,7 +65,7 @@ final class KeptOpen<K, R> implements AutoCloseable {
         private final R resource;
         private final long openedNanos;
         private int users;
-        private long idleNanos;
+        private long idleSinceNanos;
 
         Entry(R resource, long nowNanos) {
             this.resource = resource;
@@ -72,7 +73,7 @@ final class KeptOpen<K, R> implements AutoCloseable {
         }
     }
 
-    /** The thing, opened if it is not; others who want another one do not wait for that. */
+    /** Leases a resource, opening it if necessary. Opening does not block other callers. */
     Lease<R> take(K key, Opener<R> opener) throws IOException {
         Entry<R> entry = find(key);
         return new Use(key, entry != null ? entry : add(key, opener.open()));
@@ -98,7 +99,7 @@ final class KeptOpen<K, R> implements AutoCloseable {
         return null;
     }
 
-    /** Where another thread was faster, this one serves its opener alone. */
+    /** Registers a new resource. If another thread registered one first, this one is used once and then closed. */
     private synchronized Entry<R> add(K key, R resource) {
         Entry<R> entry = new Entry<>(resource, env.clock().nanoTime());
         entry.users = 1;
@@ -108,14 +109,14 @@ final class KeptOpen<K, R> implements AutoCloseable {
         return entry;
     }
 
-    private void giveBack(K key, Entry<R> entry) {
+    private void release(K key, Entry<R> entry) {
         synchronized (this) {
             entry.users--;
             if (entry.users > 0) {
                 return;
             }
-            entry.idleNanos = env.clock().nanoTime();
-            if (entries.get(key) == entry && sweepLater()) {
+            entry.idleSinceNanos = env.clock().nanoTime();
+            if (entries.get(key) == entry && ensureSweeper()) {
                 return;
             }
             entries.remove(key, entry);
@@ -123,12 +124,12 @@ final class KeptOpen<K, R> implements AutoCloseable {
         closer.accept(entry.resource);
     }
 
-    /** False when there is no thread for it. */
+    /** Starts the sweeper if necessary. Returns false if no thread could be started. */
     @GuardedBy("this")
-    private boolean sweepLater() {
+    private boolean ensureSweeper() {
         if (!sweeping) {
             try {
-                env.threads().start("tarn stores that are kept open", this::sweep);
+                env.threads().start("tarn-store-cache-sweeper", this::sweep);
                 sweeping = true;
             } catch (OutOfMemoryError e) {
                 return false;
@@ -139,27 +140,27 @@ final class KeptOpen<K, R> implements AutoCloseable {
 
     private void sweep() {
         for (long next; (next = closeIdle()) != Waits.NO_DEADLINE; ) {
-            env.waits().awaitUninterruptibly(ended, next);
+            env.waits().awaitUninterruptibly(shutdown, next);
         }
     }
 
-    /** When the next one is due; never where nothing is idle: then the sweeping is over. */
+    /** Closes expired resources and returns the next expiry time, or {@link Waits#NO_DEADLINE} if none is idle. */
     private long closeIdle() {
         List<R> idle = new ArrayList<>();
         long next = Waits.NO_DEADLINE;
         synchronized (this) {
             long now = env.clock().nanoTime();
-            for (Iterator<Entry<R>> each = entries.values().iterator(); each.hasNext(); ) {
-                Entry<R> entry = each.next();
+            for (Iterator<Entry<R>> iterator = entries.values().iterator(); iterator.hasNext(); ) {
+                Entry<R> entry = iterator.next();
                 if (entry.users > 0) {
                     continue;
                 }
-                long leftNanos = entry.idleNanos + IDLE_NANOS - now;
-                if (leftNanos <= 0) {
+                long remainingNanos = entry.idleSinceNanos + IDLE_NANOS - now;
+                if (remainingNanos <= 0) {
                     idle.add(entry.resource);
-                    each.remove();
-                } else if (next == Waits.NO_DEADLINE || leftNanos < next - now) {
-                    next = now + leftNanos;
+                    iterator.remove();
+                } else if (next == Waits.NO_DEADLINE || remainingNanos < next - now) {
+                    next = now + remainingNanos;
                 }
             }
             sweeping = next != Waits.NO_DEADLINE;
@@ -168,7 +169,7 @@ final class KeptOpen<K, R> implements AutoCloseable {
         return next;
     }
 
-    /** Closes what nobody uses, and the rest when it is given back; what is opened from now on is not kept. */
+    /** Closes idle resources now and leased ones on release. Resources opened later are not cached. */
     @Override
     public void close() {
         List<R> idle = new ArrayList<>();
@@ -181,14 +182,14 @@ final class KeptOpen<K, R> implements AutoCloseable {
             }
             entries.clear();
         }
-        ended.set();
+        shutdown.set();
         idle.forEach(closer);
     }
 
     private final class Use implements Lease<R> {
         private final K key;
         private final Entry<R> entry;
-        private boolean given;
+        private boolean released;
 
         Use(K key, Entry<R> entry) {
             this.key = key;
@@ -202,9 +203,9 @@ final class KeptOpen<K, R> implements AutoCloseable {
 
         @Override
         public void close() {
-            if (!given) {
-                given = true;
-                giveBack(key, entry);
+            if (!released) {
+                released = true;
+                release(key, entry);
             }
         }
     }

@@ -17,18 +17,17 @@ import org.tarndb.snapshots.objectstore.BreakOff;
 import org.tarndb.snapshots.objectstore.LocationMention;
 import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.snapshots.objectstore.ObjectStore;
-import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.snapshot.SnapshotCall;
 
-/** The stores of a place, opened. */
+/** The open object store and manifest log of a table location, scoped to one call. */
 final class OpenPlace implements AutoCloseable {
-    private final Place place;
+    private final Place tableLocation;
     private final KeptOpen.Lease<ObjectStore> objectLease;
-    /** What goes on is broken off when the call is cancelled. */
+    /** A view whose requests abort when the call is canceled. */
     private final ObjectStore store;
-    /** The same store; broken off a while later. */
-    private final ObjectStore patient;
+    /** A view whose requests get a grace period after cancellation. */
+    private final ObjectStore commitStore;
 
     private final Grace grace;
     private final KeptOpen.@Nullable Lease<ExternalManifestStore> manifestLease;
@@ -37,53 +36,52 @@ final class OpenPlace implements AutoCloseable {
 
     private OpenPlace(
             SnapshotCall call,
-            Place place,
+            Place tableLocation,
             KeptOpen.Lease<ObjectStore> objectLease,
             KeptOpen.@Nullable Lease<ExternalManifestStore> manifestLease) {
         ProtocolListener warnings = new Warnings(call.warnings());
-        this.place = place;
+        this.tableLocation = tableLocation;
         this.objectLease = objectLease;
         this.manifestLease = manifestLease;
         this.grace = new Grace(call.env(), call.cancellation());
         this.store = objectLease.get().brokenOffBy(new BreakOff(call.cancellation(), grace.cancellation()));
-        this.patient = objectLease.get().brokenOffBy(BreakOff.of(grace.cancellation()));
+        this.commitStore = objectLease.get().brokenOffBy(BreakOff.of(grace.cancellation()));
         this.manifests = manifestLease == null
                 ? new ObjectStoreOnlyLog(warnings)
                 : new ExternalManifestLog(manifestLease.get(), call.env().entropy(), warnings);
-        this.log = new ProtocolMetadataLog(store, patient, manifests, place.authority(), call.env());
+        this.log = new ProtocolMetadataLog(store, commitStore, manifests, tableLocation.authority(), call.env());
     }
 
-    /** @throws TarnException OBJECT_STORE_FAILED, OBJECT_STORE_UNSAFE, MANIFEST_STORE_FAILED, INVALID_PARAMETER_VALUE */
-    static OpenPlace toWrite(SnapshotCall call, Place place, OpenStores stores) {
-        return open(call, place, stores, store -> stores.probed().check(store, place.storeOptions(), call.env()));
+    /**
+     * Opens the stores and verifies that the object store supports conditional puts.
+     *
+     * @throws TarnException OBJECT_STORE_FAILED, OBJECT_STORE_UNSAFE, MANIFEST_STORE_FAILED or INVALID_PARAMETER_VALUE
+     */
+    static OpenPlace toWrite(SnapshotCall call, Place tableLocation, OpenStores stores) {
+        return open(call, tableLocation, stores, store -> stores.probed().check(store, tableLocation.storeOptions()));
     }
 
-    /** As the other, for a store that is perhaps not to be written to. */
-    static OpenPlace toRead(SnapshotCall call, Place place, OpenStores stores) {
-        return open(call, place, stores, store -> {});
+    /** Opens the stores without the probe, which would need write permission. */
+    static OpenPlace toRead(SnapshotCall call, Place tableLocation, OpenStores stores) {
+        return open(call, tableLocation, stores, store -> {});
     }
 
-    /** Looks at a store before it is used. */
     @FunctionalInterface
     private interface StoreCheck {
         void check(ObjectStore store) throws IOException;
     }
 
-    private static OpenPlace open(SnapshotCall call, Place place, OpenStores stores, StoreCheck check) {
+    private static OpenPlace open(SnapshotCall call, Place tableLocation, OpenStores stores, StoreCheck check) {
         call.cancellation().throwIfCancelled();
         KeptOpen.Lease<ObjectStore> objects = null;
         try {
-            objects = stores.objects(place);
+            objects = stores.objects(tableLocation);
             check.check(objects.get().brokenOffBy(BreakOff.of(call.cancellation())));
             call.cancellation().throwIfCancelled();
-            return new OpenPlace(call, place, objects, stores.manifests(place));
+            return new OpenPlace(call, tableLocation, objects, stores.manifests(tableLocation));
         } catch (IOException e) {
             close(objects);
-            throw new TarnException(
-                    ErrorCode.OBJECT_STORE_FAILED,
-                    "the object store" + LocationMention.unlessIn(e.getMessage(), " of ", place.root())
-                            + " can't be reached: " + e.getMessage(),
-                    e);
+            throw LocationMention.failed("connect to object store", tableLocation.root(), e);
         } catch (RuntimeException | Error e) {
             close(objects);
             throw e;
@@ -96,7 +94,6 @@ final class OpenPlace implements AutoCloseable {
         }
     }
 
-    /** What is read and written there is broken off when the call is cancelled. */
     ObjectStore store() {
         return store;
     }
@@ -110,58 +107,52 @@ final class OpenPlace implements AutoCloseable {
     }
 
     ManifestTable table() {
-        return table(store, place.prefix(), ManifestNaming.ICEBERG_PATHS);
+        return table(store, tableLocation.prefix(), ManifestNaming.ICEBERG_PATHS);
     }
 
-    /** Another table of the same stores, whose manifests are committed. */
+    /** Returns a commit target for any table in the same stores. */
     ManifestTable table(String prefix, ManifestNaming naming) {
-        return table(patient, prefix, naming);
+        return table(commitStore, prefix, naming);
     }
 
     private static ManifestTable table(ObjectStore objects, String prefix, ManifestNaming naming) {
         return new ManifestTable(new ObjectStoreFileIO(objects).location(prefix), objects, prefix, naming);
     }
 
-    /** The table's location as other tools address it. */
+    /** Returns the table's absolute URI. */
     String uri() {
-        return uriOf(place.prefix());
+        return uriOf(tableLocation.prefix());
     }
 
-    /** Of another table of the same store. */
+    /** Returns the absolute URI of any table in the same store. */
     String uriOf(String prefix) {
         return store.uriOf(prefix.substring(0, prefix.length() - 1)).toString();
     }
 
-    /** The size of an object by its location as Iceberg has it; 0 when it is gone. */
+    /** Returns the size of the object at an Iceberg location, or 0 if it does not exist. */
     long sizeOf(String location) {
         try {
             return store.head(new ObjectStoreFileIO(store).key(location))
                     .map(ObjectInfo::sizeBytes)
                     .orElse(0L);
         } catch (IOException e) {
-            throw failed(e);
+            throw LocationMention.failed("stat file", location, e);
         }
     }
 
-    private TarnException failed(IOException e) {
-        return new TarnException(
-                ErrorCode.OBJECT_STORE_FAILED,
-                "the object store" + LocationMention.unlessIn(e.getMessage(), " of ", uri()) + " failed: "
-                        + e.getMessage(),
-                e);
-    }
-
-    /** Of the metadata; 0 where there is no table. */
+    /** Returns the latest metadata version, or 0 if the table does not exist. */
     long newestVersion() {
-        return log.latest(place.prefix()).map(MetadataLog.Version::version).orElse(0L);
+        return log.latest(tableLocation.prefix())
+                .map(MetadataLog.Version::version)
+                .orElse(0L);
     }
 
     PublishedTableOperations operations() {
-        return new PublishedTableOperations(store, log, place.prefix());
+        return new PublishedTableOperations(store, log, tableLocation.prefix());
     }
 
     Place place() {
-        return place;
+        return tableLocation;
     }
 
     @Override
@@ -169,7 +160,7 @@ final class OpenPlace implements AutoCloseable {
         try (objectLease;
                 manifestLease;
                 grace) {
-            // closes all, whatever one of them throws
+            // Closes every resource even if one of them throws.
         }
     }
 }

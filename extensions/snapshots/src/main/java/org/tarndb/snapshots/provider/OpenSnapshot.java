@@ -15,25 +15,25 @@ import org.tarndb.txn.snapshot.SnapshotColumn;
 import org.tarndb.txn.snapshot.SnapshotScan;
 import org.tarndb.txn.snapshot.SnapshotTable;
 
-/** One published version, opened. */
+/** An open version of an Iceberg table. */
 final class OpenSnapshot implements SnapshotTable {
-    private final OpenPlace place;
+    private final OpenPlace handle;
     private final TableHistory.Entry entry;
     private final TableSnapshotReader reader;
     private final SnapshotInfo snapshot;
     private final List<FileColumn> columns;
     private final Cancellation cancellation;
 
-    /** @param place is closed with it */
-    OpenSnapshot(OpenPlace place, TableHistory history, TableHistory.Entry entry, Cancellation cancellation) {
-        this.place = place;
+    /** Opens a version and takes ownership of {@code handle}. */
+    OpenSnapshot(OpenPlace handle, TableHistory history, TableHistory.Entry entry, Cancellation cancellation) {
+        this.handle = handle;
         this.entry = entry;
         this.cancellation = cancellation;
         this.reader = history.reader();
         this.snapshot = reader.snapshots().stream()
-                .filter(each -> each.snapshotId() == entry.snapshot().snapshotId())
+                .filter(candidate -> candidate.snapshotId() == entry.snapshot().snapshotId())
                 .findFirst()
-                .orElseThrow(() -> TarnException.internal("a snapshot that was there a moment ago has vanished"));
+                .orElseThrow(() -> TarnException.internal("snapshot is missing from its own metadata"));
         this.columns = snapshot.tableColumns();
     }
 
@@ -46,7 +46,7 @@ final class OpenSnapshot implements SnapshotTable {
 
     @Override
     public String uri() {
-        return place.uri();
+        return handle.uri();
     }
 
     @Override
@@ -60,7 +60,7 @@ final class OpenSnapshot implements SnapshotTable {
     }
 
     @Override
-    public SnapshotScan scan(List<Integer> wanted, List<ColumnRange> ranges) {
+    public SnapshotScan scan(List<Integer> projection, List<ColumnRange> ranges) {
         List<ColumnPredicate> predicates = new ArrayList<>();
         for (ColumnRange range : ranges) {
             predicates.add(new ColumnPredicate.Range(
@@ -72,35 +72,36 @@ final class OpenSnapshot implements SnapshotTable {
         }
         try {
             return new Scan(
-                    reader.scan(snapshot, wanted.stream().map(columns::get).toList(), predicates));
+                    reader.scan(snapshot, projection.stream().map(columns::get).toList(), predicates));
         } catch (RuntimeException e) {
-            throw failed(e);
+            throw translate(e);
         }
     }
 
-    /** A file that is missing is no damage when the version has expired since it was opened. */
-    private RuntimeException failed(RuntimeException cause) {
-        RuntimeException failure = IcebergFailures.translated(place.uri(), cause);
-        boolean mayHaveExpired = failure instanceof TarnException known && known.code() == ErrorCode.SNAPSHOT_CORRUPTED;
+    /** Translates a failure. A missing file is not corruption if the version has expired since it was opened. */
+    private RuntimeException translate(RuntimeException cause) {
+        RuntimeException failure = IcebergFailures.translated(handle.uri(), cause);
+        boolean mayHaveExpired = failure instanceof TarnException error && error.code() == ErrorCode.SNAPSHOT_CORRUPTED;
         return mayHaveExpired && hasExpired(failure)
                 ? new TarnException(
-                        ErrorCode.SNAPSHOT_NOT_FOUND,
-                        "version " + entry.version() + " of the table at " + place.uri()
-                                + " has expired while it was read; read a newer one",
-                        failure)
+                                ErrorCode.SNAPSHOT_NOT_FOUND,
+                                "version " + entry.version() + " of table at \"" + handle.uri()
+                                        + "\" expired while it was being read",
+                                failure)
+                        .withHint("Read a newer version.")
                 : failure;
     }
 
     private boolean hasExpired(RuntimeException failure) {
         try {
-            return TableHistory.read(place).entries().stream()
-                    .noneMatch(each ->
-                            each.snapshot().snapshotId() == entry.snapshot().snapshotId());
+            return TableHistory.read(handle).entries().stream()
+                    .noneMatch(candidate -> candidate.snapshot().snapshotId()
+                            == entry.snapshot().snapshotId());
         } catch (TarnException e) {
             if (e.code() == ErrorCode.SNAPSHOT_NOT_FOUND) {
-                return true; // nor is the table there
+                return true; // the whole table was deleted
             }
-            e.addSuppressed(failure); // whose reason can't be told now
+            e.addSuppressed(failure); // cannot distinguish expiry from corruption
             throw e;
         } catch (RuntimeException e) {
             failure.addSuppressed(e);
@@ -126,7 +127,7 @@ final class OpenSnapshot implements SnapshotTable {
                 row = rows.row();
                 return true;
             } catch (RuntimeException e) {
-                throw failed(e);
+                throw translate(e);
             }
         }
 
@@ -143,6 +144,6 @@ final class OpenSnapshot implements SnapshotTable {
 
     @Override
     public void close() {
-        place.close();
+        handle.close();
     }
 }

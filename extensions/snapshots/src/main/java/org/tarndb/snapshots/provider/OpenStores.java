@@ -14,8 +14,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The stores that calls use: a client of a server costs threads, connections and round trips, so it is kept for the next call. What
- * is in files of this machine costs little to open, and would keep other processes out. Thread-safe.
+ * The store clients shared between calls. Remote clients are expensive to create and are cached. Local manifest stores
+ * are not, because keeping them open could lock out other processes. Thread-safe.
  */
 final class OpenStores implements AutoCloseable {
     private record Location(URI root, Map<String, String> options) {}
@@ -23,32 +23,32 @@ final class OpenStores implements AutoCloseable {
     private final Env env;
     private final KeptOpen<Location, ObjectStore> objects;
     private final KeptOpen<String, ExternalManifestStore> manifests;
-    private final ProbedStores probed = new ProbedStores();
+    private final ProbedStores probed;
 
     OpenStores(Env env) {
         this.env = env;
+        this.probed = new ProbedStores(env);
         this.objects = new KeptOpen<>(env, ObjectStore::close);
         this.manifests = new KeptOpen<>(env, ExternalManifestStore::close);
     }
 
-    /** Remembers which of them are safe to be written to. */
     ProbedStores probed() {
         return probed;
     }
 
-    KeptOpen.Lease<ObjectStore> objects(Place place) throws IOException {
+    KeptOpen.Lease<ObjectStore> objects(Place location) throws IOException {
         return objects.take(
-                new Location(place.root(), place.storeOptions()),
-                () -> ObjectStores.openToRead(place.root(), place.storeOptions(), env));
+                new Location(location.root(), location.storeOptions()),
+                () -> ObjectStores.openToRead(location.root(), location.storeOptions(), env));
     }
 
     /**
-     * Null where the object store decides.
+     * Leases the location's manifest store, or returns null if it has none.
      *
-     * @throws TarnException MANIFEST_STORE_FAILED, INVALID_PARAMETER_VALUE
+     * @throws TarnException MANIFEST_STORE_FAILED or INVALID_PARAMETER_VALUE
      */
-    KeptOpen.@Nullable Lease<ExternalManifestStore> manifests(Place place) {
-        String name = place.manifestStoreName();
+    KeptOpen.@Nullable Lease<ExternalManifestStore> manifests(Place location) {
+        String name = location.manifestStoreName();
         if (name == null) {
             return null;
         }
@@ -58,11 +58,11 @@ final class OpenStores implements AutoCloseable {
                     : new Alone(ManifestStores.open(name, env));
         } catch (IOException e) {
             throw new TarnException(
-                    ErrorCode.MANIFEST_STORE_FAILED, "the manifest store can't be used: " + e.getMessage(), e);
+                    ErrorCode.MANIFEST_STORE_FAILED, "could not open manifest store: " + e.getMessage(), e);
         }
     }
 
-    /** One that is not kept. */
+    /** A lease that closes its store on release. */
     private record Alone(ExternalManifestStore get) implements KeptOpen.Lease<ExternalManifestStore> {
         @Override
         public void close() {
@@ -74,7 +74,7 @@ final class OpenStores implements AutoCloseable {
     public void close() {
         try (objects;
                 manifests) {
-            // closes both, whatever one of them throws
+            // Closes both caches even if one of them throws.
         }
     }
 }

@@ -16,50 +16,50 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.snapshot.SnapshotCall;
 
-/** Deletes what publications have left below a table's location that were killed, or could not clean up. */
+/** The cleanup of files left behind by runs that crashed or could not delete them. */
 final class Orphans {
     private static final String UUID = "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
     /**
-     * What a publication writes beside the versions of the metadata: Iceberg's lists and manifests, and {@code RowFiles}. What has
-     * other names is not ours to delete; nor is what lies deeper, which may be another table's.
+     * Matches the manifests, manifest lists and data files that Tarn writes. Other names and deeper paths may belong to
+     * the user or to another table.
      */
-    private static final Pattern OURS = Pattern.compile("metadata/(snap-\\d+-\\d+-" + UUID + "|" + UUID
+    private static final Pattern TARN_FILE = Pattern.compile("metadata/(snap-\\d+-\\d+-" + UUID + "|" + UUID
             + "-m\\d+)\\.avro" + "|data/" + UUID + "-\\d{5,}-(data|deletes)\\.parquet");
 
     private final SnapshotCall call;
-    private final OpenPlace place;
+    private final OpenPlace table;
 
-    Orphans(SnapshotCall call, OpenPlace place) {
+    Orphans(SnapshotCall call, OpenPlace table) {
         this.call = call;
-        this.place = place;
+        this.table = table;
     }
 
-    /** @return how many objects were deleted */
+    /** Deletes the orphans and returns their number. */
     long delete(Duration olderThan) {
-        return new OrphanCollector(place.manifests(), call.env().clock(), new Warnings(call.warnings()))
-                .collectAll(place.table(), path -> OURS.matcher(path).matches(), this::referenced, olderThan)
+        return new OrphanCollector(table.manifests(), call.env().clock(), new Warnings(call.warnings()))
+                .collectAll(table.table(), path -> TARN_FILE.matcher(path).matches(), this::referencedPaths, olderThan)
                 .size();
     }
 
-    /** The files of all snapshots that the newest metadata has: those that can be read. */
-    private Set<String> referenced() {
+    /** Returns the relative paths of all files reachable from the latest metadata. */
+    private Set<String> referencedPaths() {
         Set<String> paths = new HashSet<>();
-        PublishedTableOperations operations = place.operations();
+        PublishedTableOperations operations = table.operations();
         TableMetadata newest = operations.current();
         if (newest == null) {
             throw new TarnException(
-                    ErrorCode.SNAPSHOT_NOT_FOUND,
-                    "the table at " + place.uri()
-                            + " was dropped while its orphans were looked for; nothing was deleted");
+                            ErrorCode.SNAPSHOT_NOT_FOUND,
+                            "table at \"" + table.uri() + "\" was dropped during orphan collection")
+                    .withDetail("No orphan files were deleted.");
         }
         ObjectStoreFileIO io = operations.io();
-        int prefix = place.place().prefix().length();
-        Consumer<String> add = location -> paths.add(io.key(location).substring(prefix));
-        Set<String> read = new HashSet<>();
+        int prefixLength = table.place().prefix().length();
+        Consumer<String> add = location -> paths.add(io.key(location).substring(prefixLength));
+        Set<String> visited = new HashSet<>();
         for (Snapshot snapshot : newest.snapshots()) {
             add.accept(snapshot.manifestListLocation());
             for (ManifestFile manifest : SnapshotManifests.of(snapshot, io)) {
-                if (read.add(manifest.path())) {
+                if (visited.add(manifest.path())) {
                     call.cancellation().throwIfCancelled();
                     add.accept(manifest.path());
                     SnapshotManifests.files(manifest, io, newest.specsById()).forEach(add);

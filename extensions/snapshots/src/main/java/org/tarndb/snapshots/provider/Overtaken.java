@@ -7,53 +7,53 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Changes of a table's versions while others publish and expire: what was looked up may be gone when it is used. Such a change begins
- * again from the newest version, as long as that is another one each time.
+ * The retry loop for metadata changes that race with concurrent commits or expiry. A change is retried as long as the
+ * table's version keeps advancing.
  */
 final class Overtaken {
-    private static final int ATTEMPTS = 20;
+    private static final int MAX_ATTEMPTS = 20;
     private static final long UNKNOWN = -1;
 
     private Overtaken() {}
 
     /**
-     * Makes a change.
+     * Runs a change, which must be atomic or able to resume a partial attempt.
      *
-     * @param change is whole or nothing, or goes on with what an earlier attempt has left
-     * @throws TarnException PUBLICATION_CONFLICT when others were first each time
+     * @throws TarnException PUBLICATION_CONFLICT if every attempt conflicts
      */
-    static <T> T retried(OpenPlace place, Supplier<T> change) {
-        long before = UNKNOWN;
+    static <T> T retried(OpenPlace table, Supplier<T> change) {
+        long previousVersion = UNKNOWN;
         for (int attempt = 1; ; attempt++) {
             try {
                 return change.get();
             } catch (RuntimeException e) {
-                long newest = mayBeOfOthers(e) ? newest(place, e) : before;
-                if (newest == before || attempt == ATTEMPTS) {
-                    throw e instanceof CommitFailedException ? conflict(place, attempt, e) : e;
+                long latestVersion = mayBeRace(e) ? latestVersion(table, e) : previousVersion;
+                if (latestVersion == previousVersion || attempt == MAX_ATTEMPTS) {
+                    throw e instanceof CommitFailedException ? conflict(table, attempt, e) : e;
                 }
-                before = newest;
+                previousVersion = latestVersion;
             }
         }
     }
 
-    private static boolean mayBeOfOthers(RuntimeException e) {
+    private static boolean mayBeRace(RuntimeException e) {
         return Damage.missingObject(e) != null || e instanceof CommitFailedException;
     }
 
-    private static TarnException conflict(OpenPlace place, int attempts, RuntimeException last) {
+    private static TarnException conflict(OpenPlace table, int attempts, RuntimeException last) {
         return new TarnException(
-                ErrorCode.PUBLICATION_CONFLICT,
-                "others were first at " + place.uri() + ", " + attempts
-                        + " times in a row; try again when they have ended",
-                last);
+                        ErrorCode.PUBLICATION_CONFLICT,
+                        "could not commit to \"" + table.uri() + "\" due to concurrent commits",
+                        last)
+                .withDetail("The commit was attempted " + attempts + " times.")
+                .withHint("Retry the statement.");
     }
 
-    private static long newest(OpenPlace place, RuntimeException failure) {
+    private static long latestVersion(OpenPlace table, RuntimeException failure) {
         try {
-            return place.newestVersion();
+            return table.newestVersion();
         } catch (TarnException e) {
-            e.addSuppressed(failure); // whose reason can't be told now
+            e.addSuppressed(failure); // cannot distinguish a race from corruption
             throw e;
         }
     }

@@ -17,13 +17,13 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 
 /**
- * A location, taken apart.
+ * The parsed location of a published table.
  *
- * @param root of the object store that holds it; ends with a slash
- * @param prefix the key that all objects of the table begin with, with a slash at its end
- * @param format the option of that name: Iceberg's without it
- * @param manifestStore the option of that name; null without it
- * @param storeOptions what is left of the options: the object store's
+ * @param root the object store's URI, with a trailing slash
+ * @param prefix the table's key prefix, with a trailing slash
+ * @param format the lower-case table format
+ * @param manifestStore the {@code manifest_store} option, or null
+ * @param storeOptions the remaining options, which are passed to the object store
  */
 record Place(
         URI root, String prefix, String format, @Nullable String manifestStore, Map<String, String> storeOptions) {
@@ -31,25 +31,25 @@ record Place(
     static final String MANIFEST_STORE = "manifest_store";
     private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]+:.*");
 
-    /** The place of one table. */
+    /** Parses a location that refers to a single table. */
     static Place ofTable(SnapshotLocation location) {
         URI uri = uri(location.uri());
-        String path = withoutSlashes(uri.getPath());
+        String path = stripTrailingSlashes(uri.getPath());
         int slash = path.lastIndexOf('/');
         String name = path.substring(slash + 1);
         if (name.isEmpty()) {
-            throw invalid(location.uri(), "names no place of a table; add a name to it");
+            throw invalid(location.uri(), "path must end with a table name");
         }
         return of(location, uri, path.substring(0, slash + 1), name);
     }
 
-    /** The place of a table below a location that several tables have in common. */
+    /** Resolves a table name against a parent location. */
     static Place below(SnapshotLocation location, String name) {
         URI uri = uri(location.uri());
-        return of(location, uri, withoutSlashes(uri.getPath()) + "/", name);
+        return of(location, uri, stripTrailingSlashes(uri.getPath()) + "/", name);
     }
 
-    /** What decides the versions. Who names {@value ManifestStores#NONE} takes them back from a manifest store. */
+    /** Returns the commit authority. An explicit {@value ManifestStores#NONE} takes over from a manifest store. */
     VersionAuthority authority() {
         if (manifestStore == null) {
             return VersionAuthority.OBJECT_STORE;
@@ -59,7 +59,7 @@ record Place(
                 : VersionAuthority.MANIFEST_STORE;
     }
 
-    /** The name of the manifest store; null where the object store decides. */
+    /** Returns the name of the external manifest store, or null if there is none. */
     @Nullable
     String manifestStoreName() {
         return authority() == VersionAuthority.MANIFEST_STORE ? manifestStore : null;
@@ -69,7 +69,7 @@ record Place(
         return format.equals(TableFormats.ICEBERG);
     }
 
-    /** The option {@code format} in lower case: Iceberg's without it. */
+    /** Returns the {@code format} option in lower case, defaulting to Iceberg. */
     static String formatOf(SnapshotLocation location) {
         return location.options().getOrDefault(FORMAT, TableFormats.ICEBERG).toLowerCase(Locale.ROOT);
     }
@@ -84,12 +84,12 @@ record Place(
         } catch (URISyntaxException | IllegalArgumentException e) {
             throw new TarnException(
                     ErrorCode.INVALID_PARAMETER_VALUE,
-                    "'" + name + "' can't be the name of a table's place at " + uri + ": " + e.getMessage(),
+                    "invalid table directory \"" + name + "\" in \"" + uri + "\": " + e.getMessage(),
                     e);
         }
     }
 
-    private static String withoutSlashes(String path) {
+    private static String stripTrailingSlashes(String path) {
         String trimmed = path;
         while (trimmed.endsWith("/")) {
             trimmed = trimmed.substring(0, trimmed.length() - 1);
@@ -99,26 +99,24 @@ record Place(
 
     private static URI uri(String text) {
         if (text.isBlank()) {
-            throw invalid(text, "names no place");
+            throw invalid(text, "location is empty");
         }
         try {
             URI uri = SCHEME.matcher(text).matches()
                     ? URI.create(text)
                     : UserPath.of(text).toUri();
             if (uri.getPath() == null) {
-                throw invalid(
-                        text, "has no path that begins with a slash; write scheme:///path or scheme://bucket/path");
+                throw invalid(text, "path must start with a slash")
+                        .withHint("Use scheme:///path or scheme://bucket/path.");
             }
             return uri;
         } catch (IllegalArgumentException e) {
             throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    "'" + text + "' is neither a path nor a URI: " + e.getMessage(),
-                    e);
+                    ErrorCode.INVALID_PARAMETER_VALUE, "invalid location \"" + text + "\": " + e.getMessage(), e);
         }
     }
 
-    private static TarnException invalid(String location, String why) {
-        return new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "'" + location + "' " + why);
+    private static TarnException invalid(String location, String reason) {
+        return new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "invalid location \"" + location + "\": " + reason);
     }
 }

@@ -21,25 +21,25 @@ import org.tarndb.txn.snapshot.SnapshotInfo;
 import org.tarndb.txn.snapshot.VersionChoice;
 
 /**
- * The published versions of one table, by its newest metadata alone. Versions of the metadata that only name a tag, or let go of
- * snapshots, are none; nor are snapshots that another program has made.
+ * The published versions of a table according to its latest metadata. It excludes metadata versions that only change
+ * tags or expire snapshots, and snapshots created by other programs.
  */
 final class TableHistory {
-    /** A version of the metadata and the snapshot that came with it. */
+    /** A snapshot and the metadata version that added it. */
     record Entry(long version, Snapshot snapshot) {}
 
     private static final long NO_VERSION = -1;
 
-    private final OpenPlace place;
+    private final OpenPlace table;
     private final PublishedTableOperations operations;
-    private final TableMetadata newest;
+    private final TableMetadata metadata;
     private final List<Entry> entries;
 
-    private TableHistory(OpenPlace place, PublishedTableOperations operations, TableMetadata newest) {
-        this.place = place;
+    private TableHistory(OpenPlace table, PublishedTableOperations operations, TableMetadata metadata) {
+        this.table = table;
         this.operations = operations;
-        this.newest = newest;
-        this.entries = newest.snapshots().stream()
+        this.metadata = metadata;
+        this.entries = metadata.snapshots().stream()
                 .map(snapshot ->
                         new Entry(number(snapshot.summary().get(SnapshotProperties.VERSION), NO_VERSION), snapshot))
                 .filter(entry -> entry.version() != NO_VERSION)
@@ -47,99 +47,99 @@ final class TableHistory {
                 .toList();
     }
 
-    /** @throws TarnException SNAPSHOT_NOT_FOUND when no table is published there */
-    static TableHistory read(OpenPlace place) {
-        PublishedTableOperations operations = place.operations();
-        TableMetadata newest = operations.current();
-        if (newest == null) {
-            throw new TarnException(ErrorCode.SNAPSHOT_NOT_FOUND, "no table is published at " + place.uri());
+    /** Loads the history. Throws SNAPSHOT_NOT_FOUND if the location has no table. */
+    static TableHistory read(OpenPlace table) {
+        PublishedTableOperations operations = table.operations();
+        TableMetadata metadata = operations.current();
+        if (metadata == null) {
+            throw new TarnException(ErrorCode.SNAPSHOT_NOT_FOUND, "no table is published at \"" + table.uri() + "\"");
         }
-        return new TableHistory(place, operations, newest);
+        return new TableHistory(table, operations, metadata);
     }
 
-    /** Reads the snapshots as of the same metadata. */
+    /** Returns a reader over the same metadata. */
     TableSnapshotReader reader() {
-        return TableSnapshotReader.of(place.store(), operations);
+        return TableSnapshotReader.of(table.store(), operations);
     }
 
-    /** The newest metadata, which all of this is told by. */
     TableMetadata metadata() {
-        return newest;
+        return metadata;
     }
 
     /**
-     * Commits metadata that were made from {@link #metadata}, if they differ: durable on return. A history is committed to once.
+     * Durably commits metadata derived from {@link #metadata}, if it differs. May be called only once.
      *
-     * @throws CommitFailedException when others were first; nothing was changed
-     * @throws TarnException OBJECT_NOT_IN_STATE when another store decides the table's versions than is asked here
+     * @throws CommitFailedException if a concurrent commit won
+     * @throws TarnException OBJECT_NOT_IN_STATE if the table requires a manifest store that was not specified
      */
     void commit(TableMetadata changed) {
-        if (changed != newest) {
-            operations.commit(newest, changed);
+        if (changed != metadata) {
+            operations.commit(metadata, changed);
         }
     }
 
-    /** @throws TarnException OBJECT_NOT_IN_STATE as of {@link #commit} */
     void requireWritable() {
         operations.requireWritable();
     }
 
-    /** Those that can be read, oldest first. */
+    /** Returns the retained versions, oldest first. */
     List<Entry> entries() {
         return entries;
     }
 
-    /** @throws TarnException SNAPSHOT_NOT_FOUND */
+    /** Returns the selected version. Throws SNAPSHOT_NOT_FOUND if it does not exist. */
     Entry choose(VersionChoice choice) {
         return find(choice)
                 .orElseThrow(() -> new TarnException(
-                        ErrorCode.SNAPSHOT_NOT_FOUND,
-                        "the table published at " + place.uri() + " has no " + text(choice) + "; " + others(choice)
-                                + ", see SHOW SNAPSHOTS"));
+                                ErrorCode.SNAPSHOT_NOT_FOUND, "table at \"" + table.uri() + "\" has no " + text(choice))
+                        .withDetail(describeAvailable(choice))
+                        .withHint("Use SHOW SNAPSHOTS to list the versions."));
     }
 
-    private String others(VersionChoice choice) {
+    private String describeAvailable(VersionChoice choice) {
         if (entries.isEmpty()) {
-            return "it has no versions";
+            return "The table has no versions.";
         }
         if (choice instanceof VersionChoice.Number number) {
-            return "tags and expiries take numbers too, and versions expire: the nearest it has "
-                    + nearest(number.version());
+            return "Tagging and expiry leave gaps in the version numbers. The nearest " + nearest(number.version())
+                    + ".";
         }
         Entry oldest = entries.get(0);
-        return "its oldest version is " + oldest.version() + " of " + published(oldest) + ", its newest "
-                + entries.get(entries.size() - 1).version();
+        return "The oldest version is " + oldest.version() + ", published at " + publishedAt(oldest)
+                + ", and the latest is " + entries.get(entries.size() - 1).version() + ".";
     }
 
-    /** Those before and after a number that no version has. */
+    /** Describes the versions just before and after a missing version number. */
     private String nearest(long number) {
         int before =
                 (int) entries.stream().filter(entry -> entry.version() < number).count();
         List<Long> nearest = entries.subList(Math.max(0, before - 1), Math.min(entries.size(), before + 1)).stream()
                 .map(Entry::version)
                 .toList();
-        return nearest.size() == 1 ? "is " + nearest.get(0) : "are " + nearest.get(0) + " and " + nearest.get(1);
+        return nearest.size() == 1
+                ? "version is " + nearest.get(0)
+                : "versions are " + nearest.get(0) + " and " + nearest.get(1);
     }
 
     private Optional<Entry> find(VersionChoice choice) {
         Entry found = null;
         for (Entry entry : entries) {
-            if (fits(entry, choice)) {
+            if (matches(entry, choice)) {
                 found = entry;
             }
         }
         return Optional.ofNullable(found);
     }
 
-    private boolean fits(Entry entry, VersionChoice choice) {
+    private boolean matches(Entry entry, VersionChoice choice) {
         if (choice instanceof VersionChoice.Number number) {
             return entry.version() == number.version();
         }
         if (choice instanceof VersionChoice.At at) {
-            return !published(entry).isAfter(at.time());
+            return !publishedAt(entry).isAfter(at.time());
         }
         if (choice instanceof VersionChoice.Tag tag) {
-            SnapshotRef ref = newest.refs().get(tag.name());
+            SnapshotRef ref = metadata.refs().get(tag.name());
             return ref != null
                     && ref.isTag()
                     && ref.snapshotId() == entry.snapshot().snapshotId();
@@ -152,12 +152,12 @@ final class TableHistory {
             return "version " + number.version();
         }
         if (choice instanceof VersionChoice.At at) {
-            return "version of " + at.time() + " or before";
+            return "version published at or before " + at.time();
         }
-        return choice instanceof VersionChoice.Tag tag ? "version with the tag '" + tag.name() + "'" : "version";
+        return choice instanceof VersionChoice.Tag tag ? "tag \"" + tag.name() + "\"" : "version";
     }
 
-    private static Instant published(Entry entry) {
+    private static Instant publishedAt(Entry entry) {
         return Instant.ofEpochMilli(entry.snapshot().timestampMillis());
     }
 
@@ -169,14 +169,14 @@ final class TableHistory {
         Map<String, String> summary = entry.snapshot().summary();
         return new SnapshotInfo(
                 entry.version(),
-                published(entry),
-                number(required(entry, SnapshotProperties.CSN), 0),
-                required(entry, SnapshotProperties.PUBLICATION),
+                publishedAt(entry),
+                number(requireProperty(entry, SnapshotProperties.CSN), 0),
+                requireProperty(entry, SnapshotProperties.PUBLICATION),
                 number(summary.get(SnapshotSummary.TOTAL_DATA_FILES_PROP), 0)
                         + number(summary.get(SnapshotSummary.TOTAL_DELETE_FILES_PROP), 0),
                 rows(entry),
                 number(summary.get(SnapshotSummary.TOTAL_FILE_SIZE_PROP), 0),
-                newest.refs().entrySet().stream()
+                metadata.refs().entrySet().stream()
                         .filter(ref -> ref.getValue().isTag()
                                 && ref.getValue().snapshotId()
                                         == entry.snapshot().snapshotId())
@@ -185,34 +185,35 @@ final class TableHistory {
                         .collect(Collectors.toList()));
     }
 
-    /** What each publication of ours says of itself. */
-    private String required(Entry entry, String property) {
+    /** Returns a summary property that Tarn writes to every snapshot. */
+    private String requireProperty(Entry entry, String property) {
         String value = entry.snapshot().summary().get(property);
         if (value == null) {
             throw new TarnException(
-                    ErrorCode.SNAPSHOT_CORRUPTED,
-                    "version " + entry.version() + " of the table published at " + place.uri() + " has no " + property
-                            + ": its metadata were changed by another program");
+                            ErrorCode.SNAPSHOT_CORRUPTED,
+                            "version " + entry.version() + " of table at \"" + table.uri() + "\" lacks property \""
+                                    + property + "\"")
+                    .withDetail("The table metadata was modified by another program.");
         }
         return value;
     }
 
-    /** Each deleted position is one row: they are never written twice. */
+    /** Returns the live row count. This is exact because Tarn never deletes a position twice. */
     static long rows(Entry entry) {
         Map<String, String> summary = entry.snapshot().summary();
         return number(summary.get(SnapshotSummary.TOTAL_RECORDS_PROP), 0)
                 - number(summary.get(SnapshotSummary.TOTAL_POS_DELETES_PROP), 0);
     }
 
-    private static long number(@Nullable String text, long absent) {
+    private static long number(@Nullable String text, long defaultValue) {
         if (text == null) {
-            return absent;
+            return defaultValue;
         }
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
             throw new TarnException(
-                    ErrorCode.SNAPSHOT_CORRUPTED, "a snapshot's summary has '" + text + "' for a number", e);
+                    ErrorCode.SNAPSHOT_CORRUPTED, "invalid number \"" + text + "\" in snapshot summary", e);
         }
     }
 }

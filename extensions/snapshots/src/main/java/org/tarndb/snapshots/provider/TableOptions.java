@@ -12,49 +12,48 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 
 /**
- * Options that say how tables are published, told from those that say how a location is reached. One holds for all tables, or with a
- * dot and a table's name behind its own for that table alone.
+ * The layout options of a statement, separated from its store options. An option applies to all tables unless it has
+ * the form {@code option.table}.
  *
- * @param location with the other options
+ * @param location the location with the remaining options
  */
 record TableOptions(SnapshotLocation location, Map<String, String> options) {
     private static final List<String> NAMES = List.of(LayoutOptions.PARTITION_BY, LayoutOptions.SORT_BY);
 
-    static TableOptions of(SnapshotLocation written) {
-        Map<String, String> forTables = new HashMap<>();
-        Map<String, String> others = new HashMap<>();
-        written.options().forEach((name, value) -> (isOfTables(name) ? forTables : others).put(name, value));
-        return new TableOptions(new SnapshotLocation(written.uri(), others, written.isParent()), Map.copyOf(forTables));
+    static TableOptions of(SnapshotLocation source) {
+        Map<String, String> layoutOptions = new HashMap<>();
+        Map<String, String> storeOptions = new HashMap<>();
+        source.options()
+                .forEach((name, value) -> (isLayoutOption(name) ? layoutOptions : storeOptions).put(name, value));
+        return new TableOptions(
+                new SnapshotLocation(source.uri(), storeOptions, source.isParent()), Map.copyOf(layoutOptions));
     }
 
-    private static boolean isOfTables(String name) {
-        return NAMES.stream().anyMatch(each -> name.equals(each) || name.startsWith(each + "."));
+    private static boolean isLayoutOption(String name) {
+        return NAMES.stream().anyMatch(option -> name.equals(option) || name.startsWith(option + "."));
     }
 
-    /** @param table its name, in lower case */
+    /** Returns the layout options for a lower-case table name. */
     LayoutOptions layoutOf(String table) {
         return new LayoutOptions(option(LayoutOptions.PARTITION_BY, table), option(LayoutOptions.SORT_BY, table));
     }
 
     private @Nullable String option(String name, String table) {
-        String own = options.get(name + "." + table);
-        return own != null ? own : options.get(name);
+        String override = options.get(name + "." + table);
+        return override != null ? override : options.get(name);
     }
 
-    /**
-     * Refuses options of other tables.
-     *
-     * @param tables their names, in lower case
-     */
+    /** Rejects options qualified with a name that is not among the lower-case table names. */
     void requireOf(List<String> tables) {
         Set<String> known = new HashSet<>(NAMES);
         tables.forEach(table -> NAMES.forEach(name -> known.add(name + "." + table)));
         for (String name : options.keySet()) {
             if (!known.contains(name)) {
                 throw new TarnException(
-                        ErrorCode.INVALID_PARAMETER_VALUE,
-                        "the option " + name + " is of no table that is published to " + location + "; name one of "
-                                + tables);
+                                ErrorCode.INVALID_PARAMETER_VALUE,
+                                "option \"" + name + "\" refers to a table that is not published to \"" + location
+                                        + "\"")
+                        .withDetail("Published tables: " + tables + ".");
             }
         }
     }

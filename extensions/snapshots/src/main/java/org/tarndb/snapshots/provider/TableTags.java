@@ -9,32 +9,30 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.snapshot.VersionChoice;
 
 /**
- * The tags of one published table, in its newest metadata. A change is durable on return; a {@link CommitFailedException} means that
- * others were first, and nothing was changed. Iceberg's {@code ManageSnapshots} is not for this: what it was told it can't do again on
- * newer metadata.
+ * An editor for a table's tags. Changes are durable on return, and {@link CommitFailedException} means that a
+ * concurrent commit won. Iceberg's {@code ManageSnapshots} is not used because it cannot reapply a change to newer
+ * metadata.
  */
 final class TableTags {
-    private final OpenPlace place;
+    private final OpenPlace table;
     private final TableHistory history;
 
-    TableTags(OpenPlace place, TableHistory history) {
-        this.place = place;
+    TableTags(OpenPlace table, TableHistory history) {
+        this.table = table;
         this.history = history;
     }
 
     /**
-     * Tags a version; a tag that is there is moved.
+     * Creates or moves a tag.
      *
-     * @throws TarnException SNAPSHOT_NOT_FOUND; INVALID_PARAMETER_VALUE for the name of a branch
+     * @throws TarnException SNAPSHOT_NOT_FOUND; INVALID_PARAMETER_VALUE if a branch has that name
      */
     void set(String tag, VersionChoice version) {
         SnapshotRef before = ref(tag);
         if (before != null && before.isBranch()) {
-            // Iceberg has one kind of names for both.
+            // Iceberg tags and branches share one namespace.
             throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    "'" + tag + "' is the name of a branch of the table, where its newest version is; choose another"
-                            + " name for the tag");
+                    ErrorCode.INVALID_PARAMETER_VALUE, "tag name \"" + tag + "\" is already used by a branch");
         }
         long snapshotId = history.choose(version).snapshot().snapshotId();
         SnapshotRef.Builder after =
@@ -42,16 +40,16 @@ final class TableTags {
         history.commit(change().setRef(tag, after.build()).build());
     }
 
-    /** @throws TarnException UNDEFINED_OBJECT where there is no such tag, if it must exist */
+    /** Drops a tag. Throws UNDEFINED_OBJECT if it does not exist, unless {@code ifExists} is set. */
     void drop(String tag, boolean ifExists) {
         SnapshotRef ref = ref(tag);
         if (ref != null && ref.isTag()) {
             history.commit(change().removeRef(tag).build());
         } else if (!ifExists) {
             throw new TarnException(
-                    ErrorCode.UNDEFINED_OBJECT,
-                    "the table published at " + place.uri() + " has no tag '" + tag
-                            + "'; SHOW SNAPSHOTS lists those it has");
+                            ErrorCode.UNDEFINED_OBJECT,
+                            "tag \"" + tag + "\" of table at \"" + table.uri() + "\" does not exist")
+                    .withHint("Use SHOW SNAPSHOTS to list the tags.");
         }
     }
 

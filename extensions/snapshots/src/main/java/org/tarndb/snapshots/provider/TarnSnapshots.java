@@ -42,7 +42,7 @@ import org.tarndb.txn.snapshot.SnapshotProvider;
 import org.tarndb.txn.snapshot.SnapshotTable;
 import org.tarndb.txn.snapshot.VersionChoice;
 
-/** Published tables for SQL. Thread-safe. */
+/** The entry point of this module, through which the engine publishes and reads table snapshots. Thread-safe. */
 public final class TarnSnapshots implements SnapshotProvider {
     private final Map<Env, OpenStores> stores = new ConcurrentHashMap<>();
 
@@ -66,30 +66,32 @@ public final class TarnSnapshots implements SnapshotProvider {
     private List<PublishedTable> publishTables(PublishRequest request) {
         TableOptions options = TableOptions.of(request.to());
         options.requireOf(request.tables().stream().map(TarnSnapshots::nameOf).toList());
-        List<Place> places = places(request.to(), request.tables());
-        if (!places.get(0).isIceberg()) {
-            return new FormatPublisher(format(places.get(0), options), stores(request.call()), request).publish(places);
+        List<Place> tableLocations = tableLocations(request.to(), request.tables());
+        if (!tableLocations.get(0).isIceberg()) {
+            return new FormatPublisher(format(tableLocations.get(0), options), stores(request.call()), request)
+                    .publish(tableLocations);
         }
         List<Publication.Target> targets = new ArrayList<>();
-        for (int i = 0; i < places.size(); i++) {
+        for (int i = 0; i < tableLocations.size(); i++) {
             TableDef table = request.tables().get(i);
-            targets.add(new Publication.Target(table.id(), places.get(i).prefix(), options.layoutOf(nameOf(table))));
+            targets.add(new Publication.Target(
+                    table.id(), tableLocations.get(i).prefix(), options.layoutOf(nameOf(table))));
         }
         UUID id = request.call().env().entropy().nextUuid();
         Publication publication = new Publication(id, request.databaseId(), request.version(), targets);
-        try (OpenPlace place = OpenPlace.toWrite(request.call(), places.get(0), stores(request.call()))) {
-            PublishOptions publishing = PublishOptions.in(request.temporaryDirectory());
+        try (OpenPlace target = OpenPlace.toWrite(request.call(), tableLocations.get(0), stores(request.call()))) {
+            PublishOptions publishOptions = PublishOptions.in(request.temporaryDirectory());
             List<PublishResult> published = new TableSnapshotWriter(
                             request.call().env(),
-                            place.store(),
-                            place.log(),
-                            publishing,
+                            target.store(),
+                            target.log(),
+                            publishOptions,
                             request.published(),
                             request.newestCsn())
                     .publish(publication, request.listener(), request.call().cancellation());
             List<PublishedTable> results = new ArrayList<>();
             for (int i = 0; i < published.size(); i++) {
-                results.add(result(request.tables().get(i), published.get(i), place, places.get(i)));
+                results.add(result(request.tables().get(i), published.get(i), target, tableLocations.get(i)));
             }
             return results;
         }
@@ -99,14 +101,14 @@ public final class TarnSnapshots implements SnapshotProvider {
     public void check(List<TableDef> tables, SnapshotLocation to) {
         TableOptions options = TableOptions.of(to);
         options.requireOf(tables.stream().map(TarnSnapshots::nameOf).toList());
-        Place place = places(to, tables).get(0);
-        ObjectStores.check(place.root(), place.storeOptions());
-        String manifestStore = place.manifestStoreName();
+        Place target = tableLocations(to, tables).get(0);
+        ObjectStores.check(target.root(), target.storeOptions());
+        String manifestStore = target.manifestStoreName();
         if (manifestStore != null) {
             ManifestStores.check(manifestStore);
         }
-        if (!place.isIceberg()) {
-            format(place, options);
+        if (!target.isIceberg()) {
+            format(target, options);
             return;
         }
         for (TableDef table : tables) {
@@ -114,21 +116,21 @@ public final class TarnSnapshots implements SnapshotProvider {
         }
     }
 
-    /** One of another module. */
-    private static TableFormat format(Place place, TableOptions options) {
+    /** Looks up a plugin format. Plugin formats do not support layout options. */
+    private static TableFormat format(Place target, TableOptions options) {
         if (!options.options().isEmpty()) {
             throw new TarnException(
                     ErrorCode.INVALID_PARAMETER_VALUE,
-                    "the options " + new TreeSet<>(options.options().keySet())
-                            + " are of Iceberg tables, and the format is '" + place.format() + "'; leave them out");
+                    "format \"" + target.format() + "\" does not support options "
+                            + new TreeSet<>(options.options().keySet()));
         }
-        return TableFormats.find(place.format());
+        return TableFormats.find(target.format());
     }
 
-    private static PublishedTable result(TableDef table, PublishResult published, OpenPlace open, Place place) {
+    private static PublishedTable result(TableDef table, PublishResult published, OpenPlace handle, Place target) {
         return new PublishedTable(
                 table.name().toString(),
-                open.uriOf(place.prefix()),
+                handle.uriOf(target.prefix()),
                 published.version(),
                 published.filesAdded(),
                 published.rows(),
@@ -139,28 +141,29 @@ public final class TarnSnapshots implements SnapshotProvider {
         return table.name().name().toLowerCase(Locale.ROOT);
     }
 
-    /** Options of the tables say nothing about their places. */
-    private static List<Place> places(SnapshotLocation to, List<TableDef> tables) {
+    /** Resolves the location of each table, ignoring layout options. */
+    private static List<Place> tableLocations(SnapshotLocation to, List<TableDef> tables) {
         SnapshotLocation location = TableOptions.of(to).location();
         if (tables.size() == 1 && !location.isParent()) {
             return List.of(Place.ofTable(location));
         }
-        List<Place> places = new ArrayList<>();
+        List<Place> tableLocations = new ArrayList<>();
         for (TableDef table : tables) {
-            Place place = Place.below(location, nameOf(table));
-            if (places.stream().anyMatch(other -> other.prefix().equals(place.prefix()))) {
+            Place target = Place.below(location, nameOf(table));
+            if (tableLocations.stream().anyMatch(other -> other.prefix().equals(target.prefix()))) {
                 throw new TarnException(
-                        ErrorCode.INVALID_PARAMETER_VALUE,
-                        "two of the tables would have the place " + place.prefix() + " below " + to + ", table "
-                                + table.name() + " among them; publish them to different locations");
+                                ErrorCode.INVALID_PARAMETER_VALUE,
+                                "table \"" + table.name() + "\" would share directory \"" + target.prefix() + "\" in \""
+                                        + to + "\" with another table")
+                        .withHint("Publish the tables to different locations.");
             }
-            places.add(place);
+            tableLocations.add(target);
         }
-        return places;
+        return tableLocations;
     }
 
-    /** Of a table that is read or changed in place, which is for Iceberg tables alone. */
-    private static Place place(SnapshotLocation location) {
+    /** Resolves a location for reading, tagging or expiry, which only Iceberg tables support. */
+    private static Place resolveIceberg(SnapshotLocation location) {
         checkIsIceberg(location);
         return Place.ofTable(location);
     }
@@ -169,9 +172,9 @@ public final class TarnSnapshots implements SnapshotProvider {
         String format = Place.formatOf(location);
         if (!format.equals(TableFormats.ICEBERG)) {
             throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED,
-                    "the table at " + location + " has the format '" + format + "', in which tables are only"
-                            + " published; read it, tag it and expire its versions with the format's own tools");
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "format \"" + format + "\" of table at \"" + location + "\" supports only publishing")
+                    .withHint("Use the format's own tools to read, tag or expire versions.");
         }
     }
 
@@ -183,8 +186,8 @@ public final class TarnSnapshots implements SnapshotProvider {
     @Override
     public List<SnapshotInfo> list(SnapshotCall call, SnapshotLocation location) {
         return translated(location, () -> {
-            try (OpenPlace place = OpenPlace.toRead(call, place(location), stores(call))) {
-                return TableHistory.read(place).infos();
+            try (OpenPlace target = OpenPlace.toRead(call, resolveIceberg(location), stores(call))) {
+                return TableHistory.read(target).infos();
             }
         });
     }
@@ -195,12 +198,12 @@ public final class TarnSnapshots implements SnapshotProvider {
     }
 
     private SnapshotTable openTable(SnapshotCall call, SnapshotLocation location, VersionChoice version) {
-        OpenPlace place = OpenPlace.toRead(call, place(location), stores(call));
+        OpenPlace target = OpenPlace.toRead(call, resolveIceberg(location), stores(call));
         try {
-            TableHistory history = TableHistory.read(place);
-            return new OpenSnapshot(place, history, history.choose(version), call.cancellation());
+            TableHistory history = TableHistory.read(target);
+            return new OpenSnapshot(target, history, history.choose(version), call.cancellation());
         } catch (RuntimeException e) {
-            place.close();
+            target.close();
             throw e;
         }
     }
@@ -217,9 +220,9 @@ public final class TarnSnapshots implements SnapshotProvider {
 
     private void changeTags(SnapshotCall call, SnapshotLocation location, Consumer<TableTags> change) {
         translated(location, () -> {
-            try (OpenPlace place = OpenPlace.toWrite(call, place(location), stores(call))) {
-                return Overtaken.retried(place, () -> {
-                    TableTags tags = new TableTags(place, TableHistory.read(place));
+            try (OpenPlace target = OpenPlace.toWrite(call, resolveIceberg(location), stores(call))) {
+                return Overtaken.retried(target, () -> {
+                    TableTags tags = new TableTags(target, TableHistory.read(target));
                     call.cancellation().throwIfCancelled();
                     change.accept(tags);
                     return true;
@@ -231,52 +234,52 @@ public final class TarnSnapshots implements SnapshotProvider {
     @Override
     public ExpiredSnapshots expire(
             SnapshotCall call, SnapshotLocation location, RetentionPolicy policy, @Nullable Duration orphansOlderThan) {
-        // A publication gives all of its options, also those of the tables' layout.
+        // A publication passes all its options, so strip the layout options.
         SnapshotLocation table = TableOptions.of(location).location();
         requireOrphanAge(orphansOlderThan);
         return translated(location, () -> {
-            try (OpenPlace place = OpenPlace.toWrite(call, place(table), stores(call))) {
-                Expiry expiry = new Expiry(call, place);
-                return Overtaken.retried(place, () -> expiry.expire(policy, orphansOlderThan));
+            try (OpenPlace target = OpenPlace.toWrite(call, resolveIceberg(table), stores(call))) {
+                Expiry expiry = new Expiry(call, target);
+                return Overtaken.retried(target, () -> expiry.expire(policy, orphansOlderThan));
             }
         });
     }
 
-    /** Before any version is deleted. */
+    /** Validates the orphan age up front, before any version is deleted. */
     private static void requireOrphanAge(@Nullable Duration orphansOlderThan) {
         if (orphansOlderThan != null && orphansOlderThan.compareTo(OrphanCollector.SHORTEST_AGE) < 0) {
             throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    "the option orphans_older_than must be INTERVAL '1' HOUR at least, and longer than any publication"
-                            + " to there takes: what is younger may belong to one that goes on");
+                            ErrorCode.INVALID_PARAMETER_VALUE,
+                            "option \"orphans_older_than\" must be at least INTERVAL '1' HOUR")
+                    .withHint("Choose an age that exceeds the duration of any publication run.");
         }
     }
 
     @Override
     public void settle(SnapshotCall call, SnapshotLocation to, List<TableDef> tables) {
-        forEachRecorded(call, to, tables, ManifestLog::getLatestManifestLocation);
+        forEachRegistered(call, to, tables, ManifestLog::getLatestManifestLocation);
     }
 
     @Override
     public void forget(SnapshotCall call, SnapshotLocation to, List<TableDef> tables) {
-        forEachRecorded(call, to, tables, ManifestLog::release);
+        forEachRegistered(call, to, tables, ManifestLog::release);
     }
 
-    /** Goes through tables whose versions a manifest store has. */
-    private void forEachRecorded(
+    /** Applies an action to each table that uses a manifest store. */
+    private void forEachRegistered(
             SnapshotCall call,
             SnapshotLocation to,
             List<TableDef> tables,
             BiConsumer<ManifestLog, ManifestTable> action) {
-        for (Place at : places(to, tables)) {
-            if (at.manifestStoreName() == null) {
+        for (Place tableLocation : tableLocations(to, tables)) {
+            if (tableLocation.manifestStoreName() == null) {
                 continue;
             }
-            ManifestNaming naming = at.isIceberg()
+            ManifestNaming naming = tableLocation.isIceberg()
                     ? ManifestNaming.ICEBERG_PATHS
-                    : TableFormats.find(at.format()).naming();
-            try (OpenPlace place = OpenPlace.toRead(call, at, stores(call))) {
-                action.accept(place.manifests(), place.table(at.prefix(), naming));
+                    : TableFormats.find(tableLocation.format()).naming();
+            try (OpenPlace target = OpenPlace.toRead(call, tableLocation, stores(call))) {
+                action.accept(target.manifests(), target.table(tableLocation.prefix(), naming));
             }
             call.cancellation().throwIfCancelled();
         }

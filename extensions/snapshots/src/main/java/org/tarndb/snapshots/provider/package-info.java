@@ -1,4 +1,6 @@
-/** What SQL asks for, done with object stores, the manifest protocol and published tables: found by ServiceLoader. */
+/**
+ * The implementation of the engine's snapshot SPI: location handling, store caching, version history, tags and expiry.
+ */
 @NullMarked
 package org.tarndb.snapshots.provider;
 

@@ -3,19 +3,14 @@ package org.tarndb.snapshots.schema;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.Values;
 
-/** A condition on one column; several of them are all to be met. Values are in internal form and ordered as SQL orders them. */
+/** A predicate on one column. Values use the internal representation and SQL ordering. */
 public sealed interface ColumnPredicate {
     int fieldId();
 
-    /** Whether a column's value in a row of a file meets it; a NULL meets {@link IsNull} alone. */
+    /** Returns whether a value matches. NULL matches only {@link IsNull}. */
     boolean test(@Nullable Object value);
 
-    /**
-     * Between two values.
-     *
-     * @param low null for no lower bound
-     * @param high null for no upper bound
-     */
+    /** A range of values. A null bound means unbounded. */
     record Range(
             int fieldId,
             @Nullable Object low,

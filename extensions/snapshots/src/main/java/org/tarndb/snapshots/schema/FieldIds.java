@@ -1,12 +1,14 @@
 package org.tarndb.snapshots.schema;
 
 /**
- * The field ids of published columns: a function of the table's column ids, which outlast renaming and are never given again,
- * so nothing has to be remembered between two publications. Each column has a few ids in a row: a column that is held as
- * something that can't be read as what it was before takes another of them, and readers see that it is another field.
+ * The mapping from column IDs to Iceberg field IDs.
+ *
+ * <p>Column IDs survive renames and are never reused, so the mapping needs no stored state. Each column owns several
+ * consecutive field IDs. A type change that Iceberg cannot treat as widening switches to another of them, so readers
+ * see a new field.
  */
 final class FieldIds {
-    /** The key of rows without a primary key. */
+    /** The hidden key of a table without a primary key. */
     static final int ROW_ID = 1;
 
     private static final int FIRST = 8;
@@ -21,7 +23,7 @@ final class FieldIds {
         return wide || type == FileType.DECIMAL_TEXT ? id + WIDE : id;
     }
 
-    /** Of the time zone offset that belongs to a TIMESTAMP WITH TIME ZONE. */
+    /** Returns the ID of the UTC offset field of a TIMESTAMP WITH TIME ZONE column. */
     static int ofOffset(int columnId) {
         return ofValue(columnId, FileType.INSTANT, false) + OFFSET;
     }
@@ -30,7 +32,7 @@ final class FieldIds {
         return id >= FIRST && other >= FIRST && (id - FIRST) / IDS_PER_COLUMN == (other - FIRST) / IDS_PER_COLUMN;
     }
 
-    /** No column up to this one has a higher field id. */
+    /** Returns the highest field ID reserved for columns up to {@code lastColumnId}. */
     static int last(int lastColumnId) {
         return ofValue(lastColumnId + 1, FileType.INSTANT, false) - 1;
     }

@@ -3,21 +3,20 @@ package org.tarndb.snapshots.schema;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * A column of data files.
+ * A column of a data file.
  *
- * @param fieldId stands for the same values in all files of the table
- * @param name in the table's current version; files written earlier may have another
- * @param role what of the table's row it holds
- * @param sqlType of the table's column; BIGINT and INTEGER for what is no column of the table
- * @param isRequired it is never NULL: a part of the row key
+ * @param fieldId the ID that identifies the column across all files of the table
+ * @param name the current name; older files may use a different one
+ * @param sqlType the table column's type; BIGINT for the row ID and INTEGER for an offset
+ * @param isRequired whether the column is part of the row key and therefore never NULL
  */
 public record FileColumn(int fieldId, String name, Role role, SqlType sqlType, FileType fileType, boolean isRequired) {
-    /** What a column of a file holds. */
+    /** The kind of data in a file column. */
     public enum Role {
         VALUE,
-        /** Seconds east of UTC that belong to the TIMESTAMP WITH TIME ZONE before it. */
+        /** The UTC offset, in seconds, of the preceding TIMESTAMP WITH TIME ZONE column. */
         OFFSET,
-        /** The hidden row id, the key of rows without a primary key. */
+        /** The hidden key of a table without a primary key. */
         ROW_ID
     }
 

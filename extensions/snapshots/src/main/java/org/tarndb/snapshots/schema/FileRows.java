@@ -8,17 +8,16 @@ import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowReader;
 
-/** Makes rows of files out of a table's rows. Immutable, thread-safe. */
+/** A converter from stored table rows to data file rows. Immutable. */
 public final class FileRows {
     private final FileSchema schema;
     private final RowLayout layout;
     private final KeyCodec keyCodec;
-    /** Of each file column, the table's column; -1 for none. */
+    /** The table column for each file column, or -1 for the row ID. */
     private final int[] ordinals;
 
     private final Role[] roles;
 
-    /** @param table whose rows the version that is published has */
     public FileRows(TableDef table) {
         this.schema = FileSchema.of(table);
         this.layout = table.layout();
@@ -39,11 +38,7 @@ public final class FileRows {
         return schema;
     }
 
-    /**
-     * The values of a file's row in the order of its columns.
-     *
-     * @param key the row key
-     */
+    /** Decodes a stored row into values in file column order. */
     public @Nullable Object[] of(byte[] key, byte[] row) {
         RowReader reader = layout.reader(row);
         @Nullable Object[] values = new @Nullable Object[ordinals.length];
@@ -57,16 +52,18 @@ public final class FileRows {
         return values;
     }
 
-    /** Whether a row of an earlier version of the table can be given to {@link #of}. */
+    /** Returns whether a row from an earlier table version can be decoded with the current definition. */
     public boolean canRead(byte[] row) {
         return layout.canRead(row);
     }
 
-    private static @Nullable Object offset(@Nullable Object at) {
-        return at == null ? null : (long) ((OffsetDateTime) at).getOffset().getTotalSeconds();
+    private static @Nullable Object offset(@Nullable Object timestamp) {
+        return timestamp == null
+                ? null
+                : (long) ((OffsetDateTime) timestamp).getOffset().getTotalSeconds();
     }
 
-    /** The row key of what {@link FileSchema#keyColumns} of a file's row are. */
+    /** Encodes the values of {@link FileSchema#keyColumns} as a row key. */
     public byte[] keyOf(@Nullable Object[] keyValues) {
         return keyCodec.encode(keyValues);
     }

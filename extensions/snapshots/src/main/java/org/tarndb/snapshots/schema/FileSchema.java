@@ -11,10 +11,10 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
- * The columns of data files in their order. Immutable.
+ * The ordered columns of a table's data files. Immutable.
  *
- * @param lastFieldId no column that the table ever had has a higher field id
- * @param keyFieldIds of the row key's columns in key order
+ * @param lastFieldId an upper bound on every field ID that the table has ever used
+ * @param keyFieldIds the fields of the row key, in key order
  */
 public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer> keyFieldIds) {
     private static final String ROW_ID_NAME = "_tarn_row_id";
@@ -25,7 +25,7 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
         keyFieldIds = List.copyOf(keyFieldIds);
     }
 
-    /** How a table's rows are published now. */
+    /** Derives the file schema from a table definition. */
     public static FileSchema of(TableDef table) {
         return new Maker(table).make();
     }
@@ -34,7 +34,7 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
         return columns.stream().map(FileColumn::fieldId).toList();
     }
 
-    /** The place of the column with this field id, or -1. */
+    /** Returns the position of a field, or -1 if it is absent. */
     public int indexOf(int fieldId) {
         for (int i = 0; i < columns.size(); i++) {
             if (columns.get(i).fieldId() == fieldId) {
@@ -44,7 +44,7 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
         return -1;
     }
 
-    /** The field id of the values of a column of the table. */
+    /** Returns the field ID of the table column at {@code ordinal}. */
     public int valueFieldId(int ordinal) {
         int seen = 0;
         for (FileColumn column : columns) {
@@ -55,40 +55,39 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
         throw new IllegalArgumentException("the table has no column " + ordinal);
     }
 
-    /** Whether one of these fields has the values of the same column in another form. */
+    /** Returns whether one of the fields stores the same table column in a different representation. */
     public boolean hasOtherForm(int ordinal, List<Integer> fieldIds) {
         int id = valueFieldId(ordinal);
         return fieldIds.stream().anyMatch(other -> other != id && FieldIds.areOfOneColumn(id, other));
     }
 
-    /** Only the columns of the row key, in key order. */
+    /** Returns the columns of the row key, in key order. */
     public List<FileColumn> keyColumns() {
         return keyFieldIds.stream().map(id -> columns.get(indexOf(id))).toList();
     }
 
-    /** Makes the columns of one table's files. */
     private static final class Maker {
         private final TableDef table;
-        private final List<FileColumn> made = new ArrayList<>();
-        private final Set<String> taken = new HashSet<>();
+        private final List<FileColumn> columns = new ArrayList<>();
+        private final Set<String> usedNames = new HashSet<>();
 
         Maker(TableDef table) {
             this.table = table;
-            table.columns().forEach(column -> taken.add(column.name()));
+            table.columns().forEach(column -> usedNames.add(column.name()));
         }
 
         FileSchema make() {
             List<Integer> key = new ArrayList<>();
             if (!table.hasPrimaryKey()) {
                 key.add(FieldIds.ROW_ID);
-                made.add(new FileColumn(
-                        FieldIds.ROW_ID, free(ROW_ID_NAME), Role.ROW_ID, SqlType.BIGINT, FileType.BIGINT, true));
+                columns.add(new FileColumn(
+                        FieldIds.ROW_ID, uniqueName(ROW_ID_NAME), Role.ROW_ID, SqlType.BIGINT, FileType.BIGINT, true));
             }
             for (int ordinal = 0; ordinal < table.columns().size(); ordinal++) {
                 add(ordinal);
             }
             table.primaryKey().forEach(ordinal -> key.add(valueId(ordinal)));
-            return new FileSchema(made, FieldIds.last(table.lastColumnId()), key);
+            return new FileSchema(columns, FieldIds.last(table.lastColumnId()), key);
         }
 
         private int valueId(int ordinal) {
@@ -102,11 +101,11 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
             ColumnDef column = table.columns().get(ordinal);
             FileType type = FileType.of(column.type());
             boolean inKey = table.primaryKey().contains(ordinal);
-            made.add(new FileColumn(valueId(ordinal), column.name(), Role.VALUE, column.type(), type, inKey));
+            columns.add(new FileColumn(valueId(ordinal), column.name(), Role.VALUE, column.type(), type, inKey));
             if (type == FileType.INSTANT) {
-                made.add(new FileColumn(
+                columns.add(new FileColumn(
                         FieldIds.ofOffset(table.columnId(ordinal)),
-                        free(column.name() + OFFSET_SUFFIX),
+                        uniqueName(column.name() + OFFSET_SUFFIX),
                         Role.OFFSET,
                         SqlType.INTEGER,
                         FileType.INTEGER,
@@ -114,9 +113,9 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
             }
         }
 
-        private String free(String wanted) {
-            String name = wanted;
-            while (!taken.add(name)) {
+        private String uniqueName(String baseName) {
+            String name = baseName;
+            while (!usedNames.add(name)) {
                 name += "_";
             }
             return name;

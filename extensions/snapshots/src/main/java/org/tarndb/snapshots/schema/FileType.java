@@ -2,18 +2,15 @@ package org.tarndb.snapshots.schema;
 
 import org.tarndb.storage.type.SqlType;
 
-/**
- * As what the values of a column are held in data files: those types of Iceberg v2 that SQL types are mapped to. The comment
- * says what the value is in a row of a file, which is its internal form wherever the SQL type has one.
- */
+/** The Iceberg v2 types that store SQL values. Each constant documents the Java representation used in file rows. */
 public enum FileType {
     /** {@code Boolean}. */
     BOOLEAN,
-    /** {@code Long} of 32 bits. */
+    /** {@code Long} within the 32-bit range. */
     INTEGER,
-    /** {@code Long}; also TIME finer than microseconds as nanoseconds of the day, and intervals as months or microseconds. */
+    /** {@code Long}. Also stores sub-microsecond TIME as nanoseconds, and intervals as months or microseconds. */
     BIGINT,
-    /** {@code Double} that is a float. */
+    /** {@code Double} with float precision. */
     FLOAT,
     /** {@code Double}. */
     DOUBLE,
@@ -21,27 +18,27 @@ public enum FileType {
     DECIMAL,
     /** {@code String}. */
     STRING,
-    /** {@code BigDecimal} of more than 38 digits, as the string {@code toPlainString} gives. */
+    /** {@code BigDecimal} of more than 38 digits, stored as a plain string. */
     DECIMAL_TEXT,
     /** {@code byte[]}. */
     BINARY,
     /** {@code Long}: epoch day. */
     DATE,
-    /** {@code Long}: nanoseconds of the day, whole microseconds. */
+    /** {@code Long}: nanoseconds since midnight, with microsecond precision. */
     TIME,
     /** {@code Long}: microseconds since 1970-01-01 00:00:00. */
     TIMESTAMP,
-    /** {@code OffsetDateTime} in UTC; what its offset was is in a column of its own. */
+    /** {@code OffsetDateTime} in UTC. A separate column stores the original offset. */
     INSTANT,
     /** {@code UUID}. */
     UUID;
 
-    /** Digits of the widest decimal that Iceberg has. */
+    /** The maximum precision of an Iceberg decimal. */
     public static final int MAX_DECIMAL_PRECISION = 38;
 
     private static final int MAX_TIME_PRECISION = 6;
 
-    /** As what values of a column's type are held, none of them rounded. */
+    /** Returns the file type that stores a SQL type without loss. */
     public static FileType of(SqlType type) {
         return switch (type.kind()) {
             case BOOLEAN -> BOOLEAN;
@@ -57,7 +54,7 @@ public enum FileType {
             case TIMESTAMP -> TIMESTAMP;
             case TIMESTAMP_WITH_TIME_ZONE -> INSTANT;
             case UUID -> UUID;
-            case NULL -> throw new IllegalArgumentException("no column has the type " + type);
+            case NULL -> throw new IllegalArgumentException("invalid column type " + type);
         };
     }
 

@@ -1,6 +1,6 @@
 /**
- * How a table's columns are held in published files: field ids, file types, and rows as arrays of values in that order. It knows
- * neither Parquet nor Iceberg, and is what both agree on; docs/snapshots-tables.md has the table of types.
+ * The mapping of table columns to field IDs, file types and row arrays. It is shared by, and independent of, the
+ * Parquet and Iceberg code. See docs/internals/snapshot-format.md for the type mapping.
  */
 @NullMarked
 package org.tarndb.snapshots.schema;

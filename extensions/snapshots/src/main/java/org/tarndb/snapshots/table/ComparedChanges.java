@@ -20,9 +20,8 @@ import org.tarndb.storage.tree.Tree;
 import org.tarndb.txn.snapshot.PublishPhase;
 
 /**
- * What differs, found by reading all rows that were published: after the process was started again, or where another one has
- * published. Each row of a file is looked for in the version; what is never found there is to be deleted, what was not found in a
- * file is to be written. It keeps a bit for each row of the version and one for each row of the files.
+ * Changes found by comparing every published row with the table. This is the fallback when the previous version is not
+ * in memory, for example after a restart. It uses one bit per table row and one per published row.
  */
 final class ComparedChanges implements Changes {
     private final Tree<byte[]> after;
@@ -31,9 +30,9 @@ final class ComparedChanges implements Changes {
     private final SnapshotFiles files;
     private final TableProgress progress;
     private final List<FileColumn> columns;
-    /** Where the row key's columns are among all. */
-    private final int[] keyPlaces;
-    /** By rank: the rows of the version that are published as they are. */
+    /** The positions of the key columns in a file row. */
+    private final int[] keyPositions;
+    /** The table rows that are already published, indexed by rank in key order. */
     private final BitSet unchanged = new BitSet();
 
     private final Map<String, BitSet> deletions = new HashMap<>();
@@ -43,16 +42,16 @@ final class ComparedChanges implements Changes {
         this.after = version.rows();
         if (after.size() > Integer.MAX_VALUE) {
             throw new TarnException(
-                    ErrorCode.LIMIT_EXCEEDED,
-                    "a table of " + after.size() + " rows can't be compared with its published files; "
-                            + "publish it to another location");
+                            ErrorCode.LIMIT_EXCEEDED,
+                            "table with " + after.size() + " rows is too large to compare with its published files")
+                    .withHint("Publish the table to another location.");
         }
         this.search = new RowSearch(after);
         this.rows = version.inFiles();
         this.files = files;
         this.progress = progress;
         this.columns = rows.schema().columns();
-        this.keyPlaces = rows.schema().keyFieldIds().stream()
+        this.keyPositions = rows.schema().keyFieldIds().stream()
                 .mapToInt(rows.schema()::indexOf)
                 .toArray();
         progress.begin(
@@ -68,7 +67,7 @@ final class ComparedChanges implements Changes {
             while (reader.next()) {
                 progress.row();
                 int position = Math.toIntExact(reader.position());
-                if (!deleted.get(position) && !isPublishedAsItIs(reader.row(), file)) {
+                if (!deleted.get(position) && !markIfUnchanged(reader.row(), file)) {
                     added.set(position);
                 }
             }
@@ -77,10 +76,10 @@ final class ComparedChanges implements Changes {
         deletions.put(file.location(), added);
     }
 
-    private boolean isPublishedAsItIs(@Nullable Object[] published, LiveFile file) {
-        @Nullable Object[] keyValues = new @Nullable Object[keyPlaces.length];
-        for (int i = 0; i < keyPlaces.length; i++) {
-            keyValues[i] = published[keyPlaces[i]];
+    private boolean markIfUnchanged(@Nullable Object[] published, LiveFile file) {
+        @Nullable Object[] keyValues = new @Nullable Object[keyPositions.length];
+        for (int i = 0; i < keyPositions.length; i++) {
+            keyValues[i] = published[keyPositions[i]];
         }
         byte[] key = rows.keyOf(keyValues);
         byte[] row = search.find(key);
@@ -90,9 +89,9 @@ final class ComparedChanges implements Changes {
         int rank = (int) search.rank();
         if (unchanged.get(rank)) {
             throw new TarnException(
-                    ErrorCode.SNAPSHOT_CORRUPTED,
-                    "a row key is published twice, once in " + file.location()
-                            + "; publish the table to another location");
+                            ErrorCode.SNAPSHOT_CORRUPTED,
+                            "duplicate row key in published file \"" + file.location() + "\"")
+                    .withHint("Publish the table to another location.");
         }
         unchanged.set(rank);
         return true;
@@ -107,13 +106,13 @@ final class ComparedChanges implements Changes {
         return true;
     }
 
-    /** Exactly: -0.0 is another value than 0.0. An instant's offset is compared as a column of its own. */
+    /** Compares values exactly, so -0.0 differs from 0.0. UTC offsets are compared in their own column. */
     private static boolean isSame(@Nullable Object published, @Nullable Object current) {
-        if (published instanceof byte[] bytes && current instanceof byte[] others) {
-            return Arrays.equals(bytes, others);
+        if (published instanceof byte[] bytes && current instanceof byte[] otherBytes) {
+            return Arrays.equals(bytes, otherBytes);
         }
-        if (published instanceof OffsetDateTime at && current instanceof OffsetDateTime other) {
-            return at.isEqual(other);
+        if (published instanceof OffsetDateTime timestamp && current instanceof OffsetDateTime other) {
+            return timestamp.isEqual(other);
         }
         return Objects.equals(published, current);
     }

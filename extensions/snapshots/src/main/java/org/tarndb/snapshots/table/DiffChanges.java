@@ -21,9 +21,10 @@ import org.tarndb.txn.snapshot.PublishPhase;
 import org.tarndb.txn.snapshot.PublishProgress;
 
 /**
- * What differs, from the rows of both versions in memory: in time proportional to it. Where a deleted row lies is found by reading
- * the row keys of those files that may have one. Where files are in the order of keys, as the differences are, both are read side by
- * side; elsewhere each key of a file is looked for in both versions.
+ * Changes found by diffing two in-memory trees, in time proportional to the number of changes.
+ *
+ * <p>Deleted rows are located by reading the key columns of candidate files. Files in key order are merged with the
+ * differences. For other files, each key is looked up in both trees.
  */
 final class DiffChanges implements Changes {
     private final Tree<byte[]> before;
@@ -33,7 +34,7 @@ final class DiffChanges implements Changes {
     private final FileLayout layout;
     private final Partitioner partitioner;
     private final StructLikeSet changedPartitions;
-    /** Where a deleted row can't be read any more, as all rows were written anew, any partition may have had it. */
+    /** Set if ALTER TABLE made a deleted row undecodable, so that its partition is unknown. */
     private boolean isAnyPartitionChanged;
 
     private final SnapshotFiles files;
@@ -41,15 +42,10 @@ final class DiffChanges implements Changes {
     private final Differences differences;
     private long toWrite;
     private long toDelete;
-    /** The greatest key of a deleted row; null where there is none. */
+    /** The highest deleted key, or null if no row was deleted. */
     private byte @Nullable [] lastDeleted;
 
-    /**
-     * Finds the differences.
-     *
-     * @param layout of the published files
-     * @param spec of the published files
-     */
+    /** Computes the changes. {@code layout} and {@code spec} describe the published files. */
     DiffChanges(
             Tree<byte[]> before,
             TableRows version,
@@ -72,21 +68,21 @@ final class DiffChanges implements Changes {
     }
 
     private void count() {
-        for (Iterator<Difference> all = differences.all(); all.hasNext(); ) {
-            Difference difference = all.next();
+        for (Iterator<Difference> iterator = differences.all(); iterator.hasNext(); ) {
+            Difference difference = iterator.next();
             progress.row();
             toWrite += difference.after() == null ? 0 : 1;
             byte[] deleted = difference.before();
             if (deleted != null) {
                 toDelete++;
                 lastDeleted = difference.key();
-                notePartition(difference.key(), deleted);
+                recordPartition(difference.key(), deleted);
             }
         }
     }
 
-    /** The partitions are no more than the published files. */
-    private void notePartition(byte[] key, byte[] row) {
+    /** Records a deleted row's partition. The set is bounded by the number of published files. */
+    private void recordPartition(byte[] key, byte[] row) {
         if (!layout.isPartitioned()) {
             return;
         }
@@ -112,8 +108,8 @@ final class DiffChanges implements Changes {
 
     @Override
     public void forEachRowToWrite(BiConsumer<byte[], byte[]> action) {
-        for (Iterator<Difference> all = differences.all(); all.hasNext(); ) {
-            Difference difference = all.next();
+        for (Iterator<Difference> iterator = differences.all(); iterator.hasNext(); ) {
+            Difference difference = iterator.next();
             byte[] row = difference.after();
             if (row != null) {
                 action.accept(difference.key(), row);
@@ -155,9 +151,9 @@ final class DiffChanges implements Changes {
     }
 
     private void addInKeyOrder(PublishedKeys keys, byte[] first, Iterator<Difference> inFile, BitSet deleted) {
-        for (byte[] wanted = first; wanted != null; wanted = nextDeletion(inFile)) {
+        for (byte[] key = first; key != null; key = nextDeletion(inFile)) {
             progress.check();
-            if (keys.moveTo(wanted)) {
+            if (keys.moveTo(key)) {
                 deleted.set(Math.toIntExact(keys.position()));
             }
         }

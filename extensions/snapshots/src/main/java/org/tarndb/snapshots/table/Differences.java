@@ -11,77 +11,67 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
 
 /**
- * The rows in which two versions of a table differ, in the order of their keys. They are gone through several times: few are kept, so
- * that the trees are compared once; many are found anew each time, and take no memory. A row differs when its bytes do: an update may
- * have made it what it was. For one thread.
+ * The rows whose bytes differ between two table versions, in key order. Callers iterate several times, so a small
+ * result is cached; a large one is recomputed to bound memory use. Not thread-safe.
  */
 final class Differences {
-    /** Differences that are kept: some megabytes. */
-    private static final int MOST_KEPT = 1 << 16;
+    /** Limits the cache to a few megabytes. */
+    private static final int MAX_CACHED = 1 << 16;
 
-    /**
-     * A row that differs.
-     *
-     * @param before null where the row is new
-     * @param after null where it was deleted
-     */
+    /** A changed row. {@code before} is null for an insert, and {@code after} is null for a delete. */
     record Difference(byte[] key, byte @Nullable [] before, byte @Nullable [] after) {}
 
     private final Tree<byte[]> before;
     private final Tree<byte[]> after;
-    /** Null where there are too many. */
-    private final @Nullable List<Difference> kept;
+    /** Null if there are too many differences to cache. */
+    private final @Nullable List<Difference> cached;
 
-    /**
-     * Finds them, at least as many as would be kept.
-     *
-     * @param check run for each
-     */
+    /** Diffs the trees up to the cache limit, calling {@code check} for each difference. */
     Differences(Tree<byte[]> before, Tree<byte[]> after, Runnable check) {
         this.before = before;
         this.after = after;
-        this.kept = keep(new Walk(Tree.diff(before, after)), check);
+        this.cached = collect(new Walk(Tree.diff(before, after)), check);
     }
 
-    private static @Nullable List<Difference> keep(Iterator<Difference> all, Runnable check) {
-        List<Difference> some = new ArrayList<>();
+    private static @Nullable List<Difference> collect(Iterator<Difference> all, Runnable check) {
+        List<Difference> collected = new ArrayList<>();
         while (all.hasNext()) {
-            if (some.size() == MOST_KEPT) {
+            if (collected.size() == MAX_CACHED) {
                 return null;
             }
-            some.add(all.next());
+            collected.add(all.next());
             check.run();
         }
-        return some;
+        return collected;
     }
 
     Iterator<Difference> all() {
         return in(KeyRange.all());
     }
 
-    /** Those of a range of keys. */
+    /** Returns the differences within a key range. */
     Iterator<Difference> in(KeyRange range) {
-        List<Difference> known = kept;
-        return known == null
+        List<Difference> sorted = cached;
+        return sorted == null
                 ? new Walk(Tree.diff(before, after, range))
-                : part(known, range).iterator();
+                : slice(sorted, range).iterator();
     }
 
-    private static List<Difference> part(List<Difference> known, KeyRange range) {
+    private static List<Difference> slice(List<Difference> sorted, KeyRange range) {
         byte[] from = range.from();
         byte[] to = range.to();
-        return known.subList(
-                from == null ? 0 : countBelow(known, from, !range.fromInclusive()),
-                to == null ? known.size() : countBelow(known, to, range.toInclusive()));
+        return sorted.subList(
+                from == null ? 0 : countBelow(sorted, from, !range.fromInclusive()),
+                to == null ? sorted.size() : countBelow(sorted, to, range.toInclusive()));
     }
 
-    /** How many have smaller keys, or not greater ones. */
-    private static int countBelow(List<Difference> known, byte[] key, boolean orEqual) {
+    /** Counts the differences whose key is less than, or optionally equal to, {@code key}. */
+    private static int countBelow(List<Difference> sorted, byte[] key, boolean orEqual) {
         int low = 0;
-        int high = known.size();
+        int high = sorted.size();
         while (low < high) {
             int middle = (low + high) >>> 1;
-            int order = Arrays.compareUnsigned(known.get(middle).key(), key);
+            int order = Arrays.compareUnsigned(sorted.get(middle).key(), key);
             if (order < 0 || (orEqual && order == 0)) {
                 low = middle + 1;
             } else {
@@ -91,7 +81,7 @@ final class Differences {
         return low;
     }
 
-    /** Finds them in the trees. */
+    /** An iterator over a tree diff that skips no-op updates. */
     private static final class Walk implements Iterator<Difference> {
         private final DiffCursor<byte[]> cursor;
         private @Nullable Difference next;

@@ -14,6 +14,7 @@ import org.tarndb.storage.tree.KeyRange;
 final class FileKeys {
     private FileKeys() {}
 
+    /** Returns a range that covers a file's row keys, derived from the bounds of the first key column. */
     static KeyRange range(DataFile file, FileSchema schema, KeyCodec codec) {
         FileColumn first = schema.keyColumns().get(0);
         byte[] low = prefix(first, file.lowerBounds(), codec);

@@ -6,7 +6,7 @@ import org.tarndb.snapshots.schema.FileColumn.Role;
 import org.tarndb.snapshots.schema.FileType;
 import org.tarndb.storage.type.SqlType;
 
-/** The columns of files of position deletes: Iceberg specification, "Position Delete Files", with its reserved field ids. */
+/** The schema of a position delete file, with the field IDs reserved by the Iceberg specification. */
 final class PositionDeletes {
     static final FileColumn POSITION =
             new FileColumn(2147483545, "pos", Role.VALUE, SqlType.BIGINT, FileType.BIGINT, true);

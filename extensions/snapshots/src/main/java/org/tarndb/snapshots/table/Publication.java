@@ -6,28 +6,26 @@ import org.tarndb.snapshots.layout.LayoutOptions;
 import org.tarndb.storage.version.DatabaseVersion;
 
 /**
- * Tables that are published together: all as of one version.
+ * A set of tables to publish from one database version.
  *
- * @param id written into the snapshot of each table, by which readers see that they belong together
- * @param databaseId tells this database from all others
- * @param version confirmed; it is held until the publication ends
+ * @param id recorded in each table's snapshot so that readers can match them
+ * @param version the confirmed version to publish
  */
 public record Publication(UUID id, String databaseId, DatabaseVersion version, List<Target> targets) {
     /**
-     * A table and where it goes.
+     * A table and its destination.
      *
-     * @param tableId in the version's catalog
-     * @param table the key that all its objects begin with, with a slash at its end
+     * @param table the destination key prefix, with a trailing slash
      */
     public record Target(long tableId, String table, LayoutOptions layout) {
-        /** A table in one partition, in the order of its row key. */
+        /** Creates an unpartitioned target in row key order. */
         public Target(long tableId, String table) {
             this(tableId, table, LayoutOptions.NONE);
         }
 
         public Target {
             if (!table.endsWith("/")) {
-                throw new IllegalArgumentException("'" + table + "' has no slash at its end");
+                throw new IllegalArgumentException("prefix \"" + table + "\" must end with a slash");
             }
         }
     }
@@ -35,7 +33,7 @@ public record Publication(UUID id, String databaseId, DatabaseVersion version, L
     public Publication {
         targets = List.copyOf(targets);
         if (targets.isEmpty() || targets.stream().map(Target::table).distinct().count() < targets.size()) {
-            throw new IllegalArgumentException("a publication has tables, at places of their own");
+            throw new IllegalArgumentException("targets must be non-empty and have distinct locations");
         }
     }
 }

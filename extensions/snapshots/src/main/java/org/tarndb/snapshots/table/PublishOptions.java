@@ -4,15 +4,14 @@ import java.nio.file.Path;
 import org.tarndb.snapshots.parquet.ParquetOptions;
 
 /**
- * How tables are published.
+ * Tuning parameters for publishing.
  *
- * @param temporaryDirectory for one file per publication at a time, of about the target size; made when it is missing
- * @param targetFileBytes at which a data file ends and the next one begins
- * @param sortMemoryBytes that sorting the rows of one table may take, before it goes on in temporary files
- * @param rewriteShare of a table's rows, from 0 to 1: where more are to be written or deleted, all files are written anew; and of a
- *     file's rows, where more are deleted, the file is
- * @param maxFiles a table with more data files than that, small ones, is written anew
- * @param maxAttempts how often a publication that other writers got ahead of is made again from the version they made
+ * @param temporaryDirectory holds one data file at a time before upload; created if missing
+ * @param targetFileBytes the size at which a new data file is started
+ * @param sortMemoryBytes the memory for sorting one table before spilling to disk
+ * @param rewriteShare the fraction of changed rows, from 0 to 1, above which a table or a file is rewritten
+ * @param maxFiles the number of small data files above which a table is rewritten
+ * @param maxAttempts the maximum number of attempts when commits conflict
  */
 public record PublishOptions(
         Path temporaryDirectory,
@@ -31,7 +30,7 @@ public record PublishOptions(
                 || maxFiles < 1
                 || maxAttempts < 1
                 || !(rewriteShare >= 0 && rewriteShare <= 1)) {
-            throw new IllegalArgumentException("an option of publishing is out of its range");
+            throw new IllegalArgumentException("publish option is out of range");
         }
     }
 

@@ -1,17 +1,15 @@
 package org.tarndb.snapshots.table;
 
 /**
- * What became of one table that was to be published.
+ * The result of publishing one table.
  *
- * @param table the key that all its objects begin with
- * @param version of its metadata; that of the last publication where nothing has changed
- * @param snapshotId Iceberg's
- * @param kind how much was written
- * @param rows of the table
- * @param filesAdded data files and files of deletions
- * @param rowsWritten to data files
- * @param rowsDeleted by files of deletions that were added, those of earlier publications left out
- * @param bytesWritten of data files and files of deletions
+ * @param table the table's key prefix
+ * @param version the metadata version that added the snapshot
+ * @param snapshotId the Iceberg snapshot ID
+ * @param rows the number of rows in the table
+ * @param filesAdded the number of data files and delete files written
+ * @param rowsDeleted the number of rows that this run deleted from existing files
+ * @param bytesWritten the total size of the added files
  */
 public record PublishResult(
         String table,
@@ -23,13 +21,13 @@ public record PublishResult(
         long rowsWritten,
         long rowsDeleted,
         long bytesWritten) {
-    /** How much of a table was written. */
+    /** The extent of the rewrite. */
     public enum Kind {
-        /** All rows. */
+        /** All rows were written. */
         FULL,
-        /** The rows that have changed. */
+        /** Only changed rows were written. */
         INCREMENTAL,
-        /** None. */
+        /** No rows were written. */
         UNCHANGED
     }
 }

@@ -16,27 +16,24 @@ import org.tarndb.snapshots.schema.FileType;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.tree.KeyRange;
 
-/** The row keys of one data file that is in their order. For one thread. */
+/** A forward-only cursor over the row keys of a data file that is sorted by key. Not thread-safe. */
 interface PublishedKeys extends AutoCloseable {
     /**
-     * Moves on to the first key that is not smaller, if there is one.
-     *
-     * @param key not smaller than that of the call before
-     * @return whether it is this key
+     * Advances to the first key that is at least {@code key} and returns whether it is equal. Keys must be requested in
+     * ascending order.
      */
     boolean moveTo(byte[] key);
 
-    /** The row's place in the file. */
+    /** Returns the position of the current row in the file. */
     long position();
 
     @Override
     void close();
 
     /**
-     * Opens the keys of a file.
+     * Opens the cheapest cursor that the file supports.
      *
-     * @param range keys outside of it may be left out
-     * @param progress checked for each row that is read one by one
+     * @param range a pruning hint; keys outside it may be skipped
      */
     static PublishedKeys open(
             LiveFile file, KeyRange range, FileRows rows, KeyCodec codec, SnapshotFiles files, TableProgress progress) {
@@ -48,25 +45,25 @@ interface PublishedKeys extends AutoCloseable {
         if (columns.size() == 1 && OfSequence.isThatOf(file.data(), first)) {
             return new OfSequence(file.data(), first, codec);
         }
-        ColumnPredicate.Range wanted = new ColumnPredicate.Range(
+        ColumnPredicate.Range predicate = new ColumnPredicate.Range(
                 first.fieldId(), first(range.from(), codec), true, first(range.to(), codec), true);
         Optional<PublishedKeys> numbers = columns.size() > 1
                 ? Optional.empty()
-                : files.openNumbers(file.data(), first, wanted).map(reader -> new OfNumbers(reader, codec));
+                : files.openNumbers(file.data(), first, predicate).map(reader -> new OfNumbers(reader, codec));
         return numbers.orElseGet(
-                () -> new OfRows(files.open(file.data(), columns, List.of(wanted), columns), rows, progress));
+                () -> new OfRows(files.open(file.data(), columns, List.of(predicate), columns), rows, progress));
     }
 
     private static @Nullable Object first(byte @Nullable [] key, KeyCodec codec) {
         return key == null ? null : codec.decode(key)[0];
     }
 
-    /** Keys of whatever columns. */
+    /** A cursor that decodes every row and supports any key type. */
     final class OfRows implements PublishedKeys {
         private final ParquetTableReader reader;
         private final FileRows rows;
         private final TableProgress progress;
-        /** The smallest there is, before the first row. */
+        /** Initially empty, which sorts before every key. */
         private byte[] key = {};
 
         private boolean atEnd;
@@ -78,9 +75,9 @@ interface PublishedKeys extends AutoCloseable {
         }
 
         @Override
-        public boolean moveTo(byte[] wanted) {
+        public boolean moveTo(byte[] target) {
             while (!atEnd) {
-                int order = Arrays.compareUnsigned(key, wanted);
+                int order = Arrays.compareUnsigned(key, target);
                 if (order >= 0) {
                     return order == 0;
                 }
@@ -103,14 +100,13 @@ interface PublishedKeys extends AutoCloseable {
     }
 
     /**
-     * Keys that are one whole number each, without a gap: where each lies follows from the bounds, and nothing is read. Generated
-     * keys are so until rows are deleted.
+     * A cursor over consecutive integer keys, such as generated IDs. It computes positions without reading the file.
      */
     final class OfSequence implements PublishedKeys {
         private final long first;
         private final long last;
         private final KeyCodec codec;
-        private long wanted;
+        private long target;
 
         private OfSequence(DataFile file, FileColumn column, KeyCodec codec) {
             this.first = (Long) Objects.requireNonNull(IcebergFiles.bound(column, file.lowerBounds()));
@@ -118,30 +114,33 @@ interface PublishedKeys extends AutoCloseable {
             this.codec = codec;
         }
 
-        /** Row keys are distinct, and bounds of numbers exact: as many as lie between them are all of these. */
+        /**
+         * Returns whether the keys are consecutive. Keys are unique and integer bounds are exact, so the row count
+         * proves it.
+         */
         static boolean isThatOf(DataFile file, FileColumn column) {
             Object low = IcebergFiles.bound(column, file.lowerBounds());
             Object high = IcebergFiles.bound(column, file.upperBounds());
-            // A difference that overflows is negative, or no count of rows.
+            // An overflowing difference is negative and cannot match.
             return low != null && high != null && (Long) high - (Long) low == file.recordCount() - 1;
         }
 
         @Override
         public boolean moveTo(byte[] key) {
-            wanted = (Long) codec.decode(key)[0];
-            return wanted >= first && wanted <= last;
+            target = (Long) codec.decode(key)[0];
+            return target >= first && target <= last;
         }
 
         @Override
         public long position() {
-            return wanted - first;
+            return target - first;
         }
 
         @Override
         public void close() {}
     }
 
-    /** Keys that are one whole number each. */
+    /** A cursor that searches a single integer key column. */
     final class OfNumbers implements PublishedKeys {
         private final NumberColumnReader reader;
         private final KeyCodec codec;
@@ -153,8 +152,8 @@ interface PublishedKeys extends AutoCloseable {
 
         @Override
         public boolean moveTo(byte[] key) {
-            long wanted = (Long) codec.decode(key)[0];
-            return reader.seek(wanted) && reader.number() == wanted;
+            long target = (Long) codec.decode(key)[0];
+            return reader.seek(target) && reader.number() == target;
         }
 
         @Override

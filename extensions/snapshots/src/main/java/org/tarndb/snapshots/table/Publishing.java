@@ -7,9 +7,9 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.snapshot.PublishListener;
 
 /**
- * What all tables of a publication that is made share. For one thread.
+ * The state shared by all tables of one run. Not thread-safe.
  *
- * @param slice of the processor: the database's other threads have it in between
+ * @param slice periodically yields the CPU to the database's other threads
  */
 record Publishing(
         Env env,

@@ -20,15 +20,14 @@ import org.tarndb.snapshots.parquet.ParquetOptions;
 import org.tarndb.snapshots.parquet.ParquetTableWriter;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.storage.env.FileSystem;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 
 /**
- * Writes the files of one table's publication: each to a temporary file of this machine, then to the object store, so that
- * memory holds one row group and the disk one file. For one thread.
+ * A writer for the data files and delete files of one table. Each file is written locally and then uploaded, so at most
+ * one row group is in memory and one file is on disk. Uploads become durable before the version is claimed. Not
+ * thread-safe.
  */
 final class RowFiles implements AutoCloseable {
-    private final Publishing publishing;
+    private final Publishing context;
     private final FileSystem files;
     private final PublishedTableOperations operations;
     private final PublishOptions options;
@@ -37,16 +36,16 @@ final class RowFiles implements AutoCloseable {
     private PartitionSpec spec = PartitionSpec.unpartitioned();
     private SortOrder order = SortOrder.unsorted();
     private @Nullable PartitionKey partition;
-    private @Nullable ParquetTableWriter open;
+    private @Nullable ParquetTableWriter openWriter;
     private @Nullable Path openPath;
     private long rows;
     private long bytes;
 
-    RowFiles(Publishing publishing, PublishedTableOperations operations) {
-        this.publishing = publishing;
-        this.files = publishing.env().files();
+    RowFiles(Publishing context, PublishedTableOperations operations) {
+        this.context = context;
+        this.files = context.env().files();
         this.operations = operations;
-        this.options = publishing.options();
+        this.options = context.options();
         files.createDirectories(options.temporaryDirectory());
     }
 
@@ -66,19 +65,19 @@ final class RowFiles implements AutoCloseable {
         return bytes;
     }
 
-    /** With what the open file has so far. */
+    /** Returns the bytes written, including those of the open file. */
     long bytesSoFar() {
-        ParquetTableWriter writer = open;
+        ParquetTableWriter writer = openWriter;
         return writer == null ? bytes : bytes + writer.writtenBytes();
     }
 
-    /** Says what partitions there are, and in which order rows come until {@link #endFile}; before the first file. */
-    void layOut(PartitionSpec partitions, SortOrder sorted) {
-        spec = partitions;
-        order = sorted;
+    /** Sets the partition spec and sort order. Must be called before the first write. */
+    void layOut(PartitionSpec partitionSpec, SortOrder sortOrder) {
+        spec = partitionSpec;
+        order = sortOrder;
     }
 
-    /** Ends the data file that is open where it is of another partition. Needed for each row where there are partitions. */
+    /** Finishes the open file if the partition changes. Must be called before each row of a partitioned table. */
     void enter(PartitionKey next) {
         if (!next.equals(partition)) {
             endFile();
@@ -86,9 +85,9 @@ final class RowFiles implements AutoCloseable {
         }
     }
 
-    /** Adds a row to the data file that is open. The array is the file's from then on. */
+    /** Appends a row, starting a new file if necessary. Takes ownership of the array. */
     void write(List<FileColumn> columns, @Nullable Object[] row) {
-        ParquetTableWriter writer = open != null ? open : begin(columns, options.parquet());
+        ParquetTableWriter writer = openWriter != null ? openWriter : begin(columns, options.parquet());
         writer.write(row);
         rows++;
         if (writer.sizeBytes() >= options.targetFileBytes()) {
@@ -96,20 +95,20 @@ final class RowFiles implements AutoCloseable {
         }
     }
 
-    /** Ends the data file that is open, if there is one: durable when the version is claimed. */
+    /** Finishes and uploads the open data file, if any. */
     void endFile() {
-        ParquetTableWriter writer = open;
+        ParquetTableWriter writer = openWriter;
         if (writer != null) {
             FileSummary summary = writer.finish();
-            open = null;
+            openWriter = null;
             dataFiles.add(IcebergFiles.dataFile(summary, upload(summary, "data"), spec, partition, order));
         }
     }
 
     /**
-     * Writes which rows of a data file are deleted: durable when the version is claimed.
+     * Writes and uploads a position delete file.
      *
-     * @param positions of all rows of the file that are no more, those deleted earlier among them
+     * @param positions all deleted positions of the data file, including those from earlier snapshots
      */
     void writeDeletions(DataFile dataFile, BitSet positions) {
         String location = dataFile.location();
@@ -119,34 +118,30 @@ final class RowFiles implements AutoCloseable {
             writer.write(new @Nullable Object[] {location, (long) position});
         }
         FileSummary summary = writer.finish();
-        open = null;
+        openWriter = null;
         deleteFiles.add(IcebergFiles.positionDeletes(summary, upload(summary, "deletes"), dataFile, spec));
     }
 
     private ParquetTableWriter begin(List<FileColumn> columns, ParquetOptions format) {
         Path path = options.temporaryDirectory()
-                .resolve("tarn-publish-" + publishing.env().entropy().nextUuid() + ".tmp");
+                .resolve("tarn-publish-" + context.env().entropy().nextUuid() + ".tmp");
         openPath = path;
-        open = ParquetTableWriter.create(files, path, columns, format, publishing.slice()::yieldIfDue);
-        return open;
+        openWriter = ParquetTableWriter.create(files, path, columns, format, context.slice()::yieldIfDue);
+        return openWriter;
     }
 
     private String upload(FileSummary summary, String kind) {
         String name = String.format(
                 Locale.ROOT,
                 "data/%s-%05d-%s.parquet",
-                publishing.publication().id(),
+                context.publication().id(),
                 dataFiles.size() + deleteFiles.size(),
                 kind);
         String location = operations.fileLocation(name);
         try {
             operations.io().putFile(location, summary.path());
         } catch (IOException e) {
-            throw new TarnException(
-                    ErrorCode.OBJECT_STORE_FAILED,
-                    "a data file" + LocationMention.unlessIn(e.getMessage(), " ", location) + " could not be written: "
-                            + e.getMessage() + "; look after the object store, then publish again",
-                    e);
+            throw LocationMention.failed("write data file", location, e);
         }
         bytes += summary.sizeBytes();
         deleteTemporary();
@@ -157,17 +152,17 @@ final class RowFiles implements AutoCloseable {
         Path path = openPath;
         if (path != null) {
             openPath = null;
-            if (files.exists(path)) { // there is none before the first rows have been looked at
+            if (files.exists(path)) { // the file is created only after the encodings are chosen
                 files.delete(path);
             }
         }
     }
 
-    /** Lets go of a file that was not finished. */
+    /** Discards any unfinished file. */
     @Override
     public void close() {
-        try (ParquetTableWriter writer = open) {
-            open = null;
+        try (ParquetTableWriter writer = openWriter) {
+            openWriter = null;
         } finally {
             deleteTemporary();
         }

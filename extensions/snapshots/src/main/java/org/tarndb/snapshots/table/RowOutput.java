@@ -13,12 +13,11 @@ import org.tarndb.storage.sort.SortedEntries;
 import org.tarndb.txn.snapshot.PublishPhase;
 
 /**
- * Writes rows of one version to data files in the table's layout. Where it is not that of the row key, keys are sorted, in memory or by
- * temporary files, and the rows written one partition after the other: one file is open at a time, however many partitions there
- * are. For one thread.
+ * A writer that arranges rows in the table's layout. Unless the layout is plain key order, rows go through an external
+ * sort so that only one file is open at a time. Not thread-safe.
  */
 final class RowOutput {
-    /** Gives rows, key and row, in the order of their keys. */
+    /** A source of (key, row) pairs in key order. */
     interface Source {
         void forEach(BiConsumer<byte[], byte[]> action);
     }
@@ -30,7 +29,7 @@ final class RowOutput {
     private final SortOptions sorting;
     private final TableProgress progress;
 
-    /** @param table with the layout that is written */
+    /** Creates a writer for an Iceberg table to which the layout has already been applied. */
     RowOutput(
             TableRows version,
             FileLayout layout,
@@ -47,11 +46,7 @@ final class RowOutput {
         files.layOut(table.spec(), table.sortOrder());
     }
 
-    /**
-     * Writes rows of the version, and ends the last file.
-     *
-     * @param count of the rows
-     */
+    /** Writes {@code count} rows and finishes the last file. */
     void writeAll(long count, Source source) {
         if (layout.isPartitioned() || !layout.isInKeyOrder()) {
             progress.begin(PublishPhase.SORTING, count);
@@ -77,7 +72,7 @@ final class RowOutput {
                 byte[] key = sorted.value();
                 byte[] row = key == null ? null : version.rows().get(key);
                 if (key == null || row == null) {
-                    throw TarnException.internal("A row that was sorted is not in the version that is published");
+                    throw TarnException.internal("sorted row is missing from the published version");
                 }
                 writeCounted(key, row);
             }
@@ -89,7 +84,7 @@ final class RowOutput {
         write(key, row);
     }
 
-    /** Writes a row to the file that is open: to be called in the order of the layout. */
+    /** Writes one row. Rows must arrive in layout order. */
     void write(byte[] key, byte[] row) {
         @Nullable Object[] values = version.inFiles().of(key, row);
         if (layout.isPartitioned()) {

@@ -6,10 +6,10 @@ import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
 
-/** Finds rows and their ranks by keys that mostly come in ascending order, and close to each other. For one thread. */
+/** A row lookup optimized for keys that arrive in nearly ascending order. */
 final class RowSearch {
-    /** Entries that are gone through before a key is looked for from the root. */
-    private static final int NEAR = 8;
+    /** The number of entries to scan before searching from the root. */
+    private static final int MAX_SCAN = 8;
 
     private final Tree<byte[]> rows;
     private final Cursor<byte[]> cursor;
@@ -27,9 +27,9 @@ final class RowSearch {
         rank++;
     }
 
-    /** The row with this key, null if there is none. */
+    /** Returns the row with the key, or null. */
     byte @Nullable [] find(byte[] key) {
-        for (int i = 0; i < NEAR && isAtEntry; i++) {
+        for (int i = 0; i < MAX_SCAN && isAtEntry; i++) {
             int order = compareTo(key);
             if (order == 0) {
                 return cursor.value();
@@ -49,7 +49,7 @@ final class RowSearch {
         return Arrays.compareUnsigned(cursor.keyBytes(), cursor.keyStart(), cursor.keyEnd(), key, 0, key.length);
     }
 
-    /** Of the row that was found, from 0. */
+    /** Returns the zero-based rank of the last row found. */
     long rank() {
         return rank;
     }

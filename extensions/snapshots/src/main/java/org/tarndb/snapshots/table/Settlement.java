@@ -13,18 +13,18 @@ import org.tarndb.snapshots.table.Publication.Target;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.snapshot.PublishedVersions;
 
-/** What became of the tables of one publication, over all its attempts. For one thread. */
+/** The outcome of each table in a run, accumulated across attempts. Not thread-safe. */
 final class Settlement {
     private final List<Target> targets;
     private final URI store;
-    private final PublishedVersions held;
+    private final PublishedVersions cache;
     private final Map<Target, PublishResult> done = new HashMap<>();
     private final Set<Target> unknown = new HashSet<>();
 
-    Settlement(List<Target> targets, URI store, PublishedVersions held) {
+    Settlement(List<Target> targets, URI store, PublishedVersions cache) {
         this.targets = targets;
         this.store = store;
-        this.held = held;
+        this.cache = cache;
     }
 
     boolean isEmpty() {
@@ -35,27 +35,27 @@ final class Settlement {
         return done.size() == targets.size();
     }
 
-    /** The tables that are not published so far. */
+    /** Returns the tables that are not published yet. */
     List<Target> open() {
         return targets.stream().filter(target -> !done.containsKey(target)).toList();
     }
 
-    /** Of each table, in their order, when it {@link #isComplete}. */
+    /** Returns the results in target order. Requires {@link #isComplete}. */
     List<PublishResult> results() {
         return targets.stream()
                 .map(target -> Objects.requireNonNull(done.get(target)))
                 .toList();
     }
 
-    /** Takes a table that is published, or was before. */
+    /** Records a table as published or already up to date. */
     void finish(TableUpdate update) {
-        done.put(update.target(), update.finish(held));
+        done.put(update.target(), update.finish(cache));
     }
 
     /**
-     * Takes what became of claims. What was written for those that were surely not won is deleted.
+     * Records claim outcomes and deletes the files of claims that definitely did not commit.
      *
-     * @throws TarnException when a claim failed or its outcome is unknown
+     * @throws TarnException if a claim failed or its outcome is unknown
      */
     void settle(List<TableUpdate> updates, List<Outcome> outcomes) {
         TarnException failure = null;
@@ -78,23 +78,24 @@ final class Settlement {
         }
     }
 
-    /** A failure, with the names of those tables that are published in spite of it. */
+    /** Adds the status of each table to a failure if some tables were published. */
     TarnException explained(TarnException failure) {
         if (done.isEmpty()) {
             return failure;
         }
-        String message = "some tables are published and others are not; publish again, to complete them. "
-                + names("Published", done::containsKey)
-                + names("Not known", unknown::contains)
+        String detail = names("Published", done::containsKey)
+                + names("Outcome unknown", unknown::contains)
                 + names("Not published", target -> !done.containsKey(target) && !unknown.contains(target))
-                + "The reason: " + failure.getMessage();
-        return new TarnException(failure.code(), message, failure);
+                + Objects.requireNonNullElse(failure.detail(), "");
+        return failure.wrap(failure.code(), "only some tables were published: " + failure.primaryMessage())
+                .withDetail(detail.strip())
+                .withHint("Publish again to complete the remaining tables.");
     }
 
-    private String names(String what, Predicate<Target> condition) {
+    private String names(String label, Predicate<Target> condition) {
         List<String> names =
                 targets.stream().filter(condition).map(this::locationOf).toList();
-        return names.isEmpty() ? "" : what + ": " + String.join(", ", names) + ". ";
+        return names.isEmpty() ? "" : label + ": " + String.join(", ", names) + ". ";
     }
 
     private String locationOf(Target target) {

@@ -32,7 +32,7 @@ import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Finds and opens the files of a table's snapshots. Thread-safe. */
+/** Access to the data files and delete files of a table's snapshots. Thread-safe. */
 final class SnapshotFiles {
     private final ObjectStore store;
     private final ObjectStoreFileIO io;
@@ -42,7 +42,7 @@ final class SnapshotFiles {
         this.io = io;
     }
 
-    /** The data files of a snapshot that may have rows that the expression keeps. */
+    /** Returns the data files of a snapshot that may contain rows matching the filter. */
     List<LiveFile> list(Table table, long snapshotId, Expression filter) {
         List<ManifestFile> manifests = SnapshotManifests.of(table.snapshot(snapshotId), io);
         List<LiveFile> files = new ArrayList<>();
@@ -54,15 +54,12 @@ final class SnapshotFiles {
                 .planFiles()) {
             tasks.forEach(task -> files.add(new LiveFile(task.file(), task.deletes())));
         } catch (IOException e) {
-            throw new TarnException(
-                    ErrorCode.OBJECT_STORE_FAILED,
-                    "the manifests of " + table.location() + " could not be read: " + e.getMessage(),
-                    e);
+            throw LocationMention.failed("read manifests", table.location(), e);
         }
         return files;
     }
 
-    /** The threads in which a snapshot that follows this one is made. */
+    /** Returns the executor for scanning the previous snapshot's manifests during a commit. */
     ExecutorService threads(@Nullable Snapshot previous) {
         return ManifestThreads.forWork(previous == null ? List.of() : previous.allManifests(io));
     }
@@ -71,57 +68,49 @@ final class SnapshotFiles {
         return io.key(location);
     }
 
-    /** The positions in the file of rows that are deleted. */
+    /** Reads the deleted positions of a data file. */
     BitSet deleted(LiveFile file) {
         BitSet positions = new BitSet();
         for (DeleteFile deletes : file.deletes()) {
             if (deletes.content() != FileContent.POSITION_DELETES) {
                 throw new TarnException(
-                        ErrorCode.FEATURE_NOT_SUPPORTED,
-                        deletes.location() + " deletes rows by their values, as Tarn never writes it: "
-                                + "the table was changed by another program");
+                                ErrorCode.FEATURE_NOT_SUPPORTED,
+                                "equality delete file \"" + deletes.location() + "\" is not supported")
+                        .withDetail("The table was modified by another program.");
             }
             addDeleted(deletes, file, positions);
         }
         return positions;
     }
 
-    /**
-     * Reads all of the file, whatever its statistics say: nothing but its checksums and the manifest tell that they are wrong, and a
-     * deletion that is overlooked is a row too many.
-     */
+    /** Reads a delete file without pruning, because corrupted statistics could otherwise resurrect a deleted row. */
     private void addDeleted(DeleteFile deletes, LiveFile file, BitSet positions) {
         long count = 0;
         List<FileColumn> columns = PositionDeletes.COLUMNS;
         try (ParquetTableReader reader = open(deletes, columns, List.of(), columns)) {
             while (reader.next()) {
                 @Nullable Object[] row = reader.row();
-                boolean isOfFile = file.location().equals(row[0]);
-                if (isOfFile && row[1] instanceof Long position && position >= 0 && position < file.rows()) {
+                boolean appliesToFile = file.location().equals(row[0]);
+                if (appliesToFile && row[1] instanceof Long position && position >= 0 && position < file.rows()) {
                     positions.set(Math.toIntExact(position));
-                } else if (isOfFile || row[0] == null || deletes.referencedDataFile() != null) {
-                    throw damaged(deletes, "it deletes row " + row[1] + " of " + row[0]);
+                } else if (appliesToFile || row[0] == null || deletes.referencedDataFile() != null) {
+                    throw LocationMention.corrupted(
+                            deletes.location(), "invalid position " + row[1] + " in " + row[0], null);
                 }
                 count++;
             }
         }
         if (count != deletes.recordCount()) {
-            throw damaged(deletes, "it has " + count + " rows, of which the manifest says " + deletes.recordCount());
+            throw LocationMention.corrupted(
+                    deletes.location(), "expected " + deletes.recordCount() + " rows, found " + count, null);
         }
     }
 
-    private static TarnException damaged(DeleteFile file, String what) {
-        return new TarnException(
-                ErrorCode.SNAPSHOT_CORRUPTED,
-                "the file of deletions " + file.location() + " is damaged: " + what
-                        + "; read another version, or publish the table to another location");
-    }
-
     /**
-     * Opens a file of rows.
+     * Opens a data file or delete file.
      *
-     * @param columns of the table, among them those of the predicates
-     * @throws TarnException SNAPSHOT_CORRUPTED also where it does not have what the manifest says
+     * @param columns all table columns, used to resolve the predicates
+     * @throws TarnException SNAPSHOT_CORRUPTED if the file is corrupted or does not match its manifest entry
      */
     ParquetTableReader open(
             ContentFile<?> file,
@@ -130,9 +119,9 @@ final class SnapshotFiles {
             List<FileColumn> columns) {
         ParquetTableReader reader =
                 ParquetTableReader.open(file.location(), reader(file.location()), projection, predicates, columns);
-        Map<Integer, Long> counted = file.valueCounts();
+        Map<Integer, Long> valueCounts = file.valueCounts();
         try {
-            reader.check(file.recordCount(), counted == null ? Set.of() : counted.keySet());
+            reader.check(file.recordCount(), valueCounts == null ? Set.of() : valueCounts.keySet());
         } catch (TarnException e) {
             reader.close();
             throw e;
@@ -140,10 +129,10 @@ final class SnapshotFiles {
         return reader;
     }
 
-    /** A file's column of numbers; empty where it must be read as rows are. */
-    Optional<NumberColumnReader> openNumbers(DataFile file, FileColumn column, ColumnPredicate.Range wanted) {
+    /** Opens an integer column for fast searching. Returns empty if its encoding does not allow that. */
+    Optional<NumberColumnReader> openNumbers(DataFile file, FileColumn column, ColumnPredicate.Range range) {
         Optional<NumberColumnReader> reader =
-                NumberColumnReader.open(file.location(), reader(file.location()), column, wanted);
+                NumberColumnReader.open(file.location(), reader(file.location()), column, range);
         reader.ifPresent(numbers -> check(numbers, file.recordCount()));
         return reader;
     }
@@ -161,11 +150,7 @@ final class SnapshotFiles {
         try {
             return store.open(io.key(location));
         } catch (IOException e) {
-            throw new TarnException(
-                    ErrorCode.OBJECT_STORE_FAILED,
-                    "a data file" + LocationMention.unlessIn(e.getMessage(), " ", location) + " could not be opened: "
-                            + e.getMessage() + "; look after the object store, then try again",
-                    e);
+            throw LocationMention.failed("open data file", location, e);
         }
     }
 }

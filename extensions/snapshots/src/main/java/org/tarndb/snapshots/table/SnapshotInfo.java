@@ -6,13 +6,12 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.schema.FileColumn;
 
 /**
- * A snapshot of a published table.
+ * An Iceberg snapshot of a published table.
  *
- * @param snapshotId Iceberg's
- * @param committed by the clock of the publisher
- * @param csn of the database version that it is; -1 where another program made it
- * @param publicationId the same for all tables that were published together; null where another program made it
- * @param columns of its files; those of {@link FileColumn.Role#VALUE} are the table's
+ * @param committed the commit time according to the publisher's clock
+ * @param csn the CSN of the source version, or -1 if another program created the snapshot
+ * @param publicationId an ID shared by tables published together, or null if another program created the snapshot
+ * @param columns all file columns, including hidden ones
  */
 public record SnapshotInfo(
         long snapshotId,
@@ -24,7 +23,7 @@ public record SnapshotInfo(
         columns = List.copyOf(columns);
     }
 
-    /** The table's columns in their order. */
+    /** Returns the user-visible columns in order. */
     public List<FileColumn> tableColumns() {
         return columns.stream()
                 .filter(column -> column.role() == FileColumn.Role.VALUE)

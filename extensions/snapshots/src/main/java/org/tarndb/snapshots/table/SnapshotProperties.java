@@ -1,22 +1,22 @@
 package org.tarndb.snapshots.table;
 
-/** The names under which published tables say where they come from. */
+/** The Iceberg properties that record the origin of a published table. */
 public final class SnapshotProperties {
-    /** Of a snapshot: the CSN of the database version that it is. */
+    /** Snapshot property: the CSN of the source database version. */
     public static final String CSN = "tarn.csn";
-    /** Of a snapshot: the same for all tables that were published together. */
+    /** Snapshot property: an ID shared by the tables that were published together. */
     public static final String PUBLICATION = "tarn.publication-id";
-    /** Of a snapshot: how many tables were published together. */
+    /** Snapshot property: the number of tables that were published together. */
     public static final String TABLES = "tarn.publication-tables";
-    /** Of a snapshot: the version of the table's metadata that it came with. */
+    /** Snapshot property: the metadata version that added the snapshot. */
     public static final String VERSION = "tarn.version";
-    /** Of a table: the database that it is of. */
+    /** Table property: the ID of the source database. */
     public static final String DATABASE = "tarn.database-id";
-    /** Of a table: its id there, which no other table ever has. */
+    /** Table property: the ID of the source table, which is never reused. */
     public static final String TABLE = "tarn.table-id";
-    /** Of a table: its full name when it was published last. */
+    /** Table property: the name of the source table when it was last published. */
     public static final String NAME = "tarn.table-name";
-    /** Of a table: field ids of the row key in key order. */
+    /** Table property: the field IDs of the row key, in key order. */
     public static final String ROW_KEY = "tarn.row-key";
 
     private SnapshotProperties() {}

@@ -14,22 +14,22 @@ import org.tarndb.snapshots.schema.FileColumn.Role;
 import org.tarndb.snapshots.schema.FileType;
 import org.tarndb.storage.error.TarnException;
 
-/** The rows of one snapshot, in the internal form of their SQL types. For one thread. */
+/** A cursor over the live rows of a snapshot, with values in their internal representation. Not thread-safe. */
 public final class SnapshotScan implements AutoCloseable {
     private final SnapshotFiles files;
     private final Iterator<LiveFile> remaining;
-    private final List<FileColumn> all;
-    /** What is read: the columns asked for, then the offsets that belong to them. */
-    private final List<FileColumn> read;
+    private final List<FileColumn> allColumns;
+    /** The requested columns followed by their UTC offset columns. */
+    private final List<FileColumn> readColumns;
 
     private final List<ColumnPredicate> predicates;
     private final int width;
-    /** Of each column asked for, where its offset is read; -1 for none. */
+    /** The position of each requested column's UTC offset, or -1 if it has none. */
     private final int[] offsets;
 
     private @Nullable ParquetTableReader reader;
-    /** Rows to give that nothing is read of, as no column is asked for. */
-    private long counted;
+    /** The rows left in the current file when no columns are needed and the file is not opened. */
+    private long remainingEmptyRows;
 
     private BitSet deleted = new BitSet();
     private int filesRead;
@@ -37,50 +37,50 @@ public final class SnapshotScan implements AutoCloseable {
     SnapshotScan(
             SnapshotFiles files,
             List<LiveFile> live,
-            List<FileColumn> all,
+            List<FileColumn> allColumns,
             List<FileColumn> columns,
             List<ColumnPredicate> predicates) {
         this.files = files;
         this.remaining = live.iterator();
-        this.all = all;
-        this.read = new ArrayList<>(columns);
+        this.allColumns = allColumns;
+        this.readColumns = new ArrayList<>(columns);
         this.predicates = predicates;
         this.width = columns.size();
         this.offsets = new int[width];
         for (int i = 0; i < width; i++) {
             FileColumn offset = offsetOf(columns.get(i));
-            offsets[i] = offset == null ? -1 : read.size();
+            offsets[i] = offset == null ? -1 : readColumns.size();
             if (offset != null) {
-                read.add(offset);
+                readColumns.add(offset);
             }
         }
     }
 
     private @Nullable FileColumn offsetOf(FileColumn column) {
-        int next = all.indexOf(column) + 1;
+        int next = allColumns.indexOf(column) + 1;
         boolean hasOffset = column.fileType() == FileType.INSTANT
-                && next < all.size()
-                && all.get(next).role() == Role.OFFSET;
-        return hasOffset ? all.get(next) : null;
+                && next < allColumns.size()
+                && allColumns.get(next).role() == Role.OFFSET;
+        return hasOffset ? allColumns.get(next) : null;
     }
 
-    /** Moves to the next row; false when there are no more. */
+    /** Advances to the next row. Returns false at the end. */
     public boolean next() {
         while (true) {
-            ParquetTableReader from = reader;
-            if (counted > 0) {
-                counted--;
+            ParquetTableReader current = reader;
+            if (remainingEmptyRows > 0) {
+                remainingEmptyRows--;
                 return true;
             }
-            if (from == null) {
+            if (current == null) {
                 if (!remaining.hasNext()) {
                     return false;
                 }
                 begin(remaining.next());
-            } else if (!from.next()) {
-                from.close();
+            } else if (!current.next()) {
+                current.close();
                 reader = null;
-            } else if (!deleted.get(Math.toIntExact(from.position()))) {
+            } else if (!deleted.get(Math.toIntExact(current.position()))) {
                 return true;
             }
         }
@@ -88,48 +88,48 @@ public final class SnapshotScan implements AutoCloseable {
 
     private void begin(LiveFile file) {
         deleted = files.deleted(file);
-        if (read.isEmpty() && predicates.isEmpty()) {
-            counted = file.rows() - deleted.cardinality();
+        if (readColumns.isEmpty() && predicates.isEmpty()) {
+            remainingEmptyRows = file.rows() - deleted.cardinality();
             return;
         }
-        reader = files.open(file.data(), read, predicates, all);
+        reader = files.open(file.data(), readColumns, predicates, allColumns);
         filesRead++;
     }
 
-    /** The row's values in the order of the columns asked for. The array is the caller's. */
+    /** Returns the requested values of the current row. The caller may keep the array. */
     public @Nullable Object[] row() {
         if (width == 0) {
             return new @Nullable Object[0];
         }
-        ParquetTableReader from = reader;
-        if (from == null) {
-            throw TarnException.internal("The scan is not at a row: call next() first");
+        ParquetTableReader current = reader;
+        if (current == null) {
+            throw TarnException.internal("scan is not positioned on a row");
         }
-        @Nullable Object[] values = from.row();
+        @Nullable Object[] values = current.row();
         @Nullable Object[] row = new @Nullable Object[width];
         for (int i = 0; i < width; i++) {
-            row[i] = offsets[i] < 0 ? values[i] : at(values[i], values[offsets[i]]);
+            row[i] = offsets[i] < 0 ? values[i] : applyOffset(values[i], values[offsets[i]]);
         }
         return row;
     }
 
-    private static @Nullable Object at(@Nullable Object instant, @Nullable Object offset) {
-        return instant instanceof OffsetDateTime at && offset instanceof Long seconds
-                ? at.withOffsetSameInstant(ZoneOffset.ofTotalSeconds(Math.toIntExact(seconds)))
+    private static @Nullable Object applyOffset(@Nullable Object instant, @Nullable Object offset) {
+        return instant instanceof OffsetDateTime timestamp && offset instanceof Long seconds
+                ? timestamp.withOffsetSameInstant(ZoneOffset.ofTotalSeconds(Math.toIntExact(seconds)))
                 : instant;
     }
 
-    /** How many data files were opened so far: the others were ruled out by their statistics. */
+    /** Returns the number of data files opened so far. */
     public int filesRead() {
         return filesRead;
     }
 
     @Override
     public void close() {
-        ParquetTableReader from = reader;
+        ParquetTableReader current = reader;
         reader = null;
-        if (from != null) {
-            from.close();
+        if (current != null) {
+            current.close();
         }
     }
 }

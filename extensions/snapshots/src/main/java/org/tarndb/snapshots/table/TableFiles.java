@@ -18,17 +18,17 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.snapshot.PublishPhase;
 
 /**
- * The files of a table's next version: writes those that are new, and knows those that go. How much is written is decided here. For
- * one thread.
+ * The files added and removed by a table's next snapshot. Chooses between an incremental update and a full rewrite. Not
+ * thread-safe.
  */
 final class TableFiles {
-    /** So many files on average has a partition that need not be written anew because of their number. */
+    /** The average number of files per partition that is tolerated without compaction. */
     private static final int FILES_PER_PARTITION = 10;
 
     private final TableRows version;
     private final Table iceberg;
     private final SnapshotFiles files;
-    private final RowFiles written;
+    private final RowFiles fileWriter;
     private final RowOutput output;
     private final PublishOptions options;
     private final TableProgress progress;
@@ -38,23 +38,23 @@ final class TableFiles {
     private long rowsDeleted;
 
     /**
-     * The files of a version, none of them written so far.
+     * Creates an empty set of changes.
      *
-     * @param iceberg the table with the version's layout
-     * @param output of rows of the version, to {@code written}
+     * @param iceberg the table with the new layout applied
+     * @param output the row writer, which must write to {@code fileWriter}
      */
     TableFiles(
             TableRows version,
             Table iceberg,
             SnapshotFiles files,
-            RowFiles written,
+            RowFiles fileWriter,
             RowOutput output,
             PublishOptions options,
             TableProgress progress) {
         this.version = version;
         this.iceberg = iceberg;
         this.files = files;
-        this.written = written;
+        this.fileWriter = fileWriter;
         this.output = output;
         this.options = options;
         this.progress = progress;
@@ -69,13 +69,13 @@ final class TableFiles {
     }
 
     void addTo(RowDelta delta) {
-        written.dataFiles().forEach(delta::addRows);
-        written.deleteFiles().forEach(delta::addDeletes);
+        fileWriter.dataFiles().forEach(delta::addRows);
+        fileWriter.deleteFiles().forEach(delta::addDeletes);
         removedData.forEach(delta::removeRows);
         removedDeletes.forEach(delta::removeDeletes);
     }
 
-    /** Whether there are so many small files that all are to be written anew. */
+    /** Returns whether the table has enough small files to justify a full rewrite. */
     boolean isFragmented(List<LiveFile> published) {
         if (published.size() <= options.maxFiles()) {
             return false;
@@ -90,7 +90,7 @@ final class TableFiles {
                 && bytes / published.size() < options.targetFileBytes() / 4;
     }
 
-    /** Writes all rows; the files that were published go. */
+    /** Writes all rows and removes the published files from the snapshot. */
     void replaceAll(List<LiveFile> published) {
         for (LiveFile file : published) {
             removedData.add(file.data());
@@ -105,7 +105,7 @@ final class TableFiles {
         });
     }
 
-    /** Writes what differs, or all rows where that is too much. */
+    /** Writes the changes, or rewrites the table if too many rows changed. */
     void writeChanges(List<LiveFile> published, Changes changes) {
         if (changes.isEmpty()) {
             return;
@@ -124,11 +124,11 @@ final class TableFiles {
         }
         if (rowsDeleted != changes.rowsToDelete()) {
             throw new TarnException(
-                    ErrorCode.SNAPSHOT_CORRUPTED,
-                    "of " + changes.rowsToDelete() + " changed rows of "
-                            + version.table().name() + " " + rowsDeleted
-                            + " were found in the published files at " + iceberg.location()
-                            + "; publish the table to another location");
+                            ErrorCode.SNAPSHOT_CORRUPTED,
+                            "published files at \"" + iceberg.location() + "\" do not match table \""
+                                    + version.table().name() + "\"")
+                    .withDetail("Found " + rowsDeleted + " of " + changes.rowsToDelete() + " changed rows.")
+                    .withHint("Publish the table to another location.");
         }
     }
 
@@ -136,21 +136,21 @@ final class TableFiles {
         BitSet deleted = files.deleted(file);
         int before = deleted.cardinality();
         changes.addDeletions(file, deleted);
-        int now = deleted.cardinality();
-        if (now == before) {
+        int after = deleted.cardinality();
+        if (after == before) {
             return;
         }
-        rowsDeleted += now - before;
+        rowsDeleted += after - before;
         removedDeletes.addAll(file.deletes());
-        if (now > options.rewriteShare() * file.rows()) {
+        if (after > options.rewriteShare() * file.rows()) {
             removedData.add(file.data());
             writeLiveRows(file, deleted);
         } else {
-            written.writeDeletions(file.data(), deleted);
+            fileWriter.writeDeletions(file.data(), deleted);
         }
     }
 
-    /** The rows of a file that are left: they are in the version just so, and the file is in the layout's order. */
+    /** Rewrites the surviving rows of a file. They are unchanged in the table and already in layout order. */
     private void writeLiveRows(LiveFile file, BitSet deleted) {
         FileSchema schema = version.inFiles().schema();
         try (ParquetTableReader reader = files.open(file.data(), schema.keyColumns(), List.of(), schema.columns())) {
@@ -162,13 +162,13 @@ final class TableFiles {
                     if (row == null) {
                         throw new TarnException(
                                 ErrorCode.SNAPSHOT_CORRUPTED,
-                                file.location() + " has a row that the table did not have: "
+                                "file \"" + file.location() + "\" contains unexpected row "
                                         + version.table().describeKey(key));
                     }
                     output.write(key, row);
                 }
             }
         }
-        written.endFile();
+        fileWriter.endFile();
     }
 }

@@ -10,7 +10,6 @@ import org.apache.iceberg.SortOrder;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
 import org.apache.iceberg.TableProperties;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.iceberg.IcebergSchemas;
 import org.tarndb.snapshots.iceberg.PublishedTableOperations;
 import org.tarndb.snapshots.schema.FileSchema;
@@ -18,10 +17,10 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Which table of which database a published table is, and its metadata apart from snapshots. */
+/** The identity and schema of a source table, as recorded in and checked against Iceberg metadata. */
 final class TableIdentity {
     private static final int FORMAT_VERSION = 2;
-    /** So many earlier files of metadata are named by the newest one. None is ever deleted because of it. */
+    /** The length of Iceberg's metadata log. Files that drop out of the log are not deleted. */
     private static final String PREVIOUS_VERSIONS = "100";
 
     private final String databaseId;
@@ -54,7 +53,7 @@ final class TableIdentity {
         return schema.keyFieldIds().stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
-    /** The metadata of a table without snapshots. Its fields have our ids; Iceberg's own way of making it gives new ones. */
+    /** Creates metadata for an empty table. {@code TableMetadata.newTableMetadata} would reassign the field IDs. */
     TableMetadata create(PublishedTableOperations operations) {
         Schema iceberg = IcebergSchemas.of(schema);
         return TableMetadata.buildFromEmpty(FORMAT_VERSION)
@@ -67,7 +66,7 @@ final class TableIdentity {
                 .build();
     }
 
-    /** With the schema and the properties that the table has now; the same object where they are. */
+    /** Returns metadata with the current schema and properties, or {@code base} itself if they are unchanged. */
     TableMetadata adapt(TableMetadata base) {
         Schema iceberg = IcebergSchemas.of(schema);
         TableMetadata changed = base.schema().sameSchema(iceberg) ? base : withSchema(base, iceberg);
@@ -76,7 +75,10 @@ final class TableIdentity {
                 : TableMetadata.buildFrom(changed).setProperties(properties()).build();
     }
 
-    /** As it will be read: the builder leaves the transforms of partitions bound to the columns' earlier types. */
+    /**
+     * Replaces the schema. The JSON round trip rebinds partition transforms, which the builder leaves bound to the old
+     * types.
+     */
     private TableMetadata withSchema(TableMetadata base, Schema iceberg) {
         TableMetadata built = TableMetadata.buildFrom(base)
                 .setCurrentSchema(iceberg, Math.max(base.lastColumnId(), schema.lastFieldId()))
@@ -84,11 +86,7 @@ final class TableIdentity {
         return TableMetadataParser.fromJson(TableMetadataParser.toJson(built));
     }
 
-    /**
-     * Refuses what is not an earlier version of the same table.
-     *
-     * @throws TarnException OBJECT_NOT_IN_STATE
-     */
+    /** Throws OBJECT_NOT_IN_STATE if the metadata belongs to a different source table. */
     void requireSame(TableMetadata base) {
         requireProperty(base, SnapshotProperties.DATABASE, databaseId);
         requireProperty(base, SnapshotProperties.TABLE, String.valueOf(table.id()));
@@ -98,27 +96,25 @@ final class TableIdentity {
         String found = base.property(name, "none");
         if (!found.equals(expected)) {
             throw new TarnException(
-                    ErrorCode.OBJECT_NOT_IN_STATE,
-                    "at " + base.location() + " another table than " + table.name() + " is published (" + name + " is "
-                            + found + ", not " + expected + "); publish to another location");
+                            ErrorCode.OBJECT_NOT_IN_STATE,
+                            "location \"" + base.location() + "\" does not belong to table \"" + table.name() + "\"")
+                    .withDetail("Property " + name + " is " + found + ", expected " + expected + ".")
+                    .withHint("Publish the table to another location.");
         }
     }
 
-    /**
-     * Refuses a version older than the one that is published.
-     *
-     * @throws TarnException PUBLICATION_OUTDATED
-     */
+    /** Throws PUBLICATION_OUTDATED if a database version newer than {@code csn} is already published. */
     void requireNotOlder(TableMetadata base, long csn) {
         Snapshot current = base.currentSnapshot();
         long published = current == null ? -1 : csnOf(current);
         if (published > csn) {
             throw new TarnException(
-                    ErrorCode.PUBLICATION_OUTDATED,
-                    "of " + table.name() + " the version with CSN " + published + " is published at "
-                            + base.location() + ", which is newer than " + csn
-                            + "; publish a newer one. A database that has none is a copy that lags behind or has lost commits:"
-                            + " publish it to another location");
+                            ErrorCode.PUBLICATION_OUTDATED,
+                            "a newer version of table \"" + table.name() + "\" is already published at \""
+                                    + base.location() + "\"")
+                    .withDetail("The published CSN is " + published + ", but this version has CSN " + csn + ".")
+                    .withHint(
+                            "Retry. If this database is an outdated copy or has lost commits, publish to another location.");
         }
     }
 
@@ -131,14 +127,11 @@ final class TableIdentity {
     }
 
     /**
-     * Why files that were published can't be read as rows of the table as it is now; null when they can.
-     *
-     * @param base the published table's metadata
+     * Returns whether existing files are unusable: the row key changed, or existing rows have values in a new field.
      */
-    @Nullable
-    String reasonToRewrite(TableMetadata base) {
+    boolean requiresRewrite(TableMetadata base) {
         if (!rowKey().equals(base.property(SnapshotProperties.ROW_KEY, ""))) {
-            return "the row key is another";
+            return true;
         }
         List<Integer> published =
                 base.schema().columns().stream().map(field -> field.fieldId()).toList();
@@ -146,10 +139,9 @@ final class TableIdentity {
             int field = schema.valueFieldId(ordinal);
             if (!published.contains(field)
                     && (table.missingValue(ordinal) != null || schema.hasOtherForm(ordinal, published))) {
-                return "rows have a value of the added column "
-                        + table.columns().get(ordinal).name();
+                return true;
             }
         }
-        return null;
+        return false;
     }
 }

@@ -7,14 +7,10 @@ import org.tarndb.txn.snapshot.PublishListener;
 import org.tarndb.txn.snapshot.PublishPhase;
 import org.tarndb.txn.snapshot.PublishProgress;
 
-/**
- * Counts the rows of one table's publication for who listens, ends it when it is cancelled, and lets other threads have the
- * processor. For one thread.
- */
+/** A progress reporter for one table that also checks for cancellation and yields the CPU. Not thread-safe. */
 final class TableProgress {
-    /** Rows between two words to the listener. */
-    private static final int CHUNK = 1024;
-    /** Rows between two looks at the clock: some microseconds of work. */
+    private static final int ROWS_BETWEEN_REPORTS = 1024;
+    /** Corresponds to a few microseconds of work. */
     private static final int ROWS_BETWEEN_CHECKS = 16;
 
     private final long tableId;
@@ -27,43 +23,43 @@ final class TableProgress {
     private long rows;
     private long total = PublishProgress.UNKNOWN;
 
-    TableProgress(long tableId, Publishing publishing, LongSupplier bytesWritten) {
+    TableProgress(long tableId, Publishing context, LongSupplier bytesWritten) {
         this.tableId = tableId;
-        this.listener = publishing.listener();
-        this.cancellation = publishing.cancellation();
-        this.slice = publishing.slice();
+        this.listener = context.listener();
+        this.cancellation = context.cancellation();
+        this.slice = context.slice();
         this.bytesWritten = bytesWritten;
     }
 
-    /** @param rowsTotal of the phase; {@link PublishProgress#UNKNOWN} */
+    /** Starts a phase. {@code rowsTotal} may be {@link PublishProgress#UNKNOWN}. */
     void begin(PublishPhase next, long rowsTotal) {
         rows = 0;
         total = rowsTotal;
         enter(next);
     }
 
-    /** Goes to a phase without rows of its own: what was counted last stays shown. */
+    /** Changes the phase without resetting the row counts. */
     void enter(PublishPhase next) {
         slice.yieldIfDue();
         phase = next;
-        tell();
+        report();
     }
 
-    /** One more row of the phase. */
+    /** Counts one processed row. */
     void row() {
         check();
-        if (++rows % CHUNK == 0) {
-            tell();
+        if (++rows % ROWS_BETWEEN_REPORTS == 0) {
+            report();
         }
     }
 
-    /** So many rows of the phase are done now. */
+    /** Sets the number of processed rows. */
     void reach(long done) {
         rows = done;
-        tell();
+        report();
     }
 
-    /** For a row that does not count. */
+    /** Periodically checks for cancellation and yields, without counting a row. */
     void check() {
         if (++checks % ROWS_BETWEEN_CHECKS == 0) {
             cancellation.throwIfCancelled();
@@ -71,7 +67,7 @@ final class TableProgress {
         }
     }
 
-    private void tell() {
+    private void report() {
         listener.progressed(new PublishProgress(tableId, phase, rows, total, bytesWritten.getAsLong()));
     }
 }

@@ -23,7 +23,7 @@ import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Reads one published table, as of the version of its metadata at which it was opened. Thread-safe; scans are not. */
+/** A reader for a published table at a fixed metadata version. Thread-safe, although its scans are not. */
 public final class TableSnapshotReader {
     private final Table table;
     private final TableMetadata metadata;
@@ -36,55 +36,53 @@ public final class TableSnapshotReader {
     }
 
     /**
-     * Opens a table at its newest version.
+     * Opens the latest version of a table.
      *
-     * @param table the key that all its objects begin with, with a slash at its end
-     * @throws TarnException SNAPSHOT_NOT_FOUND, OBJECT_STORE_FAILED
+     * @param table the table's key prefix, with a trailing slash
+     * @throws TarnException SNAPSHOT_NOT_FOUND or OBJECT_STORE_FAILED
      */
     public static TableSnapshotReader open(ObjectStore store, MetadataLog log, String table) {
         return of(store, new PublishedTableOperations(store, log, table));
     }
 
     /**
-     * Opens a table at an earlier version of its metadata.
+     * Opens a specific metadata version of a table.
      *
-     * @param version from 1
-     * @throws TarnException SNAPSHOT_NOT_FOUND, OBJECT_STORE_FAILED
+     * @throws TarnException SNAPSHOT_NOT_FOUND or OBJECT_STORE_FAILED
      */
     public static TableSnapshotReader open(ObjectStore store, MetadataLog log, String table, long version) {
         PublishedTableOperations operations = new PublishedTableOperations(store, log, table);
         if (!operations.open(version)) {
             throw new TarnException(
                     ErrorCode.SNAPSHOT_NOT_FOUND,
-                    "at " + operations.location() + " there is no version " + version
-                            + "; it has expired, or is to come");
+                    "table at \"" + operations.location() + "\" has no version " + version);
         }
         return of(store, operations);
     }
 
     /**
-     * The table at the version that {@code operations} have.
+     * Opens the version that {@code operations} has loaded.
      *
-     * @throws TarnException SNAPSHOT_NOT_FOUND
+     * @throws TarnException SNAPSHOT_NOT_FOUND if the table does not exist
      */
     public static TableSnapshotReader of(ObjectStore store, PublishedTableOperations operations) {
         TableMetadata metadata = operations.current();
         if (metadata == null) {
             throw new TarnException(
-                    ErrorCode.SNAPSHOT_NOT_FOUND, "at " + operations.location() + " no table is published");
+                    ErrorCode.SNAPSHOT_NOT_FOUND, "no table is published at \"" + operations.location() + "\"");
         }
         return new TableSnapshotReader(
                 new BaseTable(operations, operations.location()), metadata, new SnapshotFiles(store, operations.io()));
     }
 
-    /** The current snapshot's ancestors and itself, oldest first: those that are still kept. */
+    /** Returns the retained snapshots, oldest first. */
     public List<SnapshotInfo> snapshots() {
         return StreamSupport.stream(metadata.snapshots().spliterator(), false)
                 .map(this::info)
                 .toList();
     }
 
-    /** The newest snapshot; empty for a table that never had one. */
+    /** Returns the current snapshot, if there is one. */
     public Optional<SnapshotInfo> current() {
         return Optional.ofNullable(metadata.currentSnapshot()).map(this::info);
     }
@@ -105,24 +103,24 @@ public final class TableSnapshotReader {
     }
 
     /**
-     * Reads the rows of a snapshot that meet all predicates, in no particular order. Files, row groups and pages that can't have
-     * any are skipped.
+     * Scans the rows that match all predicates, in unspecified order. Uses statistics to skip files, row groups and
+     * pages.
      *
-     * @param columns table columns of the snapshot: what a row has, in this order
-     * @throws TarnException SNAPSHOT_NOT_FOUND when it is not one of {@link #snapshots}
+     * @param columns the columns to return, in output order
+     * @throws TarnException SNAPSHOT_NOT_FOUND if the snapshot is not in {@link #snapshots}
      */
     public SnapshotScan scan(SnapshotInfo snapshot, List<FileColumn> columns, List<ColumnPredicate> predicates) {
         if (metadata.snapshot(snapshot.snapshotId()) == null) {
             throw new TarnException(
                     ErrorCode.SNAPSHOT_NOT_FOUND,
-                    "there is no snapshot " + snapshot.snapshotId() + " of " + table.location() + "; it has expired");
+                    "table at \"" + table.location() + "\" has no snapshot " + snapshot.snapshotId());
         }
         Expression filter = IcebergPredicates.all(predicates, snapshot.columns(), table.schema());
         List<LiveFile> all = files.list(table, snapshot.snapshotId(), filter);
         return new SnapshotScan(files, all, snapshot.columns(), new ArrayList<>(columns), predicates);
     }
 
-    /** The files that a snapshot is made of, as keys of the object store: those that must be kept as long as it is. */
+    /** Returns the object keys of a snapshot's data files and delete files. */
     public List<String> objectKeys(SnapshotInfo snapshot) {
         List<String> keys = new ArrayList<>();
         for (LiveFile file : files.list(table, snapshot.snapshotId(), Expressions.alwaysTrue())) {
@@ -132,13 +130,13 @@ public final class TableSnapshotReader {
         return keys;
     }
 
-    /** How many data files a snapshot has. */
+    /** Returns the number of data files in a snapshot. */
     public int fileCount(SnapshotInfo snapshot) {
         return files.list(table, snapshot.snapshotId(), Expressions.alwaysTrue())
                 .size();
     }
 
-    /** How many rows of a snapshot's data files are deleted. */
+    /** Returns the number of position deletes in a snapshot. */
     public long deletedRows(SnapshotInfo snapshot) {
         return files.list(table, snapshot.snapshotId(), Expressions.alwaysTrue()).stream()
                 .flatMap(file -> file.deletes().stream())

@@ -17,127 +17,129 @@ import org.tarndb.txn.snapshot.PublishListener;
 import org.tarndb.txn.snapshot.PublishedVersions;
 
 /**
- * Publishes tables of a confirmed version. Files first, then the metadata's next version, which makes them a snapshot: durable on
- * return. Writers of the database are not waited for and do not wait, and find a processor within a {@link TimeSlice}. Where
- * another publication gets ahead, the table is published again from the version that it made. Thread-safe; two publications of one
- * table at once are one conflict's work more.
+ * A writer that publishes a confirmed database version as Iceberg snapshots.
+ *
+ * <p>It writes the files first and then commits the metadata. After a commit conflict it starts over from the winner's
+ * version. It never blocks database writers and yields the CPU to them after each {@link TimeSlice}. Thread-safe.
  */
 public final class TableSnapshotWriter {
     private final Env env;
     private final ObjectStore store;
     private final MetadataLog log;
     private final PublishOptions options;
-    private final PublishedVersions held;
+    private final PublishedVersions cache;
     private final LongSupplier newestCsn;
 
-    /** As the other one, of a database that nobody writes to. */
+    /** Creates a writer that assumes the database is idle. */
     public TableSnapshotWriter(
-            Env env, ObjectStore store, MetadataLog log, PublishOptions options, PublishedVersions held) {
-        this(env, store, log, options, held, () -> 0);
+            Env env, ObjectStore store, MetadataLog log, PublishOptions options, PublishedVersions cache) {
+        this(env, store, log, options, cache, () -> 0);
     }
 
-    /** @param newestCsn of the database: while it moves, publications leave the processors to who moves it */
+    /** Creates a writer that throttles itself while {@code newestCsn} is advancing. */
     public TableSnapshotWriter(
             Env env,
             ObjectStore store,
             MetadataLog log,
             PublishOptions options,
-            PublishedVersions held,
+            PublishedVersions cache,
             LongSupplier newestCsn) {
         this.env = env;
         this.store = store;
         this.log = log;
         this.options = options;
-        this.held = held;
+        this.cache = cache;
         this.newestCsn = newestCsn;
     }
 
-    /** As the other method, unheard. */
+    /** Publishes without reporting progress. */
     public List<PublishResult> publish(Publication publication, Cancellation cancellation) {
         return publish(publication, PublishListener.NONE, cancellation);
     }
 
     /**
-     * Publishes all tables, all as of one version. If nothing has changed in any of them, there is no new snapshot.
+     * Publishes the tables, or creates no snapshot if none of them changed. The snapshots are durable on return.
      *
-     * @param listener told in this thread
-     * @param cancellation looked at every few rows
-     * @return what became of each table, in their order
-     * @throws TarnException UNDEFINED_TABLE; LIMIT_EXCEEDED; OBJECT_NOT_IN_STATE when the place is another table's; PUBLICATION_OUTDATED
-     *     when it has a newer version; PUBLICATION_CONFLICT, PUBLICATION_OUTCOME_UNKNOWN, OBJECT_STORE_FAILED,
-     *     MANIFEST_STORE_FAILED, SNAPSHOT_CORRUPTED. Where the log claims one at a time, some tables may be published even so, and
-     *     the message names them; publishing again, also the same version, completes the others
+     * <p>If the log cannot commit several tables atomically, a failure may leave some tables published. The error lists
+     * them, and a retry completes the rest.
+     *
+     * @param listener called in the calling thread
+     * @return the results in target order
+     * @throws TarnException OBJECT_NOT_IN_STATE if a location belongs to another table; PUBLICATION_OUTDATED if it
+     *     holds a newer database version; UNDEFINED_TABLE, LIMIT_EXCEEDED, PUBLICATION_CONFLICT,
+     *     PUBLICATION_OUTCOME_UNKNOWN, SNAPSHOT_CORRUPTED or a store error
      */
     public List<PublishResult> publish(Publication publication, PublishListener listener, Cancellation cancellation) {
-        requireTogether(publication.targets().size());
+        checkTableLimit(publication.targets().size());
         TimeSlice slice = new TimeSlice(env, newestCsn);
-        Publishing publishing = new Publishing(env, store, options, publication, listener, cancellation, slice);
-        Settlement settlement = new Settlement(publication.targets(), store.location(), held);
+        Publishing context = new Publishing(env, store, options, publication, listener, cancellation, slice);
+        Settlement outcome = new Settlement(publication.targets(), store.location(), cache);
         try {
             for (int attempt = 0; attempt < options.maxAttempts(); attempt++) {
-                attempt(publishing, settlement);
-                if (settlement.isComplete()) {
-                    return settlement.results();
+                attempt(context, outcome);
+                if (outcome.isComplete()) {
+                    return outcome.results();
                 }
             }
             throw tooManyConflicts();
         } catch (TarnException e) {
-            throw settlement.explained(e);
+            throw outcome.explained(e);
         }
     }
 
     private TarnException tooManyConflicts() {
         return new TarnException(
-                ErrorCode.PUBLICATION_CONFLICT,
-                "other publications to " + store.location() + " were first " + options.maxAttempts()
-                        + " times; publish again when they have ended");
+                        ErrorCode.PUBLICATION_CONFLICT,
+                        "could not publish to \"" + store.location() + "\" due to concurrent commits")
+                .withDetail("The commit was attempted " + options.maxAttempts() + " times.")
+                .withHint("Retry the statement.");
     }
 
-    /** Before anything is written: the log would refuse their claims in the end. */
-    private void requireTogether(int tables) {
-        int most = log.maxTables();
-        if (most > 1 && tables > most) {
+    /** Enforces the manifest store's table limit before any file is written. */
+    private void checkTableLimit(int tables) {
+        int max = log.maxTables();
+        if (max > 1 && tables > max) {
             throw new TarnException(
-                    ErrorCode.LIMIT_EXCEEDED,
-                    tables + " tables can't be published together to " + store.location()
-                            + ": their manifest store claims " + most
-                            + " at a time; publish fewer together, or with another manifest store");
+                            ErrorCode.LIMIT_EXCEEDED,
+                            "cannot publish " + tables + " tables atomically to \"" + store.location() + "\"")
+                    .withDetail("The manifest store supports at most " + max + ".")
+                    .withHint("Publish fewer tables together, or use another manifest store.");
         }
     }
 
-    /** Tries to publish those tables that are not done. */
-    private void attempt(Publishing publishing, Settlement settlement) {
+    /** Makes one attempt to publish the remaining tables. */
+    private void attempt(Publishing context, Settlement outcome) {
         List<TableUpdate> updates = new ArrayList<>();
-        boolean mayBeSeen = false;
+        boolean mayHaveCommitted = false;
         try {
-            for (Target target : settlement.open()) {
-                updates.add(TableUpdate.begin(publishing, target, log));
+            for (Target target : outcome.open()) {
+                updates.add(TableUpdate.begin(context, target, log));
             }
-            updates.forEach(update -> update.write(held));
-            if (settlement.isEmpty() && updates.stream().noneMatch(TableUpdate::hasChanged)) {
-                updates.forEach(settlement::finish);
+            updates.forEach(update -> update.write(cache));
+            if (outcome.isEmpty() && updates.stream().noneMatch(TableUpdate::hasChanged)) {
+                updates.forEach(outcome::finish);
                 return;
             }
             List<Claim> claims = updates.stream().map(TableUpdate::claim).toList();
-            mayBeSeen = true;
-            settlement.settle(updates, log.commit(claims));
+            mayHaveCommitted = true;
+            outcome.settle(updates, log.commit(claims));
         } catch (RuntimeException e) {
-            if (mayBeSeen || !isOfExpiry(e, updates)) {
+            if (mayHaveCommitted || !isCausedByExpiry(e, updates)) {
                 throw e;
             }
         } finally {
-            if (!mayBeSeen) {
+            if (!mayHaveCommitted) {
                 updates.forEach(TableUpdate::discard);
             }
         }
     }
 
-    /** Others have published, and expired the version that is being read: it is made again from theirs. */
-    private static boolean isOfExpiry(RuntimeException failure, List<TableUpdate> updates) {
+    /** Returns whether a file is missing because a concurrent writer replaced and expired the base version. */
+    private static boolean isCausedByExpiry(RuntimeException failure, List<TableUpdate> updates) {
         try {
             return Damage.missingObject(failure) != null && updates.stream().anyMatch(TableUpdate::isOvertaken);
         } catch (TarnException e) {
-            e.addSuppressed(failure); // whose reason can't be told now
+            e.addSuppressed(failure); // cannot distinguish expiry from corruption
             throw e;
         }
     }

@@ -27,11 +27,11 @@ import org.tarndb.txn.snapshot.PublishPhase;
 import org.tarndb.txn.snapshot.PublishedVersions;
 
 /**
- * One attempt to make the next version of one published table: what is written, and which files go. All that it needs is in the
- * object store before its {@link #claim} is made. For one thread.
+ * One attempt to build the next version of a published table. All files are uploaded before the {@link #claim} is
+ * submitted. Not thread-safe.
  */
 final class TableUpdate {
-    private final Publishing publishing;
+    private final Publishing context;
     private final Publication publication;
     private final Publication.Target target;
     private final TableRows version;
@@ -43,29 +43,28 @@ final class TableUpdate {
     private final SnapshotFiles files;
     private final RowFiles output;
     private final TableProgress progress;
-    private @Nullable TableFiles written;
+    private @Nullable TableFiles fileChanges;
     private Kind kind = Kind.UNCHANGED;
 
-    private TableUpdate(Publishing publishing, Publication.Target target, PublishedTableOperations operations) {
-        this.publishing = publishing;
-        this.publication = publishing.publication();
+    private TableUpdate(Publishing context, Publication.Target target, PublishedTableOperations operations) {
+        this.context = context;
+        this.publication = context.publication();
         this.target = target;
         this.operations = operations;
-        this.staged = new StagedTable(operations, publishing.env().entropy());
+        this.staged = new StagedTable(operations, context.env().entropy());
         this.base = staged.metadata();
         TableDef table = requireTable(publication, target);
         this.version = new TableRows(table, requireVersion(publication, target).rows(), new FileRows(table));
         this.schema = version.inFiles().schema();
         this.layout = FileLayout.of(target.layout(), table, schema);
-        this.files = new SnapshotFiles(publishing.store(), operations.io());
-        this.output = new RowFiles(publishing, operations);
-        this.progress = new TableProgress(table.id(), publishing, output::bytesSoFar);
+        this.files = new SnapshotFiles(context.store(), operations.io());
+        this.output = new RowFiles(context, operations);
+        this.progress = new TableProgress(table.id(), context, output::bytesSoFar);
     }
 
-    /** Begins an attempt, made from the newest version in the log. */
-    static TableUpdate begin(Publishing publishing, Publication.Target target, MetadataLog log) {
-        return new TableUpdate(
-                publishing, target, new PublishedTableOperations(publishing.store(), log, target.table()));
+    /** Starts an attempt from the latest version in the log. */
+    static TableUpdate begin(Publishing context, Publication.Target target, MetadataLog log) {
+        return new TableUpdate(context, target, new PublishedTableOperations(context.store(), log, target.table()));
     }
 
     private static TableDef requireTable(Publication publication, Publication.Target target) {
@@ -87,13 +86,12 @@ final class TableUpdate {
     private static TarnException noTable(Publication publication, Publication.Target target) {
         return new TarnException(
                 ErrorCode.UNDEFINED_TABLE,
-                "the table " + target.tableId() + ", published at " + target.table()
-                        + ", is not in the version with CSN "
-                        + publication.version().csn() + "; it was dropped");
+                "table with ID " + target.tableId() + " for \"" + target.table() + "\" does not exist at CSN "
+                        + publication.version().csn());
     }
 
-    /** Writes what differs from the published version. */
-    void write(PublishedVersions held) {
+    /** Writes the changes since the published version. */
+    void write(PublishedVersions cache) {
         TableIdentity identity = new TableIdentity(publication.databaseId(), version.table(), schema);
         try (output) {
             if (base == null) {
@@ -101,91 +99,96 @@ final class TableUpdate {
                 layout.prepare(staged.table(), schema);
                 begin().replaceAll(List.of());
             } else {
-                writeNext(identity, base, held);
+                writeNext(identity, base, cache);
             }
         }
-        kind = written().kind();
+        kind = fileChanges().kind();
         if (kind == Kind.UNCHANGED && (staged.metadata() != base || !operations.isDecidedAsBefore())) {
             kind = Kind.INCREMENTAL;
         }
     }
 
-    private void writeNext(TableIdentity identity, TableMetadata from, PublishedVersions held) {
-        identity.requireSame(from);
-        identity.requireNotOlder(from, publication.version().csn());
-        boolean mustRewrite = identity.reasonToRewrite(from) != null || !layout.isThatOf(from);
+    private void writeNext(TableIdentity identity, TableMetadata previous, PublishedVersions cache) {
+        identity.requireSame(previous);
+        identity.requireNotOlder(previous, publication.version().csn());
+        boolean mustRewrite = identity.requiresRewrite(previous) || !layout.isThatOf(previous);
         layout.prepare(staged.table(), schema);
         staged.replace(identity.adapt(Objects.requireNonNull(staged.metadata())));
         TableFiles next = begin();
-        Snapshot snapshot = from.currentSnapshot();
+        Snapshot snapshot = previous.currentSnapshot();
         boolean isUnchanged = snapshot != null
                 && !mustRewrite
-                && held.isUnchanged(
+                && cache.isUnchanged(
                         operations.location(),
                         snapshot.snapshotId(),
                         version.table().id(),
                         publication.version());
         if (!isUnchanged) {
-            writeRows(next, snapshot, mustRewrite, held);
+            writeRows(next, snapshot, mustRewrite, cache);
         }
     }
 
-    private void writeRows(TableFiles next, @Nullable Snapshot snapshot, boolean mustRewrite, PublishedVersions held) {
+    private void writeRows(TableFiles next, @Nullable Snapshot snapshot, boolean mustRewrite, PublishedVersions cache) {
         List<LiveFile> published = snapshot == null
                 ? List.of()
                 : files.list(staged.table(), snapshot.snapshotId(), Expressions.alwaysTrue());
         if (snapshot == null || mustRewrite || next.isFragmented(published)) {
             next.replaceAll(published);
         } else {
-            TableVersion known = held.held(operations.location(), snapshot.snapshotId());
-            next.writeChanges(published, changes(published, known));
+            TableVersion cachedRows = cache.held(operations.location(), snapshot.snapshotId());
+            next.writeChanges(published, changes(published, cachedRows));
         }
     }
 
-    /** Begins the files of the version, whose columns are staged. */
+    /** Applies the layout and prepares to write files. The new schema must already be staged. */
     private TableFiles begin() {
         layout.applyTo(staged.table());
         Table iceberg = staged.table();
-        RowOutput rowOutput = new RowOutput(version, layout, iceberg, output, sorting(), progress);
-        written = new TableFiles(version, iceberg, files, output, rowOutput, publishing.options(), progress);
-        return written;
+        RowOutput rowOutput = new RowOutput(version, layout, iceberg, output, sortOptions(), progress);
+        fileChanges = new TableFiles(version, iceberg, files, output, rowOutput, context.options(), progress);
+        return fileChanges;
     }
 
-    private SortOptions sorting() {
-        PublishOptions options = publishing.options();
-        String prefix = "tarn-publish-" + publishing.env().entropy().nextUuid() + "-";
-        SortFiles temporary = SortFiles.in(publishing.env().files(), options.temporaryDirectory(), prefix);
+    private SortOptions sortOptions() {
+        PublishOptions options = context.options();
+        String prefix = "tarn-publish-" + context.env().entropy().nextUuid() + "-";
+        SortFiles temporary = SortFiles.in(context.env().files(), options.temporaryDirectory(), prefix);
         return new SortOptions(options.sortMemoryBytes(), temporary, progress::check, bytes -> {});
     }
 
-    private Changes changes(List<LiveFile> published, @Nullable TableVersion known) {
-        return known != null
-                ? new DiffChanges(known.rows(), version, layout, staged.table().spec(), files, progress)
+    private Changes changes(List<LiveFile> published, @Nullable TableVersion cachedRows) {
+        return cachedRows != null
+                ? new DiffChanges(
+                        cachedRows.rows(), version, layout, staged.table().spec(), files, progress)
                 : new ComparedChanges(version, files, published, progress);
     }
 
-    private TableFiles written() {
-        TableFiles all = written;
-        if (all == null) {
-            throw TarnException.internal("Nothing was written yet for " + operations.location());
+    private TableFiles fileChanges() {
+        TableFiles changes = fileChanges;
+        if (changes == null) {
+            throw TarnException.internal("files have not been written for " + operations.location());
         }
-        return all;
+        return changes;
     }
 
-    /** Whether the table's published version must be followed by another. */
+    /** Returns whether the table needs a new version. */
     boolean hasChanged() {
         return kind != Kind.UNCHANGED;
     }
 
-    /** Whether others have made a version after the one that this was made from. */
+    /** Returns whether another writer has committed since this attempt started. */
     boolean isOvertaken() {
         return staged.isOvertaken();
     }
 
-    /** Makes the snapshot; also one without changes, which belongs to the publication all the same. */
+    /**
+     * Stages the snapshot and returns its claim. Even an unchanged table gets a snapshot, so that it matches the other
+     * tables of the run.
+     */
     Claim claim() {
         progress.enter(PublishPhase.COMMITTING);
-        RowDelta delta = staged.newRowDelta()
+        RowDelta delta = staged.table()
+                .newRowDelta()
                 .scanManifestsWith(files.threads(base == null ? null : base.currentSnapshot()))
                 .set(
                         SnapshotProperties.CSN,
@@ -195,19 +198,19 @@ final class TableUpdate {
                 .set(
                         SnapshotProperties.TABLES,
                         String.valueOf(publication.targets().size()));
-        written().addTo(delta);
+        fileChanges().addTo(delta);
         delta.commit();
         return staged.claim();
     }
 
-    /** After the claim was won, or where there was none. */
-    PublishResult finish(PublishedVersions held) {
+    /** Updates the cache and returns the result. Called after the claim succeeded or if no commit was needed. */
+    PublishResult finish(PublishedVersions cache) {
         TableMetadata metadata = staged.metadata();
         Snapshot snapshot = metadata == null ? null : metadata.currentSnapshot();
         if (snapshot == null) {
-            throw TarnException.internal("Nothing was published at " + operations.location());
+            throw TarnException.internal("no current snapshot at " + operations.location());
         }
-        held.published(
+        cache.published(
                 operations.location(), snapshot.snapshotId(), version.table().id(), publication.version());
         return new PublishResult(
                 target.table(),
@@ -217,30 +220,31 @@ final class TableUpdate {
                 version.rows().size(),
                 output.dataFiles().size() + output.deleteFiles().size(),
                 output.rowsWritten(),
-                written().rowsDeleted(),
+                fileChanges().rowsDeleted(),
                 output.bytesWritten());
     }
 
-    /** Not always the newest of the metadata: tags and expiry make versions of their own. */
+    /** Returns the metadata version that added a snapshot. Tagging and expiry may have added later versions. */
     private long versionOf(Snapshot snapshot) {
         String version = snapshot.summary().get(SnapshotProperties.VERSION);
         if (version == null) {
             throw new TarnException(
-                    ErrorCode.SNAPSHOT_CORRUPTED,
-                    "the newest snapshot at " + operations.location() + " has no " + SnapshotProperties.VERSION
-                            + ": it was made by another program; publish the table to another location");
+                            ErrorCode.SNAPSHOT_CORRUPTED,
+                            "latest snapshot at \"" + operations.location() + "\" lacks property \""
+                                    + SnapshotProperties.VERSION + "\"")
+                    .withDetail("The snapshot was created by another program.")
+                    .withHint("Publish the table to another location.");
         }
         return Long.parseLong(version);
     }
 
-    /** Deletes what was written. Only where it is certain that no version refers to it. */
+    /** Deletes the uploaded files. The caller must be certain that the claim did not commit. */
     void discard() {
         for (String key : operations.io().written()) {
             try {
                 operations.io().deleteFile(operations.io().location(key));
             } catch (UncheckedIOException | TarnException e) {
-                // It is an orphan, which the collector deletes when it is old enough; also where the time that a
-                // cancelled statement has for it is over. What the caller is told is why the files go.
+                // Leave the file to orphan collection so that this failure does not mask the original error.
                 continue;
             }
         }

@@ -1,10 +1,16 @@
 /**
- * Published tables: a confirmed version of some tables becomes the next version of each in an object store, as data files and Iceberg
- * metadata, while writers go on. A version is a value: it is held while it is walked, and nobody waits.
+ * Writing and reading Iceberg table snapshots. The source is an immutable database version, so publishing never blocks
+ * writers.
  *
- * <p>Invariants: a data file's rows are of one partition, in the order of the table's layout; a row key is live in at most one place
- * of a snapshot; no object is deleted while it is not certain that the version that refers to it has lost. docs/snapshots-tables.md
- * has the rules of incremental publishing.
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>A data file holds rows of one partition, in layout order.
+ *   <li>A row key is live at most once per snapshot.
+ *   <li>An attempt's files are deleted only if it definitely did not commit.
+ * </ul>
+ *
+ * <p>See docs/internals/snapshot-format.md.
  */
 @NullMarked
 package org.tarndb.snapshots.table;

@@ -28,15 +28,15 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Iceberg's library works on our tables as on any other: its own retries included. */
+/** Tests that standard Iceberg operations, including their retries, work on published tables. */
 class PublishedTableOperationsTest {
     private final CountingObjectStore store = new CountingObjectStore();
     private final MetadataLog log = ProtocolMetadataLog.of(store, Env.system(), (table, version, step, cause) -> {
         throw new AssertionError(cause);
     });
 
-    private PublishedTableOperations operations(MetadataLog used) {
-        return new PublishedTableOperations(store, used, "t/");
+    private PublishedTableOperations operations(MetadataLog metadataLog) {
+        return new PublishedTableOperations(store, metadataLog, "t/");
     }
 
     private static TableMetadata metadata(PublishedTableOperations operations) {
@@ -59,7 +59,7 @@ class PublishedTableOperationsTest {
     }
 
     @Test
-    void aCommitIsTheNextVersion() {
+    void commitCreatesNextVersion() {
         PublishedTableOperations operations = operations(log);
         new BaseTable(operations, "t").updateProperties().set("a", "1").commit();
         assertEquals(List.of(1L, 2L), log.versions("t/"));
@@ -68,13 +68,13 @@ class PublishedTableOperationsTest {
     }
 
     @Test
-    void aTableIsNotMadeTwice() {
+    void rejectsCreatingExistingTable() {
         PublishedTableOperations operations = operations(log);
         assertThrows(CommitFailedException.class, () -> operations.commit(null, metadata(operations)));
     }
 
     @Test
-    void whoWasOvertakenFailsAndIcebergTriesAgain() {
+    void staleCommitFailsAndIcebergRetries() {
         PublishedTableOperations first = operations(log);
         PublishedTableOperations second = operations(log);
         TableMetadata before = Objects.requireNonNull(second.current());
@@ -90,25 +90,23 @@ class PublishedTableOperationsTest {
     }
 
     @Test
-    void anUnknownOutcomeIsSaidAndNotRetried() {
-        MetadataLog silent = new Unanswered(log);
-        BaseTable table = new BaseTable(operations(silent), "t");
+    void doesNotRetryUnknownOutcome() {
+        MetadataLog unresponsive = new Unanswered(log);
+        BaseTable table = new BaseTable(operations(unresponsive), "t");
         assertThrows(
                 CommitStateUnknownException.class,
                 () -> table.updateProperties().set("a", "1").commit());
-        assertEquals(List.of(1L), log.versions("t/"), "it was tried once, and that one is lost");
+        assertEquals(List.of(1L), log.versions("t/"), "the dropped commit was not retried");
     }
 
-    /** Names, ids, SQL types and roles of every kind of column. */
     @Test
-    void aSchemaComesBackWithItsSqlTypes() {
+    void schemaRoundTripPreservesSqlTypes() {
         FileSchema schema = FileSchema.of(SampleTables.ofAllTypes());
         assertEquals(schema.columns(), IcebergSchemas.columns(IcebergSchemas.of(schema)));
     }
 
-    /** Better the plain type than values that are misread. */
     @Test
-    void aCommentThatDoesNotFitIsNotTrusted() {
+    void ignoresCommentThatContradictsFieldType() {
         Schema schema = new Schema(
                 Types.NestedField.optional(1, "A", Types.IntegerType.get(), "CHARACTER VARYING"),
                 Types.NestedField.optional(2, "B", Types.LongType.get(), "free text"),
@@ -121,7 +119,7 @@ class PublishedTableOperationsTest {
                         .toList());
     }
 
-    /** Claims nothing and can't say so. */
+    /** A log that drops every commit and reports an unknown outcome. */
     private record Unanswered(MetadataLog log) implements MetadataLog {
         @Override
         public Optional<Version> latest(String table) {
@@ -145,8 +143,8 @@ class PublishedTableOperationsTest {
 
         @Override
         public List<Outcome> commit(List<Claim> claims) {
-            TarnException silence = new TarnException(ErrorCode.PUBLICATION_OUTCOME_UNKNOWN, "no answer");
-            return Collections.nCopies(claims.size(), new Outcome.Unknown(silence));
+            TarnException failure = new TarnException(ErrorCode.PUBLICATION_OUTCOME_UNKNOWN, "no response");
+            return Collections.nCopies(claims.size(), new Outcome.Unknown(failure));
         }
 
         @Override

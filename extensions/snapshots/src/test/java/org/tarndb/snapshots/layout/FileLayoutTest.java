@@ -18,7 +18,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** What options say, and what they may not. */
+/** Tests parsing and validation of layout options. */
 class FileLayoutTest {
     private static final TableDef TABLE = new TableDef(
             1,
@@ -42,7 +42,7 @@ class FileLayoutTest {
     }
 
     @Test
-    void termsAreRead() {
+    void parsesTerms() {
         assertEquals(
                 List.of(
                         new PartitionTerm("identity", "NAME"),
@@ -63,7 +63,7 @@ class FileLayoutTest {
     }
 
     @Test
-    void withoutOptionsThereIsOnePartitionInTheOrderOfTheKey() {
+    void defaultsToUnpartitionedKeyOrder() {
         for (String none : List.of("", "  ")) {
             assertTrue(!layout(none, none).isPartitioned() && layout(none, none).isInKeyOrder());
         }
@@ -73,7 +73,7 @@ class FileLayoutTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
                     nowhere; UNDEFINED_COLUMN
-                    "id"; UNDEFINED_COLUMN
+                    "Id"; UNDEFINED_COLUMN
                     bucket(4, nowhere); UNDEFINED_COLUMN
                     week(day); INVALID_PARAMETER_VALUE
                     bucket(id); INVALID_PARAMETER_VALUE
@@ -94,7 +94,7 @@ class FileLayoutTest {
                     bucket(4, fine); FEATURE_NOT_SUPPORTED
                     lasts; FEATURE_NOT_SUPPORTED
                     """)
-    void partitionsThatCannotBeMade(String partitionBy, ErrorCode code) {
+    void rejectsInvalidPartitioning(String partitionBy, ErrorCode code) {
         TarnException failure = assertThrows(TarnException.class, () -> layout(partitionBy, null));
         assertEquals(code, failure.code(), failure.toString());
         assertTrue(failure.toString().contains("partition_by"), failure.toString());
@@ -109,34 +109,33 @@ class FileLayoutTest {
                     id, name, id desc; INVALID_PARAMETER_VALUE
                     wide; FEATURE_NOT_SUPPORTED
                     """)
-    void ordersThatCannotBeMade(String sortBy, ErrorCode code) {
+    void rejectsInvalidSortOrder(String sortBy, ErrorCode code) {
         TarnException failure = assertThrows(TarnException.class, () -> layout(null, sortBy));
         assertEquals(code, failure.code(), failure.toString());
         assertTrue(failure.toString().contains("sort_by"), failure.toString());
     }
 
-    /** What is quoted of an option is as it is written. */
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-                    bucket(99999999999, id); 99999999999 is not from 1 to 2147483647
-                    bucket(2147483648, id); 2147483648 is not from 1 to 2147483647
+                    bucket(99999999999, id); 99999999999 is not between 1 and 2147483647
+                    bucket(2147483648, id); 2147483648 is not between 1 and 2147483647
                     bucket(123456789012345678901234567890, id); 123456789012345678901234567890 is not
-                    bucket(0, id); 0 is not from 1
-                    bucket(id,4); missing before 'id,4)'
-                    bucket(4 , id)  12345678901 more; missing before '12345678901 more'
-                    bucket(4, id) "a ""b"" c"; missing before '"a ""b"" c"'
+                    bucket(0, id); 0 is not between 1
+                    bucket(id,4); at or near "id,4)"
+                    bucket(4 , id)  12345678901 more; at or near "12345678901 more"
+                    bucket(4, id) "a ""b"" c"; at or near ""a ""b"" c""
                     """)
-    void messagesQuoteAsItIsWritten(String partitionBy, String quoted) {
+    void errorQuotesOriginalText(String partitionBy, String quoted) {
         String message = assertThrows(TarnException.class, () -> layout(partitionBy, null))
                 .toString();
         assertTrue(message.contains(quoted), message);
-        assertTrue(message.contains("'" + partitionBy + "'"), message);
+        assertTrue(message.contains("\"" + partitionBy + "\""), message);
     }
 
     @Test
-    void messagesNameTableAndColumn() {
+    void errorNamesTableAndColumn() {
         String message =
                 assertThrows(TarnException.class, () -> layout("nowhere", null)).toString();
-        assertTrue(message.contains("table T,") && message.contains("NOWHERE"), message);
+        assertTrue(message.contains("table \"t\"") && message.contains("NOWHERE"), message);
     }
 }

@@ -25,7 +25,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 
-/** What {@link OrphanCollector} and {@link VersionExpiry} keep and remove. */
+/** Tests {@link OrphanCollector} and {@link VersionExpiry}. */
 class CleanupTest {
     private static final Duration WEEK = Duration.ofDays(7);
 
@@ -37,9 +37,9 @@ class CleanupTest {
     private final ManifestTable table = new ManifestTable("t", objects, "t/", ManifestNaming.ICEBERG_PATHS);
     private final List<ProtocolListener.Step> warnings = new ArrayList<>();
     private final ManifestLog log =
-            new ExternalManifestLog(rows, scheduler::nanoTime, (of, version, step, cause) -> warnings.add(step));
+            new ExternalManifestLog(rows, scheduler::nanoTime, (target, version, step, cause) -> warnings.add(step));
     private final OrphanCollector collector =
-            new OrphanCollector(log, scheduler, (of, version, step, cause) -> warnings.add(step));
+            new OrphanCollector(log, scheduler, (target, version, step, cause) -> warnings.add(step));
 
     @AfterEach
     void close() {
@@ -47,7 +47,7 @@ class CleanupTest {
     }
 
     @Test
-    void orphansGoWhenTheyAreOldAndNothingElse() throws IOException {
+    void deletesOnlyOldOrphans() throws IOException {
         publish(1);
         String orphan = leaveOrphan();
         scheduler.advance(WEEK.toNanos());
@@ -60,7 +60,7 @@ class CleanupTest {
     }
 
     @Test
-    void whatAPendingRowNamesStaysHoweverOldItIs() {
+    void keepsStagingObjectOfPendingVersion() {
         faults.fail(Operation.PUT_IF_ABSENT, "", ScriptedFaults.ALWAYS);
         assertTrue(put(1) instanceof PutResult.Undecided);
         scheduler.advance(10 * WEEK.toNanos());
@@ -71,23 +71,22 @@ class CleanupTest {
     }
 
     @Test
-    void filesAreKeptWhenTheyAreReferredToOrRecent() throws IOException {
+    void keepsReferencedAndRecentFiles() throws IOException {
         publish(1);
         for (String file : List.of("data/tagged", "data/current", "data/garbage", "metadata/list.avro")) {
             memory.put("t/" + file, bytes(file));
         }
         memory.put("u/data/another table's", bytes("x"));
         scheduler.advance(WEEK.toNanos() + 1);
-        memory.put("t/data/of a commit that goes on", bytes("x"));
+        memory.put("t/data/uncommitted", bytes("x"));
         List<String> removed = collector.collectAll(
                 table, path -> true, () -> Set.of("data/tagged", "data/current", "metadata/list.avro"), WEEK);
         assertEquals(List.of("data/garbage"), removed);
         assertEquals(7, memory.keys().size());
     }
 
-    /** What is published between the listing and the question for the references is among them. */
     @Test
-    void referencesAreAskedForAfterTheListing() throws IOException {
+    void readsReferencesAfterListing() throws IOException {
         memory.put("t/data/old but just used", bytes("x"));
         scheduler.advance(WEEK.toNanos() + 1);
         Set<String> referenced = new HashSet<>();
@@ -96,7 +95,7 @@ class CleanupTest {
     }
 
     @Test
-    void referencesThatCannotBeReadEndIt() throws IOException {
+    void deletesNothingIfReferencesAreUnreadable() throws IOException {
         memory.put("t/data/x", bytes("x"));
         scheduler.advance(WEEK.toNanos() + 1);
         TarnException unreadable = new TarnException(ErrorCode.SNAPSHOT_CORRUPTED, "a manifest");
@@ -113,7 +112,7 @@ class CleanupTest {
     }
 
     @Test
-    void aDeletionThatFailsIsAWarningAndTheNextCollectionDoesIt() throws IOException {
+    void warnsAboutFailedDeletionAndRetriesLater() throws IOException {
         String first = leaveOrphan();
         String second = leaveOrphan();
         scheduler.advance(WEEK.toNanos() + 1);
@@ -124,14 +123,14 @@ class CleanupTest {
     }
 
     @Test
-    void aShortAgeIsRefused() {
+    void rejectsAgeBelowOneHour() {
         TarnException e =
                 assertThrows(TarnException.class, () -> collector.collectManifests(table, Duration.ofMinutes(59)));
         assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, e.code());
     }
 
     @Test
-    void versionsStayWhenTheyAreTaggedYoungOrAmongTheLast() throws IOException {
+    void retainsTaggedAndRecentVersions() throws IOException {
         VersionExpiry expiry = new VersionExpiry(log, scheduler);
         for (int version = 1; version <= 4; version++) {
             publish(version);
@@ -151,7 +150,7 @@ class CleanupTest {
     }
 
     @Test
-    void anExpiryThatFailsIsRepeated() throws IOException {
+    void failedExpiryCanBeRetried() throws IOException {
         VersionExpiry expiry = new VersionExpiry(log, scheduler);
         for (int version = 1; version <= 3; version++) {
             publish(version);
@@ -175,7 +174,7 @@ class CleanupTest {
                 List.of(ManifestDraft.next(table, predecessor, bytes("version " + version))), new Cancellation());
     }
 
-    /** A manifest of a writer that died before its claim. */
+    /** Writes the staging manifest of a writer that crashed before its claim. */
     private String leaveOrphan() throws IOException {
         String path = table.naming().stagingPath(1, new UUID(memory.keys().size(), scheduler.nanoTime()));
         memory.put("t/" + path, bytes("orphan"));

@@ -23,7 +23,7 @@ import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 
-/** Attempts, time and pauses, on a log whose answers the test decides. */
+/** Tests retry limits and backoff against a scripted log. */
 class CommitLoopTest {
     private static final byte[] CONTENT = {1};
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -40,7 +40,7 @@ class CommitLoopTest {
     }
 
     @Test
-    void anUncontendedCommitTakesOneAttemptAndNoVerification() {
+    void uncontendedCommitTakesOneAttempt() {
         log.conflicts = 0;
         assertEquals(1, commit(CommitLoop.Limits.DEFAULT).version());
         assertEquals(1, log.puts);
@@ -49,14 +49,14 @@ class CommitLoopTest {
     }
 
     @Test
-    void eachAttemptIsMadeFromTheLatest() {
+    void rebasesEachAttemptOnLatestVersion() {
         log.conflicts = 4;
         assertEquals(5, commit(CommitLoop.Limits.DEFAULT).version());
         assertEquals(List.of(0L, 1L, 2L, 3L, 4L), log.seen);
     }
 
     @Test
-    void attemptsAreLimited() {
+    void limitsAttempts() {
         log.conflicts = Integer.MAX_VALUE;
         TarnException e =
                 assertThrows(TarnException.class, () -> commit(new CommitLoop.Limits(7, 1000 * SECOND_NANOS)));
@@ -66,7 +66,7 @@ class CommitLoopTest {
     }
 
     @Test
-    void timeIsLimitedButForTheFirstAttempt() {
+    void timeLimitAppliesOnlyToRetries() {
         log.conflicts = 1;
         log.putNanos = 5 * SECOND_NANOS;
         assertThrows(TarnException.class, () -> commit(new CommitLoop.Limits(20, SECOND_NANOS)));
@@ -76,16 +76,16 @@ class CommitLoopTest {
     }
 
     @Test
-    void pausesGrowWithTheFirstAttemptAndTheConflicts() {
+    void backoffScalesWithAttemptDurationAndConflicts() {
         log.conflicts = 3;
         log.putNanos = 10_000_000;
         commit(CommitLoop.Limits.DEFAULT);
-        // The entropy says 3: slot 3 % 2, then 3 % 4, then 3 % 8, of 11 ms each.
+        // The entropy source returns 3, so the delays are 3 % 2, 3 % 4 and 3 % 8 slots of 11 ms.
         assertEquals(4 * log.putNanos + (1 + 3 + 3) * 11_000_000L, scheduler.nanoTime());
     }
 
     @Test
-    void aRebaseThatGivesUpEndsIt() {
+    void rebaseFailureAbortsCommit() {
         TarnException incompatible = new TarnException(ErrorCode.SERIALIZATION_FAILURE, "does not fit");
         CommitLoop loop = new CommitLoop(log, env, CommitLoop.Limits.DEFAULT);
         assertSame(
@@ -102,21 +102,21 @@ class CommitLoopTest {
     }
 
     @Test
-    void aDefiniteFailureIsNotRepeated() {
+    void doesNotRetryDefiniteFailure() {
         log.failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "full");
         assertSame(log.failure, assertThrows(TarnException.class, () -> commit(CommitLoop.Limits.DEFAULT)));
         assertEquals(1, log.puts);
     }
 
     @Test
-    void cancellationEndsAPause() {
+    void cancellationEndsBackoff() {
         log.conflicts = Integer.MAX_VALUE;
         log.putNanos = SECOND_NANOS;
         Cancellation cancellation = new Cancellation();
         Actor writer = scheduler.actor("writer");
         Call<?> commit = writer.call(() -> commit(cancellation));
         assertTrue(commit.isBlocked());
-        cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "enough"));
+        cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "canceled by test"));
         writer.proceed();
         assertEquals(
                 ErrorCode.QUERY_CANCELED, commit.failure(TarnException.class).code());
@@ -124,7 +124,7 @@ class CommitLoopTest {
     }
 
     @Test
-    void anInterruptEndsAPauseAndIsKept() {
+    void interruptEndsBackoffAndPreservesFlag() {
         log.conflicts = Integer.MAX_VALUE;
         Actor writer = scheduler.actor("writer");
         Call<?> commit = writer.call(() -> commit(new Cancellation()));
@@ -135,11 +135,11 @@ class CommitLoopTest {
     }
 
     @Test
-    void anInterruptDoesNotStopAVerification() {
+    void interruptDoesNotStopVerification() {
         log.undecided = 1;
         Actor writer = scheduler.actor("writer");
         Call<ManifestLocation> commit = writer.call(() -> commit(new Cancellation()));
-        assertTrue(commit.isBlocked(), "between two looks");
+        assertTrue(commit.isBlocked(), "waiting between verification attempts");
         writer.interrupt();
         writer.proceed();
         assertFalse(commit.isDone());
@@ -163,7 +163,7 @@ class CommitLoopTest {
                 .get(0);
     }
 
-    /** Each conflict is with a version that another writer has published. */
+    /** A log that simulates a competing commit for each scripted conflict. */
     private final class ScriptedLog implements ManifestLog {
         private final List<Long> seen = new ArrayList<>();
         private int conflicts;
@@ -185,19 +185,19 @@ class CommitLoopTest {
         }
 
         @Override
-        public Optional<ManifestLocation> getLatestManifestLocation(ManifestTable of) {
+        public Optional<ManifestLocation> getLatestManifestLocation(ManifestTable target) {
             seen.add(latest);
             return latest == 0 ? Optional.empty() : Optional.of(location(latest));
         }
 
         @Override
-        public Optional<ManifestLocation> getManifestLocation(ManifestTable of, long version) {
+        public Optional<ManifestLocation> getManifestLocation(ManifestTable target, long version) {
             verifications++;
             return Optional.empty();
         }
 
         @Override
-        public Manifest read(ManifestTable of, ManifestLocation location) {
+        public Manifest read(ManifestTable target, ManifestLocation location) {
             return new Manifest(location, CONTENT);
         }
 
@@ -209,7 +209,7 @@ class CommitLoopTest {
                 throw failure;
             }
             if (undecided-- > 0) {
-                return new PutResult.Undecided(new TarnException(ErrorCode.MANIFEST_STORE_FAILED, "no answer"));
+                return new PutResult.Undecided(new TarnException(ErrorCode.MANIFEST_STORE_FAILED, "no response"));
             }
             long version = drafts.get(0).version();
             latest = version;
@@ -223,22 +223,22 @@ class CommitLoopTest {
         }
 
         @Override
-        public void forget(ManifestTable of, long version) {
+        public void forget(ManifestTable target, long version) {
             throw new AssertionError("forget");
         }
 
         @Override
-        public void delete(ManifestTable of) {
+        public void delete(ManifestTable target) {
             throw new AssertionError("delete");
         }
 
         @Override
-        public List<String> recordedPaths(ManifestTable of) {
+        public List<String> recordedPaths(ManifestTable target) {
             throw new AssertionError("recordedPaths");
         }
 
         @Override
-        public List<Long> versions(ManifestTable of) {
+        public List<Long> versions(ManifestTable target) {
             throw new AssertionError("versions");
         }
     }

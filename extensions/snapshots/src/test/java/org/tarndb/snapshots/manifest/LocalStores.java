@@ -12,8 +12,8 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
 
 /**
- * The stores that need nothing but this machine: each kind of objects with each kind of rows. Files are simulated ones, which
- * sync faster; the stores' own tests are on real ones too.
+ * All combinations of in-memory and directory-based stores. Directories use a simulated file system for speed; the
+ * stores' own tests cover real files.
  */
 final class LocalStores {
     private LocalStores() {}

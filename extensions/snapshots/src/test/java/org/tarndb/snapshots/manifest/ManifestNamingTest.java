@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Names as Iceberg's specification of file system tables, and Lance's of manifest naming schemes, have them. */
+/** Tests manifest names against the Iceberg and Lance specifications. */
 class ManifestNamingTest {
     private static final UUID UNIQUE = UUID.fromString("1b4e28ba-2fa1-41d2-883f-0016d3cca427");
 
@@ -30,14 +30,14 @@ class ManifestNamingTest {
         "LANCE_V1, -9223372036854775803, _versions/d9223372036854775813.manifest",
         "LANCE_V2, -1, _versions/d18446744073709551615.manifest",
     })
-    void finalNamesAreThoseOfTheScheme(ManifestNaming naming, long version, String path) {
+    void formatsAndParsesFinalPaths(ManifestNaming naming, long version, String path) {
         assertEquals(path, naming.finalPath(version));
         assertEquals(OptionalLong.of(version), naming.versionOf(path));
     }
 
     @ParameterizedTest
     @EnumSource
-    void stagingNamesAreNoManifests(ManifestNaming naming) {
+    void distinguishesStagingPathsFromFinalPaths(ManifestNaming naming) {
         for (long version : new long[] {1, 42, Long.MAX_VALUE}) {
             String staging = naming.stagingPath(version, UNIQUE);
             assertEquals(naming.finalPath(version) + "-" + UNIQUE, staging);
@@ -69,13 +69,13 @@ class ManifestNamingTest {
         "LANCE_V2, _versions/99999999999999999999.manifest",
         "LANCE_V2, data/18446744073709551614.manifest",
     })
-    void whatIsNoManifestIsNotTakenForOne(ManifestNaming naming, String path) {
+    void ignoresUnrelatedPaths(ManifestNaming naming, String path) {
         assertEquals(OptionalLong.empty(), naming.versionOf(path));
         assertEquals(OptionalLong.empty(), naming.stagedVersionOf(path + "-" + UNIQUE));
     }
 
     @Test
-    void aVersionHasOneNameInEachSchemeOfItsDirectory() {
+    void lanceSchemesAreAlternatives() {
         assertEquals(List.of(ManifestNaming.ICEBERG_PATHS), ManifestNaming.ICEBERG_PATHS.alternatives());
         assertEquals(List.of(ManifestNaming.LANCE_V2, ManifestNaming.LANCE_V1), ManifestNaming.LANCE_V2.alternatives());
         assertEquals(Optional.of(ManifestNaming.LANCE_V1), ManifestNaming.LANCE_V2.schemeOf("_versions/42.manifest"));
@@ -83,13 +83,13 @@ class ManifestNamingTest {
     }
 
     @Test
-    void detachedVersionsAreLances() {
+    void icebergHasNoDetachedVersions() {
         assertThrows(IllegalArgumentException.class, () -> ManifestNaming.ICEBERG_PATHS.finalPath(-1));
         assertEquals(OptionalLong.empty(), ManifestNaming.ICEBERG_PATHS.versionOf("metadata/d18446744073709551615"));
     }
 
     @Test
-    void onlyTablesByPathHaveAHint() {
+    void onlyIcebergHasVersionHint() {
         assertEquals(Optional.of("metadata/version-hint.text"), ManifestNaming.ICEBERG_PATHS.hintPath());
         assertEquals(Optional.empty(), ManifestNaming.LANCE_V1.hintPath());
         assertEquals(Optional.empty(), ManifestNaming.LANCE_V2.hintPath());

@@ -33,7 +33,7 @@ class ObjectStoreOnlyLogTest {
     private final MemoryObjectStore memory = new MemoryObjectStore(scheduler);
     private final ScriptedFaults faults = new ScriptedFaults();
     private final List<ProtocolListener.Step> warnings = new ArrayList<>();
-    private final ManifestLog log = new ObjectStoreOnlyLog((of, version, step, cause) -> warnings.add(step));
+    private final ManifestLog log = new ObjectStoreOnlyLog((target, version, step, cause) -> warnings.add(step));
     private final Env env = new Env(FileSystem.local(), scheduler, scheduler, scheduler, () -> 1);
 
     @AfterEach
@@ -43,7 +43,7 @@ class ObjectStoreOnlyLogTest {
 
     @ParameterizedTest
     @EnumSource
-    void versionsFollowEachOtherUnderTheirFinalNamesAlone(ManifestNaming naming) {
+    void writesVersionsDirectlyToFinalPaths(ManifestNaming naming) {
         ManifestTable table = table(naming);
         append(table, "one");
         append(table, "two");
@@ -57,7 +57,7 @@ class ObjectStoreOnlyLogTest {
 
     @ParameterizedTest
     @EnumSource
-    void aWriterThatComesSecondPublishesTheNextVersion(ManifestNaming naming) {
+    void losingWriterPublishesNextVersion(ManifestNaming naming) {
         ManifestTable table = table(naming);
         ManifestTable other = new ManifestTable("t", memory, "t/", naming);
         faults.before(Operation.PUT_IF_ABSENT, "", 1, () -> append(other, "faster"));
@@ -67,7 +67,7 @@ class ObjectStoreOnlyLogTest {
 
     @ParameterizedTest
     @EnumSource
-    void anAnswerThatWasLostIsSuccessOnce(ManifestNaming naming) {
+    void lostResponseCommitsExactlyOnce(ManifestNaming naming) {
         ManifestTable table = table(naming);
         faults.loseAnswer(Operation.PUT_IF_ABSENT, "", 1);
         append(table, "one");
@@ -75,7 +75,7 @@ class ObjectStoreOnlyLogTest {
                 Operation.PUT_IF_ABSENT,
                 "",
                 1,
-                () -> memory.putIfAbsent( // the store repeats by itself
+                () -> memory.putIfAbsent( // simulates a client retry
                         "t/" + naming.finalPath(2), World.manifest(List.of("one", "two"))));
         append(table, "two");
         faults.fail(Operation.HEAD, "t/" + naming.finalPath(3), 1);
@@ -85,7 +85,7 @@ class ObjectStoreOnlyLogTest {
 
     @ParameterizedTest
     @EnumSource
-    void nothingWrittenIsUnknown(ManifestNaming naming) {
+    void ambiguousPutFailureHasUnknownOutcome(ManifestNaming naming) {
         ManifestTable table = table(naming);
         faults.fail(Operation.PUT_IF_ABSENT, "", 1);
         assertError(ErrorCode.PUBLICATION_OUTCOME_UNKNOWN, () -> append(table, "one"));
@@ -94,7 +94,7 @@ class ObjectStoreOnlyLogTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatTheStoreHasSurelyNotWrittenIsADefiniteFailure(ManifestNaming naming) {
+    void rejectedPutIsDefiniteFailure(ManifestNaming naming) {
         ManifestTable table = table(naming);
         append(table, "one");
         faults.refuse(Operation.PUT_IF_ABSENT, "", 1);
@@ -106,25 +106,25 @@ class ObjectStoreOnlyLogTest {
 
     @ParameterizedTest
     @EnumSource
-    void aCrashAtAnyCallLeavesWholeVersions(ManifestNaming naming) {
+    void crashAtAnyCallLeavesCompleteVersions(ManifestNaming naming) {
         List<String> history = new ArrayList<>();
         for (int call = 0; ; call++) {
-            ScriptedFaults own = new ScriptedFaults();
-            own.crashAt(call, call % 2 == 1);
-            ManifestTable victim = new ManifestTable("t", new FaultyObjectStore(memory, own), "t/", naming);
-            boolean ended = false;
+            ScriptedFaults victimFaults = new ScriptedFaults();
+            victimFaults.crashAt(call, call % 2 == 1);
+            ManifestTable victim = new ManifestTable("t", new FaultyObjectStore(memory, victimFaults), "t/", naming);
+            boolean completed = false;
             try {
                 append(victim, "call " + call);
-                ended = true;
+                completed = true;
             } catch (Crashed e) {
-                // others go on
+                // Expected. The state is verified below.
             }
-            List<String> now = ids(table(naming));
-            if (now.size() > history.size()) {
+            List<String> actual = ids(table(naming));
+            if (actual.size() > history.size()) {
                 history.add("call " + call);
             }
-            assertEquals(history, now);
-            if (ended) {
+            assertEquals(history, actual);
+            if (completed) {
                 return;
             }
         }
@@ -132,7 +132,7 @@ class ObjectStoreOnlyLogTest {
 
     @ParameterizedTest
     @EnumSource
-    void aTableThatWasReplacedRefusesTheWritersOfTheOldOne(ManifestNaming naming) {
+    void recreatedTableRejectsStaleWriter(ManifestNaming naming) {
         ManifestTable table = table(naming);
         append(table, "old");
         ManifestDraft late = ManifestDraft.next(
@@ -150,31 +150,31 @@ class ObjectStoreOnlyLogTest {
 
     @ParameterizedTest
     @EnumSource
-    void aWriterThatIsLateByAnExpiryIsAConflict(ManifestNaming naming) {
+    void claimOfExpiredVersionConflicts(ManifestNaming naming) {
         ManifestTable table = table(naming);
         append(table, "one");
-        ManifestLocation one = log.getLatestManifestLocation(table).orElseThrow();
+        ManifestLocation first = log.getLatestManifestLocation(table).orElseThrow();
         append(table, "two");
         append(table, "three");
         log.forget(table, 2);
         assertThrows(IllegalArgumentException.class, () -> log.forget(table, 3));
-        ManifestDraft late = ManifestDraft.next(table, one, World.manifest(List.of("late")));
+        ManifestDraft late = ManifestDraft.next(table, first, World.manifest(List.of("late")));
         assertInstanceOf(PutResult.Conflict.class, log.put(List.of(late), new Cancellation()));
         assertTrue(log.getManifestLocation(table, 2).isEmpty());
     }
 
     @Test
-    void theNameOfTheOtherSchemeIsTakenToo() {
-        ManifestTable one = table(ManifestNaming.LANCE_V1);
-        append(one, "one");
+    void conflictsWithVersionInAlternativeScheme() {
+        ManifestTable first = table(ManifestNaming.LANCE_V1);
+        append(first, "one");
         ManifestDraft again = ManifestDraft.next(table(ManifestNaming.LANCE_V2), null, World.manifest(List.of("x")));
         assertInstanceOf(PutResult.Conflict.class, log.put(List.of(again), new Cancellation()));
         append(table(ManifestNaming.LANCE_V2), "two");
-        assertEquals(List.of("one", "two"), ids(one));
+        assertEquals(List.of("one", "two"), ids(first));
     }
 
     @Test
-    void severalTablesAreRefused() {
+    void rejectsMultipleTables() {
         ManifestTable table = table(ManifestNaming.LANCE_V2);
         ManifestTable other = new ManifestTable("u", memory, "u/", ManifestNaming.LANCE_V2);
         List<ManifestDraft> both = List.of(
@@ -186,7 +186,7 @@ class ObjectStoreOnlyLogTest {
 
     @ParameterizedTest
     @EnumSource
-    void writersAtOnceLoseNothing(ManifestNaming naming) throws InterruptedException {
+    void concurrentWritersLoseNoCommits(ManifestNaming naming) throws InterruptedException {
         ManifestTable table = new ManifestTable("t", memory, "t/", naming);
         List<Interleavings.Action> writers = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
@@ -207,12 +207,12 @@ class ObjectStoreOnlyLogTest {
         append(table, id, env);
     }
 
-    private void append(ManifestTable table, String id, Env on) {
-        new CommitLoop(log, on, CommitLoop.Limits.DEFAULT)
-                .commit(List.of(table), latest -> List.of(appended(latest.get(0), id)), new Cancellation());
+    private void append(ManifestTable table, String id, Env writerEnv) {
+        new CommitLoop(log, writerEnv, CommitLoop.Limits.DEFAULT)
+                .commit(List.of(table), latest -> List.of(withId(latest.get(0), id)), new Cancellation());
     }
 
-    private static byte[] appended(Optional<Manifest> latest, String id) {
+    private static byte[] withId(Optional<Manifest> latest, String id) {
         List<String> ids = new ArrayList<>(
                 latest.map(manifest -> World.ids(manifest.content())).orElse(List.of()));
         ids.add(id);
@@ -221,7 +221,7 @@ class ObjectStoreOnlyLogTest {
 
     private List<String> ids(ManifestTable table) {
         return log.getLatestManifestLocation(table)
-                .map(at -> World.ids(log.read(table, at).content()))
+                .map(location -> World.ids(log.read(table, location).content()))
                 .orElse(List.of());
     }
 

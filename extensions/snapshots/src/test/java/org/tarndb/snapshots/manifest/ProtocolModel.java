@@ -29,13 +29,18 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 
 /**
- * Writers, readers, a collector and an expiry on one table, each call of a store in an order that the seed decides, with
- * failures, lost answers and crashes. The model: the history is a list of ids, of which each version has one more; what was
- * told to be published is in it once, what failed for certain is not, and what is not known is in it once at most.
+ * A randomized simulation of writers, readers, orphan collection and expiry on one table, with injected failures, lost
+ * responses and crashes.
  *
- * <p>What is checked at every call of a store: M1 whoever reads the objects alone is at most one version behind; M2 no
- * version is claimed while the one before is missing; M3 a pending row has its bytes, at the staging path or at the final
- * one; M4 a version's content never changes.
+ * <p>Each version appends one ID to the history. A successful commit must appear exactly once, a failed one never, and
+ * one with an unknown outcome at most once. These invariants are checked before every store call:
+ *
+ * <ul>
+ *   <li>M1: the object store is at most one version behind the manifest store.
+ *   <li>M2: the predecessor of a claimed version exists.
+ *   <li>M3: a pending manifest exists at its staging path or its final path.
+ *   <li>M4: the content of a version never changes.
+ * </ul>
  */
 final class ProtocolModel {
     private static final Duration AGE = Duration.ofDays(7);
@@ -64,17 +69,17 @@ final class ProtocolModel {
         this.objects = new MemoryObjectStore(scheduler);
     }
 
-    /** A process, which dies at a call or lives on. */
+    /** A simulated process that may crash at any store call. */
     private final class Process implements StoreFaults {
         final ManifestTable table = new ManifestTable("t", new FaultyObjectStore(objects, this), "t/", naming);
         final ManifestLog log;
         final Env env;
         private boolean dead;
-        private boolean strikes;
+        private boolean injectFault;
 
         Process() {
-            Random own = new Random(random.nextLong());
-            env = new Env(FileSystem.local(), scheduler, scheduler, scheduler, own::nextLong);
+            Random processRandom = new Random(random.nextLong());
+            env = new Env(FileSystem.local(), scheduler, scheduler, scheduler, processRandom::nextLong);
             log = new ExternalManifestLog(
                     new FaultyManifestStore(rows, this), env.entropy(), (table, version, step, cause) -> {});
         }
@@ -91,22 +96,22 @@ final class ProtocolModel {
                 dead = true;
                 throw new AssertionCrash();
             }
-            strikes = random.nextInt(100) < (call.operation().isWrite() ? 4 * faultPercent : faultPercent);
-            if (strikes && random.nextBoolean()) {
-                strikes = false;
-                throw new IOException("fails " + call);
+            injectFault = random.nextInt(100) < (call.operation().isWrite() ? 4 * faultPercent : faultPercent);
+            if (injectFault && random.nextBoolean()) {
+                injectFault = false;
+                throw new IOException("injected failure: " + call);
             }
         }
 
         @Override
         public void after(StoreCall call) throws IOException {
-            if (strikes) {
-                throw new IOException("loses the answer of " + call);
+            if (injectFault) {
+                throw new IOException("injected lost response: " + call);
             }
         }
     }
 
-    /** A process died: nothing handles it. */
+    /** A simulated crash. It is an Error so that the protocol does not catch it. */
     private static final class AssertionCrash extends Error {
         private static final long serialVersionUID = 1L;
     }
@@ -130,7 +135,7 @@ final class ProtocolModel {
         });
     }
 
-    /** Some rounds with faults, a week between them; then one without, whose readers find all in order. */
+    /** Runs two rounds with faults and one without, a week apart, and verifies the final state. */
     void run() throws IOException {
         try {
             for (int round = 0; round < 3; round++) {
@@ -186,7 +191,7 @@ final class ProtocolModel {
         }
     }
 
-    /** Sees all that was published before it began. */
+    /** Asserts that a read sees every commit that completed before it started. */
     private void read(Process process) {
         Set<String> before = new HashSet<>(published);
         List<String> ids = ids(
@@ -194,7 +199,7 @@ final class ProtocolModel {
         assertTrue(ids.containsAll(before), () -> ids + " lacks some of " + before);
     }
 
-    /** One that is just being forgotten may be recorded and missing for a moment. */
+    /** Reads a random version. One that is being expired may briefly have a row but no manifest. */
     private void readVersion(Process process) {
         long version = 1 + random.nextInt(contents.size() + 2);
         try {
@@ -216,7 +221,7 @@ final class ProtocolModel {
         try {
             return World.ids(process.log.read(process.table, location).content());
         } catch (TarnException e) {
-            if (e.code() == ErrorCode.SNAPSHOT_NOT_FOUND) { // expired since
+            if (e.code() == ErrorCode.SNAPSHOT_NOT_FOUND) { // expired concurrently
                 return ids(
                         process,
                         process.log.getLatestManifestLocation(process.table).orElse(null));
@@ -230,7 +235,7 @@ final class ProtocolModel {
         collector.collectManifests(process.table, AGE);
     }
 
-    // --- checks, without faults
+    // The checks below bypass fault injection.
 
     private void checkInvariants() throws IOException {
         long highest = 0;
@@ -245,11 +250,11 @@ final class ProtocolModel {
         assertTrue(highest == latest || highest == latest - 1, "M1: row " + latest + ", object " + highest);
         boolean predecessor =
                 latest < 2 || objects.head("t/" + naming.finalPath(latest - 1)).isPresent();
-        assertTrue(predecessor, "M2: version " + latest + " is claimed, and the one before is not there");
+        assertTrue(predecessor, "M2: version " + latest + " is claimed, but its predecessor is missing");
         for (ManifestRow row : rows.list("t")) {
-            boolean there = objects.head("t/" + row.path()).isPresent()
+            boolean exists = objects.head("t/" + row.path()).isPresent()
                     || objects.head("t/" + naming.finalPath(row.version())).isPresent();
-            assertTrue(there || row.version() < latest - 1, "M3: nothing has the bytes of " + row);
+            assertTrue(exists || row.version() < latest - 1, "M3: missing manifest for " + row);
         }
     }
 
@@ -272,13 +277,14 @@ final class ProtocolModel {
             List<String> content = contents.get(version - 1);
             assertTrue(content.isEmpty() || content.equals(history.subList(0, version)), () -> "forked: " + content);
         }
-        assertEquals(history.size(), new HashSet<>(history).size(), () -> "twice: " + history);
+        assertEquals(history.size(), new HashSet<>(history).size(), () -> "duplicate commit: " + history);
         assertTrue(history.containsAll(published), () -> "lost: " + published + " in " + history);
-        assertTrue(Collections.disjoint(history, failed), () -> "failed and there: " + failed + " in " + history);
+        assertTrue(
+                Collections.disjoint(history, failed), () -> "failed commit is visible: " + failed + " in " + history);
         checkNothingIsLeft();
     }
 
-    /** A week later the collector leaves nothing that waits. */
+    /** Asserts that orphan collection removes all remaining staging objects. */
     private void checkNothingIsLeft() throws IOException {
         ManifestTable table = new ManifestTable("t", objects, "t/", naming);
         ManifestLog log = new ExternalManifestLog(rows, () -> 1, (t, version, step, cause) -> {

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/** {@link ProtocolModel} over seeds; {@code -Dtarn.test.budget=} runs more of them. */
+/** Runs {@link ProtocolModel} with many seeds. {@code -Dtarn.test.budget} multiplies their number. */
 class ProtocolModelTest {
     private static final int SEEDS = 25 * Integer.getInteger("tarn.test.budget", 1);
 
     @Test
-    void randomSchedulesKeepTheHistory() {
+    void randomSchedulesPreserveHistory() {
         int crashes = 0;
         int unknown = 0;
         int failed = 0;

@@ -10,7 +10,7 @@ import org.tarndb.snapshots.testkit.StorePair;
 import org.tarndb.storage.testkit.ExternalPrograms;
 import org.tarndb.storage.testkit.PostgresServer;
 
-/** The databases that the manifest table is tested on, for real. */
+/** The databases that the JDBC manifest store is tested against. */
 enum Database {
     TARN {
         @Override
@@ -33,10 +33,10 @@ enum Database {
 
     private static final AtomicInteger COUNT = new AtomicInteger();
 
-    /** Of a database without this test's tables. */
+    /** Returns the URL of a database in which a test can create its tables. */
     abstract String newUrl();
 
-    /** One that no other test uses: the server is shared. */
+    /** Returns options with a unique table name, because tests may share a server. */
     static JdbcManifestStoreOptions newTable() {
         return JdbcManifestStoreOptions.defaults().withTable("manifests_" + COUNT.incrementAndGet());
     }

@@ -41,12 +41,11 @@ class DirectoryManifestStoreTest extends ManifestStoreContract {
         return new DirectoryManifestStore(Env.system(), directory.resolve("rows"));
     }
 
-    /** A crash anywhere in a claim of two tables: both rows or none, for a reader and then for a writer. */
     @Test
-    void aCrashLeavesBothRowsOrNone() throws IOException {
-        SimulatedFileSystem whole = new SimulatedFileSystem();
-        assertTrue(open(whole).putIfNotExists(claims("first")));
-        for (long change = 0; change <= whole.changes(); change++) {
+    void multiTableClaimIsAtomicAcrossCrash() throws IOException {
+        SimulatedFileSystem baseline = new SimulatedFileSystem();
+        assertTrue(open(baseline).putIfNotExists(claims("first")));
+        for (long change = 0; change <= baseline.changes(); change++) {
             for (int seed = 0; seed < 10; seed++) {
                 SimulatedFileSystem files = new SimulatedFileSystem();
                 files.cutPowerAt(change);
@@ -54,26 +53,26 @@ class DirectoryManifestStoreTest extends ManifestStoreContract {
                 try {
                     done = open(files).putIfNotExists(claims("first"));
                 } catch (IOException e) {
-                    // the power went off
+                    // Expected after the simulated power failure.
                 }
-                String where = "change " + change + ", seed " + seed;
+                String context = "change " + change + ", seed " + seed;
                 SimulatedFileSystem after = files.crash(seed);
                 Optional<ManifestRow> a = open(after).get("a", 1);
                 assertEquals(
                         a.map(ManifestRow::path),
                         open(after).getLatestVersion("b").map(ManifestRow::path),
-                        where);
-                assertTrue(a.isPresent() || !done, where);
-                assertEquals(a.isEmpty(), open(after).putIfNotExists(claims("second")), where);
+                        context);
+                assertTrue(a.isPresent() || !done, context);
+                assertEquals(a.isEmpty(), open(after).putIfNotExists(claims("second")), context);
                 String winner = a.isPresent() ? "first" : "second";
-                assertEquals(winner, open(after).get("a", 1).orElseThrow().path(), where);
-                assertEquals(winner, open(after).list("b").get(0).path(), where);
+                assertEquals(winner, open(after).get("a", 1).orElseThrow().path(), context);
+                assertEquals(winner, open(after).list("b").get(0).path(), context);
             }
         }
     }
 
     @Test
-    void aReplacementSurvivesACrashOnceItReturned() throws IOException {
+    void completedReplacementSurvivesCrash() throws IOException {
         SimulatedFileSystem files = new SimulatedFileSystem();
         open(files).putIfNotExists(claims("staging"));
         assertTrue(open(files).putIfExists(new ManifestRow("a", 1, "final", 5, null), "staging"));
@@ -84,7 +83,7 @@ class DirectoryManifestStoreTest extends ManifestStoreContract {
     }
 
     @Test
-    void aLockThatIsNotGivenBackIsAnErrorInTheEnd() {
+    void lockWaitTimesOut() {
         try (DeterministicScheduler scheduler = new DeterministicScheduler(1)) {
             SimulatedFileSystem files = new SimulatedFileSystem();
             files.createDirectories(SIMULATED);
@@ -98,22 +97,22 @@ class DirectoryManifestStoreTest extends ManifestStoreContract {
     }
 
     @Test
-    void withoutItsLockOrDirectoryItSurelyWritesNothing() throws IOException {
+    void unusableLockOrDirectoryIsDefiniteFailure() throws IOException {
         Files.createDirectories(directory.resolve("rows/lock/x"));
         assertThrows(NotWrittenException.class, () -> openAgain().putIfNotExists(claims("x")));
         Files.createFile(directory.resolve("file"));
-        ExternalManifestStore nowhere = new DirectoryManifestStore(Env.system(), directory.resolve("file/rows"));
-        assertThrows(NotWrittenException.class, () -> nowhere.putIfNotExists(claims("x")));
+        ExternalManifestStore unusable = new DirectoryManifestStore(Env.system(), directory.resolve("file/rows"));
+        assertThrows(NotWrittenException.class, () -> unusable.putIfNotExists(claims("x")));
     }
 
-    /** Every change that a claim makes fails, with all that come after it. */
+    /** Cuts the power at each file system change of a claim. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void whatIsSurelyNotWrittenIsNotThereAfterwards(int rows) throws IOException {
-        SimulatedFileSystem whole = new SimulatedFileSystem();
-        open(whole).putIfNotExists(claims("x").subList(0, rows));
-        int certain = 0;
-        for (long change = 0; change < whole.changes(); change++) {
+    void definiteFailureLeavesNoRow(int rows) throws IOException {
+        SimulatedFileSystem baseline = new SimulatedFileSystem();
+        open(baseline).putIfNotExists(claims("x").subList(0, rows));
+        int definiteFailures = 0;
+        for (long change = 0; change < baseline.changes(); change++) {
             SimulatedFileSystem files = new SimulatedFileSystem();
             files.cutPowerAt(change);
             IOException failure = null;
@@ -123,17 +122,19 @@ class DirectoryManifestStoreTest extends ManifestStoreContract {
                 failure = e;
             }
             if (failure instanceof NotWrittenException) {
-                certain++;
+                definiteFailures++;
                 for (int seed = 0; seed < 10; seed++) {
                     assertTrue(open(files.crash(seed)).get("a", 1).isEmpty(), "change " + change + ", seed " + seed);
                 }
             }
         }
-        assertTrue(certain > 0 && certain < whole.changes(), certain + " of " + whole.changes());
+        assertTrue(
+                definiteFailures > 0 && definiteFailures < baseline.changes(),
+                definiteFailures + " of " + baseline.changes());
     }
 
     @Test
-    void aDamagedRowIsAnErrorAndNotAbsent() throws IOException {
+    void corruptedRowIsErrorRatherThanAbsent() throws IOException {
         SimulatedFileSystem files = new SimulatedFileSystem();
         open(files).putIfNotExists(List.of(claims("x").get(0)));
         Path row = files.allFiles().stream()

@@ -13,12 +13,14 @@ import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** Connections whose calls fail as planned: instead of what they do, or after they have done it. For one thread. */
+/** A data source wrapper that injects failures before or after JDBC calls. Not thread-safe. */
 final class FaultyDataSource {
     /**
-     * @param method of a connection, a prepared statement, or the data source's getConnection
-     * @param call the how-maniest of this method, from 1
-     * @param afterwards whether the call does its work before it fails
+     * A planned failure.
+     *
+     * @param method the name of a DataSource, Connection or PreparedStatement method
+     * @param call the invocation that fails, starting at 1
+     * @param afterwards whether the call takes effect before it fails
      */
     record Fault(String method, int call, boolean afterwards, SQLException failure) {}
 
@@ -30,7 +32,7 @@ final class FaultyDataSource {
         this.real = real;
     }
 
-    /** Calls are counted from now on. */
+    /** Replaces the planned faults and resets the call counts. */
     void plan(Fault... planned) {
         calls.clear();
         faults.clear();

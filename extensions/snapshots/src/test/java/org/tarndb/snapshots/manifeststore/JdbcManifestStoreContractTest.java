@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.tarndb.snapshots.manifest.ExternalManifestStore;
 import org.tarndb.snapshots.testkit.ManifestStoreContract;
 
-/** The contract on each database. */
+/** Runs the manifest store contract against each database. */
 class JdbcManifestStoreContractTest {
     private abstract static class Suite extends ManifestStoreContract {
         private final String url;

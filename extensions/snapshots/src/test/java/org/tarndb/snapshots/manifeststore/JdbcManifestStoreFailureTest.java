@@ -19,7 +19,7 @@ import org.tarndb.snapshots.manifest.ManifestClaim;
 import org.tarndb.snapshots.manifest.ManifestRow;
 import org.tarndb.snapshots.manifeststore.FaultyDataSource.Fault;
 
-/** A database that fails: what is tried again, what is not, and what is said of it. */
+/** Tests retries and error reporting when the database fails. */
 class JdbcManifestStoreFailureTest {
     private static final ManifestRow A = new ManifestRow("s3://bucket/a/", 1, "staging", 10, null);
     private static final ManifestRow B = new ManifestRow("s3://bucket/b/", 1, "staging", 10, null);
@@ -36,7 +36,7 @@ class JdbcManifestStoreFailureTest {
         store = JdbcManifestStore.open(
                 faulty.dataSource(),
                 JdbcManifestStoreOptions.defaults().withAttempts(3).withRetryDelayNanos(1000));
-        // The locations are known, so that each call below is one transaction.
+        // Create the lock rows up front so that each tested call is a single transaction.
         assertTrue(store.putIfNotExists(BOTH));
         store.delete(A.base());
         store.delete(B.base());
@@ -49,14 +49,14 @@ class JdbcManifestStoreFailureTest {
     }
 
     private static SQLException error(String state) {
-        return new SQLException("as planned", state);
+        return new SQLException("injected failure", state);
     }
 
     @Test
-    void aLostAnswerToTheCommitIsUnknownAndNotTriedAgain() throws IOException {
+    void doesNotRetryLostCommitResponse() throws IOException {
         faulty.plan(new Fault("commit", 1, true, error("08006")));
         IOException unknown = assertThrows(IOException.class, () -> store.putIfNotExists(BOTH));
-        assertTrue(String.valueOf(unknown.getMessage()).contains("not known"), unknown.getMessage());
+        assertTrue(String.valueOf(unknown.getMessage()).contains("outcome unknown"), unknown.getMessage());
         assertEquals(1, faulty.calls("commit"));
         assertEquals(List.of(A), store.list(A.base()));
         assertEquals(List.of(B), store.list(B.base()));
@@ -65,16 +65,16 @@ class JdbcManifestStoreFailureTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"08007", "40003", "58030", "XX000"})
-    void aCommitThatFailsSomehowIsUnknown(String state) {
+    void ambiguousCommitFailureHasUnknownOutcome(String state) {
         faulty.plan(new Fault("commit", 1, false, error(state)));
         IOException unknown = assertThrows(IOException.class, () -> store.putIfNotExists(BOTH));
-        assertTrue(String.valueOf(unknown.getMessage()).contains("not known"), unknown.getMessage());
+        assertTrue(String.valueOf(unknown.getMessage()).contains("outcome unknown"), unknown.getMessage());
         assertEquals(1, faulty.calls("commit"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"40001", "40000", "40P01"})
-    void aCommitThatWasAnsweredWithARollbackIsTriedAgain(String state) throws IOException {
+    void retriesRolledBackCommit(String state) throws IOException {
         faulty.plan(new Fault("commit", 1, false, error(state)));
         assertTrue(store.putIfNotExists(BOTH));
         assertEquals(2, faulty.calls("commit"));
@@ -91,7 +91,7 @@ class JdbcManifestStoreFailureTest {
         "executeQuery, 2, 40P01",
         "prepareStatement, 2, HYT00"
     })
-    void aFailureBeforeTheCommitIsTriedAgainFromTheStart(String method, int call, String state) throws IOException {
+    void retriesTransientFailureBeforeCommit(String method, int call, String state) throws IOException {
         faulty.plan(new Fault(method, call, true, error(state)));
         assertTrue(store.putIfNotExists(BOTH));
         assertEquals(2, faulty.calls("getConnection"));
@@ -100,7 +100,7 @@ class JdbcManifestStoreFailureTest {
     }
 
     @Test
-    void anErrorThatStaysIsToldAtOnceAndChangesNothing() throws IOException {
+    void permanentErrorFailsImmediatelyWithoutChanges() throws IOException {
         faulty.plan(new Fault("executeUpdate", 4, true, error("53100")));
         IOException failed = assertThrows(IOException.class, () -> store.putIfNotExists(BOTH));
         assertTrue(String.valueOf(failed.getMessage()).contains("nothing was changed"), failed.getMessage());
@@ -109,7 +109,7 @@ class JdbcManifestStoreFailureTest {
     }
 
     @Test
-    void anOutageNamesWhatWasAskedForAndWhere() {
+    void outageErrorNamesVersionAndTable() {
         faulty.plan(
                 new Fault("getConnection", 1, false, error("08001")),
                 new Fault("getConnection", 2, false, error("08001")),
@@ -122,26 +122,26 @@ class JdbcManifestStoreFailureTest {
     }
 
     @Test
-    void aReadIsTriedAgain() throws IOException {
+    void retriesRead() throws IOException {
         assertTrue(store.putIfNotExists(BOTH));
         faulty.plan(new Fault("executeQuery", 1, false, error("08006")));
         assertEquals(A, store.getLatestVersion(A.base()).orElseThrow());
     }
 
     @Test
-    void aReadThatFailsIsNeverAnAbsentRow() {
+    void failedReadIsErrorRatherThanAbsent() {
         faulty.plan(new Fault("executeQuery", 1, false, error("XX001")));
         assertThrows(IOException.class, () -> store.get(A.base(), 1));
     }
 
     @Test
-    void aKeyThatIsNoticedAtTheCommitIsThere() throws IOException {
+    void duplicateKeyAtCommitRejectsClaim() throws IOException {
         faulty.plan(new Fault("commit", 1, false, error("23505")));
         assertFalse(store.putIfNotExists(BOTH));
     }
 
     @Test
-    void aConnectionThatCannotBeClosedTakesNothingBack() throws IOException {
+    void closeFailureDoesNotAffectCommit() throws IOException {
         faulty.plan(new Fault("close", 5, true, error("08006")));
         assertTrue(store.putIfNotExists(List.of(ManifestClaim.of(A)))
                 && store.get(A.base(), 1).isPresent());
@@ -149,11 +149,11 @@ class JdbcManifestStoreFailureTest {
     }
 
     @Test
-    void aFlipWhoseAnswerWasLostIsUnknown() throws IOException {
+    void lostUpdateResponseHasUnknownOutcome() throws IOException {
         assertTrue(store.putIfNotExists(BOTH));
         faulty.plan(new Fault("commit", 1, true, error("08006")));
-        ManifestRow flipped = new ManifestRow(A.base(), 1, "final", 10, null);
-        assertThrows(IOException.class, () -> store.putIfExists(flipped, "staging"));
-        assertEquals(List.of(flipped), store.list(A.base()));
+        ManifestRow updated = new ManifestRow(A.base(), 1, "final", 10, null);
+        assertThrows(IOException.class, () -> store.putIfExists(updated, "staging"));
+        assertEquals(List.of(updated), store.list(A.base()));
     }
 }

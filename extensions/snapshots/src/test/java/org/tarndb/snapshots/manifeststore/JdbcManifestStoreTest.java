@@ -28,7 +28,7 @@ import org.tarndb.snapshots.manifest.ManifestRow;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** The manifest table on Tarn, H2 and PostgreSQL: what is of SQL, and writers that race. */
+/** Tests SQL-specific behavior and concurrent writers on each database. */
 class JdbcManifestStoreTest {
     private static final String BASE = "s3://bucket/orders/";
     private static final String HASH = "0123456789abcdef".repeat(4);
@@ -44,7 +44,7 @@ class JdbcManifestStoreTest {
 
     @ParameterizedTest
     @EnumSource
-    void aRowIsGivenBackAsItWasPut(Database database) throws IOException {
+    void roundTripsRows(Database database) throws IOException {
         try (JdbcManifestStore store = open(database)) {
             ManifestRow known =
                     new ManifestRow(BASE, 1, "metadata/v1.metadata.json-x\u00e4'\"\\", Long.MAX_VALUE, HASH);
@@ -59,10 +59,10 @@ class JdbcManifestStoreTest {
         }
     }
 
-    /** A claim between a drop's start and end would leave a version without those before it. */
+    /** A claim in the middle of a drop would leave a version without predecessors. */
     @ParameterizedTest
     @EnumSource
-    void claimsAndDropsThatRaceLeaveNoGaps(Database database) throws Exception {
+    void concurrentClaimsAndDropsLeaveNoGaps(Database database) throws Exception {
         try (JdbcManifestStore store = open(database)) {
             CyclicBarrier barrier = new CyclicBarrier(WRITERS);
             inParallel(writer -> {
@@ -93,7 +93,7 @@ class JdbcManifestStoreTest {
 
     @ParameterizedTest
     @EnumSource
-    void ofRacingWritersOneWinsEachVersion(Database database) throws Exception {
+    void exactlyOneWriterWinsEachVersion(Database database) throws Exception {
         int versions = 12;
         try (JdbcManifestStore store = open(database)) {
             CyclicBarrier barrier = new CyclicBarrier(WRITERS);
@@ -119,10 +119,10 @@ class JdbcManifestStoreTest {
         }
     }
 
-    /** The rows are given in opposite orders: whoever locked them so would wait in a circle. Nothing is tried twice. */
+    /** Writers list the tables in opposite orders. Retries are disabled so that a deadlock fails the test. */
     @ParameterizedTest
     @EnumSource
-    void claimsOfSeveralTablesDoNotMeetInADeadlock(Database database) throws Exception {
+    void multiTableClaimsDoNotDeadlock(Database database) throws Exception {
         int versions = 12;
         JdbcManifestStoreOptions once = Database.newTable().withAttempts(1);
         try (JdbcManifestStore store = JdbcManifestStore.open(database.newUrl(), Database.noProperties(), once)) {
@@ -148,7 +148,7 @@ class JdbcManifestStoreTest {
 
     @ParameterizedTest
     @EnumSource
-    void storesThatAreOpenedAtOnceShareOneTable(Database database) throws Exception {
+    void concurrentlyOpenedStoresShareTable(Database database) throws Exception {
         String url = database.newUrl();
         JdbcManifestStoreOptions options = Database.newTable();
         CyclicBarrier barrier = new CyclicBarrier(WRITERS);
@@ -165,21 +165,21 @@ class JdbcManifestStoreTest {
 
     @ParameterizedTest
     @EnumSource
-    void anotherTableOfThatNameIsRefused(Database database) throws Exception {
+    void rejectsIncompatibleExistingTable(Database database) throws Exception {
         String url = database.newUrl();
         JdbcManifestStoreOptions options = Database.newTable();
         try (Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE " + options.table() + " (version BIGINT)");
-            IOException refused = assertThrows(
+            IOException error = assertThrows(
                     IOException.class, () -> JdbcManifestStore.open(url, Database.noProperties(), options));
-            assertTrue(String.valueOf(refused.getMessage()).contains(options.table()), refused.getMessage());
+            assertTrue(String.valueOf(error.getMessage()).contains(options.table()), error.getMessage());
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void whatDoesNotFitIsRefused(Database database) throws IOException {
+    void rejectsOversizedValuesAndInvalidClaims(Database database) throws IOException {
         try (JdbcManifestStore store = open(database)) {
             String longest = "\u00e9".repeat(1000);
             assertTrue(putAll(store, row(longest, 1, longest)));
@@ -188,9 +188,9 @@ class JdbcManifestStoreTest {
                     () -> store.getLatestVersion(longest + "x"),
                     () -> putAll(store, row(longest + "x", 1, "p")),
                     () -> store.putIfExists(row(longest, 1, longest + "x"), longest))) {
-                TarnException refused = assertThrows(TarnException.class, call);
-                assertEquals(ErrorCode.LIMIT_EXCEEDED, refused.code());
-                assertTrue(String.valueOf(refused.getMessage()).contains("1000"), refused.getMessage());
+                TarnException error = assertThrows(TarnException.class, call);
+                assertEquals(ErrorCode.LIMIT_EXCEEDED, error.code());
+                assertTrue(String.valueOf(error.getMessage()).contains("1000"), error.getMessage());
             }
             ManifestRow once = row(BASE, 1, "p");
             assertThrows(IllegalArgumentException.class, () -> putAll(store, once, once));
@@ -201,14 +201,14 @@ class JdbcManifestStoreTest {
 
     @ParameterizedTest
     @EnumSource
-    void aClosedStoreSaysSo(Database database) throws IOException {
+    void rejectsUseAfterClose(Database database) throws IOException {
         JdbcManifestStore store = open(database);
         store.close();
         IOException closed = assertThrows(IOException.class, () -> store.get(BASE, 1));
         assertTrue(String.valueOf(closed.getMessage()).contains("closed"), closed.getMessage());
     }
 
-    /** Claims without conditions. */
+    /** Inserts rows without predecessor conditions. */
     private static boolean putAll(JdbcManifestStore store, ManifestRow... rows) throws IOException {
         return store.putIfNotExists(Stream.of(rows).map(ManifestClaim::of).toList());
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** No password is in a message, nor in those of its causes. */
+/** Verifies that passwords do not appear in exceptions or their causes. */
 class JdbcSecretsTest {
     private static final String SECRET = "hunter2%2F";
 
@@ -29,7 +29,7 @@ class JdbcSecretsTest {
                 "jdbc:postgresql://localhost:1/db?user=u&password=" + SECRET,
                 "jdbc:postgresql://u:" + SECRET + "@localhost:1/db"
             })
-    void whatIsInTheUrlIsNotTold(String url) {
+    void redactsPasswordInUrl(String url) {
         JdbcManifestStoreOptions options = JdbcManifestStoreOptions.defaults().withAttempts(1);
         IOException failed =
                 assertThrows(IOException.class, () -> JdbcManifestStore.open(url, Database.noProperties(), options));
@@ -37,7 +37,7 @@ class JdbcSecretsTest {
     }
 
     @Test
-    void whatIsInThePropertiesIsNotTold() {
+    void redactsPasswordInProperties() {
         Properties properties = new Properties();
         properties.setProperty("user", "u");
         properties.setProperty("password", SECRET);
@@ -47,7 +47,7 @@ class JdbcSecretsTest {
     }
 
     @Test
-    void aSecretThatOnlyACauseTellsIsNotTold() {
+    void redactsSecretInCause() {
         SQLException e = new SQLException("harmless", "08001", new IOException("token: " + SECRET));
         assertHidden(SecretRedaction.ofUnknown().redact(e));
         SQLException next = new SQLException("harmless", "08001");
@@ -56,7 +56,7 @@ class JdbcSecretsTest {
     }
 
     @Test
-    void whatTellsNothingStaysAsItIs() {
+    void preservesExceptionWithoutSecrets() {
         SQLException e = new SQLException("connection refused", "08001", 7, new IOException("reset by peer"));
         assertSame(e, SecretRedaction.ofUnknown().redact(e));
         assertEquals(

@@ -22,7 +22,6 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Which manifest store a name has. */
 class ManifestStoresTest {
     private static final ManifestRow ROW = new ManifestRow("file:///t/", 1, "p", 1, null);
 
@@ -30,26 +29,25 @@ class ManifestStoresTest {
     Path directory;
 
     @Test
-    void directoriesAreBuiltIn() throws IOException {
-        assertKept("Directory:" + directory.resolve("rows: 1"), DirectoryManifestStore.class);
+    void opensDirectoryStore() throws IOException {
+        assertPersistent("Directory:" + directory.resolve("rows: 1"), DirectoryManifestStore.class);
     }
 
     @Test
-    void databasesAreBuiltIn() throws IOException {
-        assertKept("jdbc:h2:" + directory.resolve("db"), JdbcManifestStore.class);
+    void opensJdbcStore() throws IOException {
+        assertPersistent("jdbc:h2:" + directory.resolve("db"), JdbcManifestStore.class);
     }
 
-    private static void assertKept(String name, Class<?> store) throws IOException {
+    private static void assertPersistent(String name, Class<?> store) throws IOException {
         try (ExternalManifestStore opened = ManifestStores.open(name, Env.system())) {
             assertInstanceOf(store, opened);
             assertTrue(opened.putIfNotExists(List.of(ManifestClaim.of(ROW))));
         }
-        try (ExternalManifestStore again = ManifestStores.open(name, Env.system())) {
-            assertEquals(List.of(ROW), again.list(ROW.base()));
+        try (ExternalManifestStore reopened = ManifestStores.open(name, Env.system())) {
+            assertEquals(List.of(ROW), reopened.list(ROW.base()));
         }
     }
 
-    /** Each opening would find an empty store, or put files where nobody looks for them. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -63,7 +61,7 @@ class ManifestStoresTest {
                 "directory: ",
                 "directory:a\0b"
             })
-    void whatIsNotKeptIsRefused(String name) {
+    void rejectsUnnamedDatabaseOrInvalidDirectory(String name) {
         for (Executable use :
                 List.<Executable>of(() -> ManifestStores.check(name), () -> ManifestStores.open(name, Env.system()))) {
             assertEquals(
@@ -74,18 +72,18 @@ class ManifestStoresTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"jdbc:tarn:mem:rows", "jdbc:h2:mem:rows;DB_CLOSE_DELAY=-1", "jdbc:postgresql://nowhere/x"})
-    void aNameIsCheckedWithoutAConnection(String name) {
+    void validatesNameWithoutConnecting(String name) {
         ManifestStores.check(name);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "nothing known", "/a/path", "etcd:host", ":", "postgres://user:hunter2@host/db"})
-    void whatNobodyTakesIsRefused(String name) {
-        TarnException refused = assertThrows(TarnException.class, () -> ManifestStores.open(name, Env.system()));
-        assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, refused.code());
-        assertTrue(String.valueOf(refused.getMessage()).contains("[directory, jdbc"), refused::toString);
-        assertTrue(String.valueOf(refused.getMessage()).contains("object_store"), refused::toString);
-        assertFalse(String.valueOf(refused.getMessage()).contains("hunter2"), refused::toString);
+    void rejectsUnknownStoreType(String name) {
+        TarnException error = assertThrows(TarnException.class, () -> ManifestStores.open(name, Env.system()));
+        assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, error.code());
+        assertTrue(String.valueOf(error.getMessage()).contains("[directory, jdbc"), error::toString);
+        assertTrue(String.valueOf(error.getMessage()).contains("object_store"), error::toString);
+        assertFalse(String.valueOf(error.getMessage()).contains("hunter2"), error::toString);
     }
 
     @ParameterizedTest
@@ -101,7 +99,7 @@ class ManifestStoresTest {
         "jdbc:sqlite:/a/db, false",
         "directory:/a, false"
     })
-    void aServerIsToldFromFiles(String name, boolean isServer) {
+    void distinguishesRemoteFromLocalStores(String name, boolean isServer) {
         assertEquals(isServer, ManifestStores.isServer(name));
     }
 }

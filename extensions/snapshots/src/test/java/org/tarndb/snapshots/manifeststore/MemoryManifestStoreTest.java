@@ -4,7 +4,7 @@ import org.tarndb.snapshots.manifest.ExternalManifestStore;
 import org.tarndb.snapshots.testkit.ManifestStoreContract;
 import org.tarndb.snapshots.testkit.MemoryManifestStore;
 
-/** The store that other tests stand on keeps the contract too. */
+/** Verifies that the in-memory test double satisfies the contract. */
 class MemoryManifestStoreTest extends ManifestStoreContract {
     private final MemoryManifestStore store = new MemoryManifestStore();
 

@@ -1,9 +1,5 @@
 package org.tarndb.snapshots.manifeststore;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -18,14 +14,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.snapshots.manifest.ManifestClaim;
 import org.tarndb.snapshots.manifest.ManifestRow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What is PostgreSQL's own. */
+/** Tests PostgreSQL-specific behavior. */
 @Tag("interop")
 class PostgresManifestStoreTest {
     private static final ManifestRow ROW = new ManifestRow("s3://bucket/a/", 1, "staging", 10, null);
 
     @Test
-    void aServerThatEndedTheConnectionsIsUsedAgain() throws Exception {
+    void reconnectsAfterServerTerminatesConnections() throws Exception {
         try (JdbcManifestStore store = open(new Properties())) {
             assertTrue(store.putIfNotExists(List.of(ManifestClaim.of(ROW))));
             endConnections();
@@ -36,7 +35,7 @@ class PostgresManifestStoreTest {
     }
 
     @Test
-    void aServerThatMayLoseCommitsIsRefused() {
+    void rejectsAsynchronousCommit() {
         Properties properties = new Properties();
         properties.setProperty("options", "-c synchronous_commit=off");
         IOException refused = assertThrows(IOException.class, () -> open(properties));
@@ -45,7 +44,7 @@ class PostgresManifestStoreTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"repeatable read", "serializable"})
-    void aStricterIsolationIsNoObstacle(String isolation) throws Exception {
+    void supportsStricterIsolationLevels(String isolation) throws Exception {
         Properties properties = new Properties();
         properties.setProperty("options", "-c default_transaction_isolation=" + isolation.replace(" ", "\\ "));
         try (JdbcManifestStore store = open(properties)) {

@@ -33,7 +33,7 @@ import org.tarndb.storage.error.TarnException;
 class LocalObjectStoreTest extends ObjectStoreContract {
     private static final Path SIMULATED = Path.of("/objects");
     private static final byte[] OLD = "the old content".getBytes(UTF_8);
-    private static final byte[] NEW = "what is new".getBytes(UTF_8);
+    private static final byte[] NEW = "new content".getBytes(UTF_8);
 
     @Override
     protected ObjectStore openEmpty() {
@@ -45,37 +45,36 @@ class LocalObjectStoreTest extends ObjectStoreContract {
         return new LocalObjectStore(Env.system(), scratch.resolve("objects"));
     }
 
-    /** A write, and what may be found of it while it goes on. */
     private interface Write {
         void run(ObjectStore store) throws IOException;
     }
 
     @Test
-    void aDirectoryIsNotTakenForAnObject(@TempDir Path directory) throws IOException {
+    void rejectsKeyThatIsDirectory(@TempDir Path directory) throws IOException {
         Files.createDirectories(directory.resolve("a/k"));
         LocalObjectStore store = new LocalObjectStore(Env.system(), directory);
-        TarnException refused = assertThrows(TarnException.class, () -> store.putIfAbsent("a/k", NEW));
-        assertEquals(ErrorCode.OBJECT_NOT_IN_STATE, refused.code());
-        String message = String.valueOf(refused.getMessage());
+        TarnException error = assertThrows(TarnException.class, () -> store.putIfAbsent("a/k", NEW));
+        assertEquals(ErrorCode.OBJECT_NOT_IN_STATE, error.code());
+        String message = String.valueOf(error.getMessage());
         assertTrue(message.contains(directory.resolve("a/k").toString()), message);
         assertEquals(List.of(), store.list(""));
     }
 
     @Test
-    void aPutIsDurableOnReturnAndWholeOrNotAtAllBefore() throws IOException {
+    void putIsAtomicAndDurable() throws IOException {
         crashAtEveryChange(store -> store.put("a/b/k", NEW));
     }
 
     @Test
-    void aPutIfAbsentIsDurableOnReturnAndWholeOrNotAtAllBefore() throws IOException {
+    void putIfAbsentIsAtomicAndDurable() throws IOException {
         crashAtEveryChange(store -> store.putIfAbsent("a/b/k", NEW));
     }
 
     @Test
-    void aReplacementIsDurableOnReturnAndTheOldOneUntilThen() throws IOException {
-        SimulatedFileSystem whole = withOld();
-        open(whole).put("a/b/k", NEW);
-        for (long change = 0; change <= whole.changes(); change++) {
+    void replacementIsAtomicAndDurable() throws IOException {
+        SimulatedFileSystem baseline = withOld();
+        open(baseline).put("a/b/k", NEW);
+        for (long change = 0; change <= baseline.changes(); change++) {
             for (int seed = 0; seed < 10; seed++) {
                 SimulatedFileSystem files = withOld();
                 boolean done = runUntilPowerCut(files, change, store -> store.put("a/b/k", NEW));
@@ -85,9 +84,9 @@ class LocalObjectStoreTest extends ObjectStoreContract {
         }
     }
 
-    /** What one finds taken stays, also if the power goes before the one who took it was told. */
+    /** The first writer may be killed before it syncs the directory. */
     @Test
-    void whatIsTakenIsDurableOnceThatIsSaid() throws IOException {
+    void objectReportedAsExistingIsDurable() throws IOException {
         for (long change = 0; change < 20; change++) {
             SimulatedFileSystem files = new SimulatedFileSystem();
             if (runUntilPowerCut(files, change, store -> store.putIfAbsent("k", NEW))) {
@@ -101,22 +100,22 @@ class LocalObjectStoreTest extends ObjectStoreContract {
                 }
             }
         }
-        throw new AssertionError("the put never ends");
+        throw new AssertionError("the put never completed");
     }
 
     @Test
-    void whatABatchPutIsDurableOnceItIsSettled() throws IOException {
+    void batchIsDurableAfterSync() throws IOException {
         Write write = store -> {
             PutBatch batch = store.batch();
             for (String key : List.of("a/k", "a/l", "b/c/m")) {
                 batch.put(key, NEW);
-                assertArrayEquals(NEW, store.get(key), "visible before");
+                assertArrayEquals(NEW, store.get(key), "visible before sync");
             }
             batch.settle();
         };
-        SimulatedFileSystem whole = new SimulatedFileSystem();
-        write.run(open(whole));
-        for (long change = 0; change <= whole.changes(); change++) {
+        SimulatedFileSystem baseline = new SimulatedFileSystem();
+        write.run(open(baseline));
+        for (long change = 0; change <= baseline.changes(); change++) {
             for (int seed = 0; seed < 10; seed++) {
                 SimulatedFileSystem files = new SimulatedFileSystem();
                 if (runUntilPowerCut(files, change, write)) {
@@ -131,18 +130,18 @@ class LocalObjectStoreTest extends ObjectStoreContract {
     }
 
     private static void crashAtEveryChange(Write write) throws IOException {
-        SimulatedFileSystem whole = new SimulatedFileSystem();
-        write.run(open(whole));
-        assertTrue(whole.changes() > 4);
-        for (long change = 0; change <= whole.changes(); change++) {
+        SimulatedFileSystem baseline = new SimulatedFileSystem();
+        write.run(open(baseline));
+        assertTrue(baseline.changes() > 4);
+        for (long change = 0; change <= baseline.changes(); change++) {
             for (int seed = 0; seed < 10; seed++) {
                 SimulatedFileSystem files = new SimulatedFileSystem();
                 boolean done = runUntilPowerCut(files, change, write);
                 ObjectStore after = open(files.crash(seed));
-                boolean there = after.head("a/b/k").isPresent();
-                assertTrue(there || !done, "lost at change " + change + ", seed " + seed);
-                assertEquals(there ? 1 : 0, after.list("").size(), "temporary files are not listed");
-                if (there) {
+                boolean exists = after.head("a/b/k").isPresent();
+                assertTrue(exists || !done, "lost at change " + change + ", seed " + seed);
+                assertEquals(exists ? 1 : 0, after.list("").size(), "temporary files are not listed");
+                if (exists) {
                     assertArrayEquals(NEW, after.get("a/b/k"), "change " + change + ", seed " + seed);
                 }
             }
@@ -170,7 +169,7 @@ class LocalObjectStoreTest extends ObjectStoreContract {
     }
 
     @Test
-    void aFailedWriteLeavesNoTemporaryFile() throws IOException {
+    void failedWriteLeavesNoTemporaryFile() throws IOException {
         for (SimulatedFileSystem.Operation operation : List.of(
                 SimulatedFileSystem.Operation.WRITE,
                 SimulatedFileSystem.Operation.FORCE,
@@ -189,25 +188,25 @@ class LocalObjectStoreTest extends ObjectStoreContract {
         }
     }
 
-    /** Until the link is tried nobody can have seen it; from there on it may be there, where the system gives no reason that it knows. */
+    /** Once the link has been attempted, an unrecognized error leaves the outcome unknown. */
     @ParameterizedTest
     @EnumSource(SimulatedFileSystem.Fault.class)
-    void aFailureBeforeTheObjectHasItsNameSaysThatNothingWasWritten(SimulatedFileSystem.Fault fault) {
+    void failureBeforeLinkIsDefinite(SimulatedFileSystem.Fault fault) {
         for (SimulatedFileSystem.Operation operation : SimulatedFileSystem.Operation.values()) {
             SimulatedFileSystem files = new SimulatedFileSystem();
             files.fail(operation, "**", 0, SimulatedFileSystem.ALWAYS, fault);
             try {
                 open(files).putIfAbsent("a/k", NEW);
             } catch (IOException e) {
-                boolean mayBeThere = List.of(
+                boolean mayExist = List.of(
                                 SimulatedFileSystem.Operation.LINK, SimulatedFileSystem.Operation.SYNC_DIRECTORY)
                         .contains(operation);
-                assertEquals(!mayBeThere, e instanceof NotWrittenException, () -> operation + ": " + e);
+                assertEquals(!mayExist, e instanceof NotWrittenException, () -> operation + ": " + e);
             }
         }
     }
 
-    /** The operating system's answers to link(2), as the JDK gives them; the names of files are none. */
+    /** The directory is named like an error message to verify that only the reason is matched. */
     @ParameterizedTest
     @CsvSource({
         "No space left on device, true",
@@ -217,11 +216,11 @@ class LocalObjectStoreTest extends ObjectStoreContract {
         "Input/output error, false",
         "Stale file handle, false"
     })
-    void aLinkThatIsRefusedIsSurelyNotWrittenAndOneThatFailsIsOpen(String reason, boolean certain) throws IOException {
-        Path odd = scratch.resolve("no space left on device");
-        ObjectStore store = new LocalObjectStore(Env.system().withFiles(failingLinks(reason)), odd);
+    void classifiesLinkFailuresByReason(String reason, boolean definite) throws IOException {
+        Path root = scratch.resolve("no space left on device");
+        ObjectStore store = new LocalObjectStore(Env.system().withFiles(failingLinks(reason)), root);
         IOException failure = assertThrows(IOException.class, () -> store.putIfAbsent("k", NEW));
-        assertEquals(certain, failure instanceof NotWrittenException, failure::toString);
+        assertEquals(definite, failure instanceof NotWrittenException, failure::toString);
         assertTrue(store.list("").isEmpty());
     }
 
@@ -242,8 +241,8 @@ class LocalObjectStoreTest extends ObjectStoreContract {
     }
 
     @Test
-    void whatIsSaidNotToBeWrittenIsNotThereAfterACrashEither() throws IOException {
-        int refused = 0;
+    void definiteFailureLeavesNoObjectAfterCrash() throws IOException {
+        int rejections = 0;
         for (long change = 0; change < 20; change++) {
             for (int seed = 0; seed < 10; seed++) {
                 SimulatedFileSystem files = new SimulatedFileSystem();
@@ -251,18 +250,18 @@ class LocalObjectStoreTest extends ObjectStoreContract {
                 try {
                     open(files).putIfAbsent("a/k", NEW);
                 } catch (NotWrittenException e) {
-                    refused++;
+                    rejections++;
                     assertTrue(open(files.crash(seed)).head("a/k").isEmpty(), "change " + change + ", seed " + seed);
                 } catch (IOException e) {
-                    // may be there
+                    // The outcome is unknown, so either state is valid.
                 }
             }
         }
-        assertTrue(refused > 0);
+        assertTrue(rejections > 0);
     }
 
     @Test
-    void whatCannotBeReadIsNotAbsent() throws IOException {
+    void failedReadIsErrorRatherThanAbsent() throws IOException {
         SimulatedFileSystem files = new SimulatedFileSystem();
         ObjectStore store = open(files);
         store.put("k", NEW);
@@ -276,7 +275,7 @@ class LocalObjectStoreTest extends ObjectStoreContract {
     }
 
     @Test
-    void abandonedTemporaryFilesGoInTime() throws IOException {
+    void listDeletesOldTemporaryFiles() throws IOException {
         ObjectStore store = openAgain();
         store.put("a/k", NEW);
         Path old = scratch.resolve("objects/a/.tarn-tmp-old");
@@ -290,12 +289,12 @@ class LocalObjectStoreTest extends ObjectStoreContract {
     }
 
     @Test
-    void namesOfTemporaryFilesAreNoKeys() {
+    void rejectsReservedKeyPrefix() {
         assertThrows(IllegalArgumentException.class, () -> openAgain().put("a/.tarn-tmp-x", NEW));
     }
 
     @Test
-    void theLocationIsTheSameBeforeAndAfterTheFirstPut() throws IOException {
+    void locationIsStableAcrossFirstPut() throws IOException {
         String before = openAgain().location().toString();
         openAgain().put("k", NEW);
         assertEquals(before, openAgain().location().toString());

@@ -4,7 +4,7 @@ import org.tarndb.snapshots.testkit.MemoryObjectStore;
 import org.tarndb.snapshots.testkit.ObjectStoreContract;
 import org.tarndb.storage.env.Clock;
 
-/** The store that other tests stand on keeps the contract too. */
+/** Verifies that the in-memory test double satisfies the contract. */
 class MemoryObjectStoreTest extends ObjectStoreContract {
     private final MemoryObjectStore store = new MemoryObjectStore(Clock.system());
 

@@ -18,13 +18,12 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Which store a location has. */
 class ObjectStoresTest {
     @TempDir
     Path directory;
 
     @Test
-    void filesAreBuiltIn() throws IOException {
+    void opensLocalStore() throws IOException {
         URI location =
                 URI.create("FILE" + directory.resolve("data").toUri().toString().substring(4));
         try (ObjectStore store = ObjectStores.open(location, Map.of(), Env.system())) {
@@ -38,7 +37,7 @@ class ObjectStoresTest {
     }
 
     @Test
-    void whoOnlyReadsLeavesNoTrace() throws IOException {
+    void openingForReadCreatesNothing() throws IOException {
         Path absent = directory.resolve("absent");
         try (ObjectStore store = ObjectStores.openToRead(absent.toUri(), Map.of(), Env.system())) {
             assertTrue(store.head("a").isEmpty());
@@ -56,20 +55,20 @@ class ObjectStoresTest {
         "file:///path/#x, fragment",
         "file://host/path/, path"
     })
-    void whatIsNoLocationIsRefused(String location, String reason) {
-        TarnException refused = assertThrows(
+    void rejectsInvalidLocation(String location, String reason) {
+        TarnException error = assertThrows(
                 TarnException.class, () -> ObjectStores.open(URI.create(location), Map.of(), Env.system()));
-        assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, refused.code());
-        String message = String.valueOf(refused.getMessage());
+        assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, error.code());
+        String message = String.valueOf(error.getMessage());
         assertTrue(message.contains(reason), message);
         assertFalse(message.contains("hunter2"), message);
     }
 
     @Test
-    void filesHaveNoOptions() {
-        TarnException refused = assertThrows(
+    void localStoreRejectsOptions() {
+        TarnException error = assertThrows(
                 TarnException.class,
                 () -> ObjectStores.open(directory.toUri(), Map.of("endpoint", "http://x"), Env.system()));
-        assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, refused.code());
+        assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, error.code());
     }
 }

@@ -12,25 +12,25 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.ManualClock;
 
-/** A probe leaves the directory of a store of files, which is gone before each of these. */
+/** Detects each probe by the directory that it creates in a local store. */
 class ProbedStoresTest {
     @TempDir
     Path directory;
 
     private final ManualClock clock = new ManualClock();
-    private final ProbedStores stores = new ProbedStores();
+    private final Env system = Env.system();
+    private final Env env =
+            new Env(system.files(), clock, system.waits(), system.threads(), system.entropy(), system.processors());
+    private final ProbedStores stores = new ProbedStores(env);
 
     private boolean isProbed(String name) throws IOException {
-        Env system = Env.system();
-        Env env =
-                new Env(system.files(), clock, system.waits(), system.threads(), system.entropy(), system.processors());
         Path root = directory.resolve(name);
-        stores.check(new LocalObjectStore(env, root), Map.of(), env);
+        stores.check(new LocalObjectStore(env, root), Map.of());
         return Files.deleteIfExists(root);
     }
 
     @Test
-    void aStoreIsProbedOnceAnHour() throws IOException {
+    void probesEachStoreOncePerHour() throws IOException {
         assertEquals(true, isProbed("a"));
         assertEquals(false, isProbed("a"));
         assertEquals(true, isProbed("b"), "another store");

@@ -19,8 +19,8 @@ class PutIfAbsentProbeTest {
     private final MemoryObjectStore memory = new MemoryObjectStore(new ManualClock());
 
     @Test
-    void aStoreThatSaysYesAndReplacesIsRefused() {
-        assertRefused(new ForwardingObjectStore(memory) {
+    void rejectsStoreThatIgnoresCondition() {
+        assertRejected(new ForwardingObjectStore(memory) {
             @Override
             public Optional<ObjectInfo> putIfAbsent(String key, byte[] content) throws IOException {
                 return Optional.of(put(key, content));
@@ -29,8 +29,8 @@ class PutIfAbsentProbeTest {
     }
 
     @Test
-    void aStoreThatSaysNoAndReplacesIsRefused() {
-        assertRefused(new ForwardingObjectStore(memory) {
+    void rejectsStoreThatReportsConflictButOverwrites() {
+        assertRejected(new ForwardingObjectStore(memory) {
             @Override
             public Optional<ObjectInfo> putIfAbsent(String key, byte[] content) throws IOException {
                 boolean taken = head(key).isPresent();
@@ -40,9 +40,9 @@ class PutIfAbsentProbeTest {
         });
     }
 
-    /** The answer to the first put was lost, and its repetition inside the store found the object there. */
+    /** Simulates a client that retries after a lost response and finds its own object. */
     @Test
-    void aStoreThatRepeatsByItselfIsAccepted() throws IOException {
+    void acceptsStoreThatRetriesInternally() throws IOException {
         PutIfAbsentProbe.check(
                 new ForwardingObjectStore(memory) {
                     @Override
@@ -57,8 +57,8 @@ class PutIfAbsentProbeTest {
     }
 
     @Test
-    void anErrorIsNoVerdict() {
-        IOException failure = new IOException("no answer");
+    void propagatesIoFailure() {
+        IOException failure = new IOException("no response");
         IOException thrown = assertThrows(
                 IOException.class,
                 () -> PutIfAbsentProbe.check(
@@ -75,8 +75,8 @@ class PutIfAbsentProbeTest {
     }
 
     @Test
-    void aStoreThatLosesWhatWasPutIsRefused() {
-        assertRefused(new ForwardingObjectStore(memory) {
+    void rejectsStoreThatLosesWrites() {
+        assertRejected(new ForwardingObjectStore(memory) {
             @Override
             public Optional<ObjectInfo> putIfAbsent(String key, byte[] content) {
                 return Optional.empty();
@@ -84,7 +84,7 @@ class PutIfAbsentProbeTest {
         });
     }
 
-    private void assertRefused(ObjectStore store) {
+    private void assertRejected(ObjectStore store) {
         TarnException e =
                 assertThrows(TarnException.class, () -> PutIfAbsentProbe.check(store, "t/", Entropy.system()));
         assertEquals(ErrorCode.OBJECT_STORE_UNSAFE, e.code());

@@ -15,22 +15,22 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 class OptionValuesTest {
-    private static void assertRefused(String option, Executable read) {
-        TarnException refused = assertThrows(TarnException.class, read);
-        String message = String.valueOf(refused.getMessage());
-        assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, refused.code());
-        assertTrue(message.contains("the option " + option), message);
-        assertFalse((message + refused.getCause()).contains("hunter2"), message);
+    private static void assertRejected(String option, Executable read) {
+        TarnException error = assertThrows(TarnException.class, read);
+        String message = String.valueOf(error.getMessage());
+        assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, error.code());
+        assertTrue(message.contains("option \"" + option + "\""), message);
+        assertFalse((message + error.getCause()).contains("hunter2"), message);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"http://localhost", "https://127.0.0.1:9000", "HTTP://host:1/path", "https://[::1]:80"})
-    void anEndpointIsAUrl(String text) {
+    void parsesEndpoint(String text) {
         assertEquals(URI.create(text), OptionValues.endpoint("endpoint", text));
     }
 
     @Test
-    void anEndpointThatIsNotGivenIsNone() {
+    void missingEndpointIsNull() {
         assertNull(OptionValues.endpoint("endpoint", null));
     }
 
@@ -50,19 +50,19 @@ class OptionValuesTest {
                 "http://user:hunter2@localhost",
                 "http://user:hunter2@local host"
             })
-    void anEndpointOfAnotherShapeIsRefused(String text) {
-        assertRefused("endpoint", () -> OptionValues.endpoint("endpoint", text));
+    void rejectsInvalidEndpoint(String text) {
+        assertRejected("endpoint", () -> OptionValues.endpoint("endpoint", text));
     }
 
     @Test
-    void aFlagIsTrueOrFalse() {
+    void parsesBoolean() {
         assertTrue(OptionValues.flag("create", "true"));
         assertFalse(OptionValues.flag("create", "false"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "TRUE", "yes", "1"})
-    void anotherFlagIsRefused(String text) {
-        assertRefused("create", () -> OptionValues.flag("create", text));
+    void rejectsInvalidBoolean(String text) {
+        assertRejected("create", () -> OptionValues.flag("create", text));
     }
 }

@@ -92,20 +92,20 @@ class ParquetRoundTripTest {
         for (int i = 0; i < expected.size(); i++) {
             for (int column = 0; column < expected.get(i).length; column++) {
                 Object value = expected.get(i)[column];
-                Object got = actual.get(i)[column];
+                Object actualValue = actual.get(i)[column];
                 if (value instanceof byte[] bytes) {
-                    assertArrayEquals(bytes, (byte[]) got);
-                } else if (value instanceof OffsetDateTime at) {
-                    assertEquals(at.toInstant(), ((OffsetDateTime) got).toInstant());
+                    assertArrayEquals(bytes, (byte[]) actualValue);
+                } else if (value instanceof OffsetDateTime timestamp) {
+                    assertEquals(timestamp.toInstant(), ((OffsetDateTime) actualValue).toInstant());
                 } else {
-                    assertEquals(value, got, "column " + column + " of row " + i);
+                    assertEquals(value, actualValue, "column " + column + " of row " + i);
                 }
             }
         }
     }
 
     @Test
-    void everyTypeComesBackAsItWas() throws IOException {
+    void roundTripsAllTypes() throws IOException {
         long seed = new Random().nextLong();
         TableDef table = SampleTables.ofAllTypes();
         FileSchema schema = FileSchema.of(table);
@@ -116,22 +116,21 @@ class ParquetRoundTripTest {
         assertRows(rows, read(schema.columns(), List.of(), schema));
     }
 
-    /** The offset is not in the instant: it is in a column of its own. */
     @Test
-    void anOffsetIsKeptBesideItsInstant() {
+    void storesUtcOffsetInSeparateColumn() {
         FileSchema schema = FileSchema.of(SampleTables.ofAllTypes());
-        int place = -1;
+        int position = -1;
         for (int i = 0; i < schema.columns().size(); i++) {
-            place = schema.columns().get(i).role() == FileColumn.Role.OFFSET ? i : place;
+            position = schema.columns().get(i).role() == FileColumn.Role.OFFSET ? i : position;
         }
-        FileColumn offset = schema.columns().get(place);
-        FileColumn instant = schema.columns().get(place - 1);
+        FileColumn offset = schema.columns().get(position);
+        FileColumn instant = schema.columns().get(position - 1);
         assertEquals(instant.name() + "_utc_offset_seconds", offset.name());
         assertEquals(instant.fieldId() + 1, offset.fieldId());
     }
 
     @Test
-    void aProjectionHasItsColumnsInItsOrder() throws IOException {
+    void returnsColumnsInProjectionOrder() throws IOException {
         TableDef table = SampleTables.ofAllTypes();
         FileSchema schema = FileSchema.of(table);
         List<@Nullable Object[]> rows = fileRows(table, 300, new Random(1));
@@ -146,24 +145,23 @@ class ParquetRoundTripTest {
         assertEquals(300, read(List.of(), List.of(), schema).size());
     }
 
-    /** Every type with every kind of bound: what is skipped must not be among what the predicate keeps. */
     @Test
-    void predicatesKeepWhatTheyKeepWithoutStatistics() throws IOException {
+    void pruningNeverDropsMatchingRows() throws IOException {
         long seed = new Random().nextLong();
         Random random = new Random(seed);
         TableDef table = SampleTables.ofAllTypes();
         FileSchema schema = FileSchema.of(table);
         List<@Nullable Object[]> rows = fileRows(table, 200, random);
-        for (int place = 0; place < schema.columns().size(); place++) {
-            int column = place;
+        for (int position = 0; position < schema.columns().size(); position++) {
+            int column = position;
             rows.sort((a, b) -> a[column] == null || b[column] == null
                     ? Boolean.compare(a[column] != null, b[column] != null)
                     : Values.compare(a[column], b[column]));
             write(schema, rows);
-            FileColumn tested = schema.columns().get(place);
+            FileColumn tested = schema.columns().get(position);
             for (int i = 0; i < 2; i++) {
-                Object low = rows.get(random.nextInt(200))[place];
-                Object high = random.nextBoolean() ? null : rows.get(random.nextInt(200))[place];
+                Object low = rows.get(random.nextInt(200))[position];
+                Object high = random.nextBoolean() ? null : rows.get(random.nextInt(200))[position];
                 Range range = new Range(tested.fieldId(), low, random.nextBoolean(), high, random.nextBoolean());
                 assertRows(
                         rows.stream().filter(row -> range.test(row[column])).toList(),
@@ -184,14 +182,14 @@ class ParquetRoundTripTest {
         long before = store.bytesRead();
         assertEquals(1_000, read(schema.columns(), List.of(), schema).size());
         long all = store.bytesRead() - before;
-        Range one = Range.equalTo(schema.columns().get(0).fieldId(), 999L);
-        assertEquals(1, read(schema.columns(), List.of(one), schema).size());
-        long some = store.bytesRead() - before - all;
-        assertTrue(some < all / 2, some + " of " + all + " bytes");
+        Range point = Range.equalTo(schema.columns().get(0).fieldId(), 999L);
+        assertEquals(1, read(schema.columns(), List.of(point), schema).size());
+        long pruned = store.bytesRead() - before - all;
+        assertTrue(pruned < all / 2, pruned + " of " + all + " bytes");
     }
 
     @Test
-    void positionsAreThoseInTheFileAlsoWherePagesAreSkipped() throws IOException {
+    void reportsFilePositionsWhenPagesAreSkipped() throws IOException {
         TableDef table = SampleTables.ofAllTypes();
         FileSchema schema = FileSchema.of(table);
         write(schema, fileRows(table, 2_000, new Random(3)));
@@ -207,11 +205,9 @@ class ParquetRoundTripTest {
         }
     }
 
-    /** A file is read as the table is now: columns by id, whatever their names, absent ones NULL, narrower types widened. */
-    /** Of all that may be left out, what is given has the same places as rows have. */
     @ParameterizedTest
     @ValueSource(strings = {"INTEGER", "BIGINT"})
-    void numbersOfAColumnAreReadWithTheirPlaces(String type) throws IOException {
+    void integerReaderReportsPositions(String type) throws IOException {
         long seed = new Random().nextLong();
         Random random = new Random(seed);
         SqlType written = type.equals("INTEGER") ? SqlType.INTEGER : SqlType.BIGINT;
@@ -225,29 +221,28 @@ class ParquetRoundTripTest {
         for (int i = 0; i < 20; i++) {
             long low = random.nextInt(16_000) - 8_000;
             long high = low + random.nextInt(8_000);
-            BitSet wanted = new BitSet();
+            BitSet unseen = new BitSet();
             for (int row = 0; row < rows.size(); row++) {
                 long value = row * 3L - 7_000;
-                wanted.set(row, low <= value && value <= high);
+                unseen.set(row, low <= value && value <= high);
             }
-            int given = 0;
+            int returned = 0;
             Range range = new Range(column.fieldId(), low, true, high, true);
             try (NumberColumnReader reader = NumberColumnReader.open("file", store.open("file"), column, range)
                     .orElseThrow()) {
                 while (reader.next()) {
-                    given++;
+                    returned++;
                     assertEquals(reader.position() * 3 - 7_000, reader.number(), "seed " + seed);
-                    wanted.clear((int) reader.position());
+                    unseen.clear((int) reader.position());
                 }
             }
-            assertEquals(new BitSet(), wanted, "seed " + seed);
-            assertTrue(given <= (high - low) / 3 + 300, given + " for " + low + " to " + high + ", seed " + seed);
+            assertEquals(new BitSet(), unseen, "seed " + seed);
+            assertTrue(returned <= (high - low) / 3 + 300, returned + " for " + low + " to " + high + ", seed " + seed);
         }
     }
 
-    /** Against the rows themselves, of which keys come in pages and row groups of all sizes. */
     @Test
-    void numbersAreFoundByGoingForward() throws IOException {
+    void integerReaderSeeksAcrossPagesAndRowGroups() throws IOException {
         FileSchema schema = FileSchema.of(numbers(SqlType.BIGINT));
         for (long seed = 0; seed < 20; seed++) {
             Random random = new Random(seed);
@@ -268,14 +263,14 @@ class ParquetRoundTripTest {
             Range range = new Range(column.fieldId(), low, true, high, true);
             try (NumberColumnReader reader = NumberColumnReader.open("file", store.open("file"), column, range)
                     .orElseThrow()) {
-                for (long wanted = low; wanted <= high; wanted += 1 + random.nextInt(step)) {
-                    Map.Entry<Long, Long> next = positions.ceilingEntry(wanted);
-                    boolean found = reader.seek(wanted);
+                for (long target = low; target <= high; target += 1 + random.nextInt(step)) {
+                    Map.Entry<Long, Long> next = positions.ceilingEntry(target);
+                    boolean found = reader.seek(target);
                     if (next != null && next.getKey() <= high) {
-                        String where = "seed " + seed + ", " + wanted;
-                        assertTrue(found, where);
-                        assertEquals(next.getKey(), reader.number(), where);
-                        assertEquals(next.getValue(), reader.position(), where);
+                        String context = "seed " + seed + ", " + target;
+                        assertTrue(found, context);
+                        assertEquals(next.getKey(), reader.number(), context);
+                        assertEquals(next.getValue(), reader.position(), context);
                     }
                 }
             }
@@ -293,7 +288,7 @@ class ParquetRoundTripTest {
     }
 
     @Test
-    void aColumnIsReadAsNumbersOnlyIfItIsWrittenAsSuch() throws IOException {
+    void integerReaderRequiresPlainRequiredColumn() throws IOException {
         FileSchema schema = FileSchema.of(numbers(SqlType.BIGINT));
         write(schema, List.<@Nullable Object[]>of(new @Nullable Object[] {1L, "a"}));
         assertTrue(opensAsNumbers(schema.columns().get(0)));
@@ -325,7 +320,7 @@ class ParquetRoundTripTest {
     }
 
     @Test
-    void anEarlierFileIsReadAsALaterSchema() throws IOException {
+    void readsOldFileWithEvolvedSchema() throws IOException {
         TableDef before = new TableDef(
                 1,
                 new TableName("PUBLIC", "T"),
@@ -361,7 +356,7 @@ class ParquetRoundTripTest {
     }
 
     @Test
-    void aColumnThatNeedsAnotherFormBecomesAnotherField() {
+    void incompatibleTypeChangeAssignsNewFieldId() {
         TableDef table = SampleTables.ofAllTypes();
         int time = 22;
         assertEquals(SqlType.TIME, table.columns().get(time).type());
@@ -372,26 +367,26 @@ class ParquetRoundTripTest {
         assertEquals(table.columnId(time), finer.columnId(time));
     }
 
-    /** By it data files end: whoever asks after each row is told nearly what who never asked before is. */
+    /** Compares the cached estimate of a writer that is polled after each row with a freshly computed one. */
     @Test
-    void theSizeIsNearlyKnownAfterEachRow() throws IOException {
+    void sizeEstimateStaysAccurate() throws IOException {
         TableDef table = SampleTables.ofAllTypes();
         List<@Nullable Object[]> rows = fileRows(table, 3_000, new Random(7));
         List<FileColumn> columns = FileSchema.of(table).columns();
-        ParquetOptions options = ParquetOptions.defaults(); // nothing is compressed yet
+        ParquetOptions options = ParquetOptions.defaults(); // too large to trigger compression
         for (int count : new int[] {1, 50, 101, 1_000, 3_000}) {
-            List<@Nullable Object[]> some = rows.subList(0, count);
-            try (ParquetTableWriter asked =
+            List<@Nullable Object[]> prefix = rows.subList(0, count);
+            try (ParquetTableWriter polled =
                             ParquetTableWriter.create(FileSystem.local(), newPath(), columns, options, () -> {});
-                    ParquetTableWriter neverAsked =
+                    ParquetTableWriter unpolled =
                             ParquetTableWriter.create(FileSystem.local(), newPath(), columns, options, () -> {})) {
-                some.forEach(row -> {
-                    asked.write(row);
-                    asked.sizeBytes();
+                prefix.forEach(row -> {
+                    polled.write(row);
+                    polled.sizeBytes();
                 });
-                some.forEach(neverAsked::write);
-                double size = neverAsked.sizeBytes();
-                assertEquals(size, asked.sizeBytes(), 0.03 * size, "after " + count + " rows");
+                prefix.forEach(unpolled::write);
+                double size = unpolled.sizeBytes();
+                assertEquals(size, polled.sizeBytes(), 0.03 * size, "after " + count + " rows");
             }
         }
     }
@@ -401,7 +396,7 @@ class ParquetRoundTripTest {
     }
 
     @Test
-    void damageIsFoundAndNamed() throws IOException {
+    void reportsCorruptionWithFileName() throws IOException {
         TableDef table = SampleTables.ofAllTypes();
         FileSchema schema = FileSchema.of(table);
         write(schema, fileRows(table, 500, new Random(5)));

@@ -11,14 +11,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.snapshots.testkit.SqlClient;
 
-/** Predicates on columns of published tables whose names mean something to the formats and paths below. */
+/** Tests predicates on columns whose names contain characters that are special in Parquet, Iceberg or paths. */
 class ColumnNamesSqlTest {
     @TempDir
     Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"a.b", "é.z", ".", "a.", ".a", "a b", "a/b", "a\"\"b", "日本"})
-    void aColumnIsFoundWhateverItsName(String name) throws SQLException {
+    void filtersOnColumnWithSpecialCharacters(String name) throws SQLException {
         String column = "\"" + name + "\"";
         try (SqlClient sql = new SqlClient()) {
             for (String type : List.of("INT", "VARCHAR(10)")) {
@@ -27,13 +27,13 @@ class ColumnNamesSqlTest {
                             + "))");
                     sql.run("INSERT INTO t VALUES (1, CAST(3 AS " + type + "), 1), (2, CAST(4 AS " + type + "), 2),"
                             + " (3, CAST(5 AS " + type + "), NULL)");
-                    String place = "'" + directory.resolve(type.charAt(0) + key.replaceAll("\\W", "_")) + "'";
-                    sql.run("PUBLISH TABLE t TO " + place);
+                    String location = "'" + directory.resolve(type.charAt(0) + key.replaceAll("\\W", "_")) + "'";
+                    sql.run("PUBLISH TABLE t TO " + location);
                     sql.run("UPDATE t SET b = 9 WHERE id = 2");
-                    sql.run("PUBLISH TABLE t TO " + place);
+                    sql.run("PUBLISH TABLE t TO " + location);
                     String where = " s WHERE " + column + " = CAST(4 AS " + type + ") AND " + column + " >= CAST(4 AS "
                             + type + ")";
-                    assertEquals(List.of("2|9"), sql.query("SELECT id, b FROM snapshot(" + place + ")" + where));
+                    assertEquals(List.of("2|9"), sql.query("SELECT id, b FROM snapshot(" + location + ")" + where));
                     sql.run("DROP TABLE t");
                 }
             }
@@ -41,14 +41,14 @@ class ColumnNamesSqlTest {
     }
 
     @Test
-    void aDottedPathOfAnotherColumnIsNotMistaken() throws SQLException {
+    void doesNotTreatDottedNameAsNestedPath() throws SQLException {
         try (SqlClient sql = new SqlClient()) {
             sql.run("CREATE TABLE t (id INT PRIMARY KEY, a INT, b INT, \"a.b\" INT)");
             sql.run("INSERT INTO t VALUES (1, 1, 2, 3), (2, 4, 5, 6)");
-            String place = "'" + directory.resolve("t") + "'";
-            sql.run("PUBLISH TABLE t TO " + place);
+            String location = "'" + directory.resolve("t") + "'";
+            sql.run("PUBLISH TABLE t TO " + location);
             assertEquals(
-                    List.of("2"), sql.query("SELECT id FROM snapshot(" + place + ") s WHERE \"a.b\" = 6 AND a = 4"));
+                    List.of("2"), sql.query("SELECT id FROM snapshot(" + location + ") s WHERE \"a.b\" = 6 AND a = 4"));
         }
     }
 }

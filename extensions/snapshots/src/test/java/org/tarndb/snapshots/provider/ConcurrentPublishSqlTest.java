@@ -22,7 +22,7 @@ import org.tarndb.snapshots.testkit.ScriptedFaults;
 import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
 
-/** Statements that publish one table at once, while it is written. */
+/** Tests concurrent PUBLISH statements on a table that is being modified. */
 class ConcurrentPublishSqlTest {
     private static final int PUBLISHERS = 6;
     private static final int PUBLICATIONS = 4;
@@ -38,7 +38,7 @@ class ConcurrentPublishSqlTest {
         return "SELECT COUNT(*) FROM snapshot('" + directory.resolve("published") + "'" + version + ")";
     }
 
-    /** Each commits a row before it publishes, which the version that it gets must have. */
+    /** Repeatedly inserts a row, publishes, and asserts that the returned version contains the row. */
     private Void writeAndPublish(String url, int publisher) throws SQLException {
         try (SqlClient sql = new SqlClient(url)) {
             for (int i = 0; i < PUBLICATIONS; i++) {
@@ -52,7 +52,7 @@ class ConcurrentPublishSqlTest {
     }
 
     @Test
-    void nobodyFailsBecauseAnotherHasPublishedWhatIsNewer() throws Exception {
+    void concurrentPublishersAllSucceed() throws Exception {
         String url = "jdbc:tarn:mem:concurrent_publish";
         ExecutorService threads = Executors.newFixedThreadPool(PUBLISHERS);
         try (SqlClient sql = new SqlClient(url)) {
@@ -71,9 +71,8 @@ class ConcurrentPublishSqlTest {
         }
     }
 
-    /** A publication goes on from the newer version as a statement does, and knows of no failure. */
     @Test
-    void aPublicationGoesOnWhereAStatementHasPublishedWhatIsNewer() throws Exception {
+    void publicationRetriesAfterStatementPublishesNewerVersion() throws Exception {
         String url = "jdbc:tarn:mem:publication_and_statement";
         try (SqlClient sql = new SqlClient(url);
                 SqlClient other = new SqlClient(url)) {
@@ -104,7 +103,7 @@ class ConcurrentPublishSqlTest {
     }
 
     @Test
-    void aCopyThatLagsBehindIsToldSo() throws SQLException, IOException {
+    void rejectsOutdatedDatabaseCopy() throws SQLException, IOException {
         Path database = directory.resolve("db");
         Path copy = directory.resolve("copy");
         try (SqlClient sql = new SqlClient("jdbc:tarn:" + database)) {
@@ -115,10 +114,10 @@ class ConcurrentPublishSqlTest {
             sql.run("INSERT INTO t VALUES (1)", "INSERT INTO t VALUES (2)", publish());
         }
         try (SqlClient sql = new SqlClient("jdbc:tarn:" + copy)) {
-            SQLException refusal = assertThrows(SQLException.class, () -> sql.run(publish()));
-            assertEquals("40001", refusal.getSQLState());
-            assertEquals(1611, refusal.getErrorCode());
-            assertTrue(String.valueOf(refusal.getMessage()).contains("lags behind"), refusal.getMessage());
+            SQLException error = assertThrows(SQLException.class, () -> sql.run(publish()));
+            assertEquals("40001", error.getSQLState());
+            assertEquals(1611, error.getErrorCode());
+            assertTrue(String.valueOf(error.getMessage()).contains("outdated copy"), error.getMessage());
             assertEquals(List.of("2"), sql.query(count("")));
         }
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A published table that is somewhere else than it was published to. */
+/** Tests access to a published table through a path other than its original location. */
 class CopiedTableSqlTest {
     @TempDir
     Path directory;
@@ -37,12 +37,12 @@ class CopiedTableSqlTest {
         client.close();
     }
 
-    /** The files below the directory and their sizes, without the probes of stores. */
-    private Map<String, Long> files(Path below) throws IOException {
+    /** Returns the size of each file under a directory, keyed by relative path. */
+    private Map<String, Long> files(Path root) throws IOException {
         Map<String, Long> found = new TreeMap<>();
-        try (Stream<Path> paths = Files.walk(below)) {
+        try (Stream<Path> paths = Files.walk(root)) {
             for (Path path : paths.filter(Files::isRegularFile).toList()) {
-                found.put(below.relativize(path).toString(), Files.size(path));
+                found.put(root.relativize(path).toString(), Files.size(path));
             }
         }
         return found;
@@ -60,34 +60,35 @@ class CopiedTableSqlTest {
         }
     }
 
-    /** Beside the original its files are in the same store; elsewhere they are not. */
+    /** Covers a copy in the same object store as the original and one in a different store. */
     @ParameterizedTest
     @ValueSource(strings = {"pub/copy", "elsewhere/t"})
-    void nothingIsDoneToACopy(String place) throws Exception {
+    void rejectsAllStatementsOnCopy(String copyPath) throws Exception {
         Path original = directory.resolve("pub/t");
-        Path copy = directory.resolve(place);
+        Path copy = directory.resolve(copyPath);
         copy(original, copy);
         Map<String, Long> before = files(original);
-        String at = "'" + copy + "'";
+        String location = "'" + copy + "'";
         for (String statement : List.of(
-                "PUBLISH TABLE t TO " + at,
-                "CREATE TAG x ON " + at,
-                "DROP TAG x ON " + at,
-                "EXPIRE SNAPSHOTS FROM " + at + " RETAIN 1 VERSIONS",
-                "SHOW SNAPSHOTS FROM " + at,
-                "SELECT * FROM snapshot(" + at + ")",
-                "PUBLISH TABLE t TO " + at + " WITH (manifest_store = 'directory:" + directory.resolve("m") + "')")) {
+                "PUBLISH TABLE t TO " + location,
+                "CREATE TAG x ON " + location,
+                "DROP TAG x ON " + location,
+                "EXPIRE SNAPSHOTS FROM " + location + " RETAIN 1 VERSIONS",
+                "SHOW SNAPSHOTS FROM " + location,
+                "SELECT * FROM snapshot(" + location + ")",
+                "PUBLISH TABLE t TO " + location + " WITH (manifest_store = 'directory:" + directory.resolve("m")
+                        + "')")) {
             String message = client.fails("55000", statement);
             assertTrue(message.contains(original.toString()) && message.contains(copy.toString()), message);
         }
-        assertEquals(before, files(copy), "the copy is as it was");
-        assertEquals(before, files(original), "and the original too");
+        assertEquals(before, files(copy), "the copy is unchanged");
+        assertEquals(before, files(original), "the original is unchanged");
         assertEquals(
                 3, client.query("SELECT * FROM snapshot('" + original + "', 1)").size());
     }
 
     @Test
-    void theFormsOfOneLocationAreOnePlace() throws Exception {
+    void acceptsEquivalentLocationSpellings() throws Exception {
         Path original = directory.resolve("pub/t");
         for (String form : List.of(original + "/", "file:" + original, "file://" + original + "/")) {
             client.publish("'" + form + "'");
@@ -98,9 +99,8 @@ class CopiedTableSqlTest {
                 3, client.query("SELECT * FROM snapshot('" + original + "')").size());
     }
 
-    /** Through a link a table has another location; so it is refused, and its files stay. */
     @Test
-    void aLinkIsNoOtherPlace() throws Exception {
+    void rejectsAccessThroughSymbolicLink() throws Exception {
         Map<String, Long> before = files(directory.resolve("pub/t"));
         Path link = directory.resolve("pub/link");
         Files.createSymbolicLink(link, directory.resolve("pub/t"));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Single bits of published files are wrong: never are other rows given than those of the version. */
+/** Flips single bits in Parquet files and verifies that queries never return wrong rows. */
 class DamagedFilesSqlTest {
     private static final int FLIPS = Integer.getInteger("tarn.test.flips", 200);
 
@@ -52,36 +52,36 @@ class DamagedFilesSqlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-deletes.parquet", "-data.parquet"})
-    void aWrongBitIsAnErrorOrDoesNoHarm(String kind) throws IOException, SQLException {
+    void bitFlipIsDetectedOrHarmless(String kind) throws IOException, SQLException {
         Path file = file(kind);
-        byte[] whole = Files.readAllBytes(file);
+        byte[] original = Files.readAllBytes(file);
         List<String> expected = rows("SELECT * FROM t ORDER BY id");
         String query = "SELECT * FROM snapshot('" + directory.resolve("t") + "') ORDER BY id";
         assertEquals(expected, rows(query));
         long seed = new Random().nextLong();
         Random random = new Random(seed);
-        List<String> wrong = new ArrayList<>();
-        int noticed = 0;
+        List<String> violations = new ArrayList<>();
+        int detected = 0;
         for (int i = 0; i < FLIPS; i++) {
-            int bit = FLIPS < whole.length * 8 ? random.nextInt(whole.length * 8) : i % (whole.length * 8);
-            byte[] damaged = whole.clone();
-            damaged[bit / 8] ^= (byte) (1 << bit % 8);
-            Files.write(file, damaged);
+            int bit = FLIPS < original.length * 8 ? random.nextInt(original.length * 8) : i % (original.length * 8);
+            byte[] corrupted = original.clone();
+            corrupted[bit / 8] ^= (byte) (1 << bit % 8);
+            Files.write(file, corrupted);
             try {
                 if (!rows(query).equals(expected)) {
-                    wrong.add("bit " + bit + " gives other rows");
+                    violations.add("bit " + bit + " returned wrong rows");
                 }
             } catch (SQLException e) {
-                noticed++;
+                detected++;
                 String message = String.valueOf(e.getMessage());
                 if (!message.contains(file.getFileName().toString()) || message.matches("(?s).*@[0-9a-f]{5,}.*")) {
-                    wrong.add("bit " + bit + " gives " + e);
+                    violations.add("bit " + bit + " raised " + e);
                 }
             }
         }
-        assertEquals(List.of(), wrong, "seed " + seed);
-        assertTrue(noticed > FLIPS / 10, "damage is noticed: " + noticed);
-        Files.write(file, whole);
+        assertEquals(List.of(), violations, "seed " + seed);
+        assertTrue(detected > FLIPS / 10, "detected corruptions: " + detected);
+        Files.write(file, original);
         assertEquals(expected, rows(query));
     }
 

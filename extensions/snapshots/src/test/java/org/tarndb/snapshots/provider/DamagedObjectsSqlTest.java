@@ -28,9 +28,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.snapshots.testkit.SqlClient;
 
 /**
- * Each object of a published table, damaged in every way and missing: a statement gives what it gives without that, or fails with
- * XX001 and the object's name. (Without a manifest store nobody knows of newest metadata that are not there: then the version before
- * is the newest.)
+ * Corrupts or deletes each kind of object. A statement must either return the correct result or fail with XX001 and the
+ * object's name.
+ *
+ * <p>Deleting the latest metadata is tested only with a manifest store. Without one, the previous version simply
+ * becomes the latest.
  */
 class DamagedObjectsSqlTest {
     private static final int FLIPS = Integer.getInteger("tarn.test.flips", 2);
@@ -40,11 +42,11 @@ class DamagedObjectsSqlTest {
 
     private SqlClient sql;
     private String manifestStore = "object_store";
-    private Map<Path, byte[]> whole = new TreeMap<>();
+    private Map<Path, byte[]> original = new TreeMap<>();
     private final long seed = new Random().nextLong();
     private final Random random = new Random(seed);
-    private final List<String> wrong = new ArrayList<>();
-    private int noticed;
+    private final List<String> violations = new ArrayList<>();
+    private int detected;
 
     @BeforeEach
     void open() throws SQLException {
@@ -64,17 +66,17 @@ class DamagedObjectsSqlTest {
             rows.add("(" + id + ", " + (id % 7 == 0 ? "NULL" : "'name " + id % 5 + "'") + ", " + id + ".5)");
         }
         sql.run("INSERT INTO t VALUES " + String.join(", ", rows));
-        sql.run("PUBLISH TABLE t TO " + place());
+        sql.run("PUBLISH TABLE t TO " + location());
         sql.run("DELETE FROM t WHERE id IN (3, 4, 17)");
-        sql.run("PUBLISH TABLE t TO " + place());
+        sql.run("PUBLISH TABLE t TO " + location());
         sql.run("DELETE FROM t WHERE id = 5");
         sql.run("INSERT INTO t VALUES (100, 'added', 0)");
-        sql.run("PUBLISH TABLE t TO " + place());
+        sql.run("PUBLISH TABLE t TO " + location());
         sql.run("UPDATE t SET price = price + 1 WHERE id IN (6, 100)");
-        whole = files();
+        original = files();
     }
 
-    private String place() {
+    private String location() {
         return "'" + directory.resolve("t") + "' WITH (manifest_store = '" + manifestStore + "')";
     }
 
@@ -93,16 +95,16 @@ class DamagedObjectsSqlTest {
     }
 
     private byte[] bytesOf(Path object) {
-        return Objects.requireNonNull(whole.get(object));
+        return Objects.requireNonNull(original.get(object));
     }
 
     private void restore() throws IOException {
         for (Path file : files().keySet()) {
-            if (!whole.containsKey(file)) {
+            if (!original.containsKey(file)) {
                 Files.delete(file);
             }
         }
-        for (Map.Entry<Path, byte[]> file : whole.entrySet()) {
+        for (Map.Entry<Path, byte[]> file : original.entrySet()) {
             Files.write(file.getKey(), file.getValue());
         }
     }
@@ -118,9 +120,9 @@ class DamagedObjectsSqlTest {
         "directory, metadata/v3\\.metadata\\.json",
         "directory, metadata/v[12]\\.metadata\\.json",
     })
-    void damageIsSaidWithTheNameOfTheObject(String store, String kind) throws IOException, SQLException {
+    void reportsCorruptionWithObjectName(String store, String kind) throws IOException, SQLException {
         publish(store);
-        List<Path> objects = someOf(kind);
+        List<Path> objects = sampleObjects(kind);
         Map<String, List<String>> expected = new LinkedHashMap<>();
         for (String query : queries()) {
             expected.put(query, sql.query(query));
@@ -129,48 +131,49 @@ class DamagedObjectsSqlTest {
             checkQueries(object, expected);
         }
         checkChanges(objects.get(0));
-        assertEquals(List.of(), wrong, "seed " + seed);
-        assertTrue(noticed > 0, "damage is noticed");
+        assertEquals(List.of(), violations, "seed " + seed);
+        assertTrue(detected > 0, "no corruption was detected");
     }
 
-    private List<Path> someOf(String kind) {
-        List<Path> all = whole.keySet().stream()
+    private List<Path> sampleObjects(String kind) {
+        List<Path> all = original.keySet().stream()
                 .filter(file ->
                         directory.resolve("t").relativize(file).toString().matches(kind))
                 .collect(Collectors.toCollection(ArrayList::new));
-        assertTrue(!all.isEmpty(), "objects of this kind");
+        assertTrue(!all.isEmpty(), "no object matches " + kind);
         Collections.shuffle(all, random);
         return all.subList(0, Math.min(2, all.size()));
     }
 
     private void checkQueries(Path object, Map<String, List<String>> expected) throws IOException {
-        List<byte @Nullable []> damages = damages(bytesOf(object));
-        for (byte @Nullable [] damaged : damages.subList(newest(object) ? 1 : 0, damages.size())) {
-            damage(object, damaged);
-            expected.forEach((query, rows) -> check(query, rows, object, damaged));
+        List<byte @Nullable []> corruptions = corruptions(bytesOf(object));
+        for (byte @Nullable [] corrupted :
+                corruptions.subList(isLossUndetectable(object) ? 1 : 0, corruptions.size())) {
+            corrupt(object, corrupted);
+            expected.forEach((query, rows) -> check(query, rows, object, corrupted));
         }
         restore();
     }
 
     private void checkChanges(Path object) throws IOException {
-        List<byte @Nullable []> damages = damages(bytesOf(object));
-        byte @Nullable [] damaged = damages.get(random.nextInt(damages.size() - 1) + 1);
+        List<byte @Nullable []> corruptions = corruptions(bytesOf(object));
+        byte @Nullable [] corrupted = corruptions.get(random.nextInt(corruptions.size() - 1) + 1);
         for (String change : changes()) {
-            damage(object, damaged);
-            check(change, null, object, damaged);
+            corrupt(object, corrupted);
+            check(change, null, object, corrupted);
             restore();
         }
     }
 
-    private boolean newest(Path object) {
+    private boolean isLossUndetectable(Path object) {
         return manifestStore.equals("object_store") && object.endsWith("v3.metadata.json");
     }
 
-    private static void damage(Path object, byte @Nullable [] damaged) throws IOException {
-        if (damaged == null) {
+    private static void corrupt(Path object, byte @Nullable [] corrupted) throws IOException {
+        if (corrupted == null) {
             Files.delete(object);
         } else {
-            Files.write(object, damaged);
+            Files.write(object, corrupted);
         }
     }
 
@@ -179,35 +182,35 @@ class DamagedObjectsSqlTest {
                 "SELECT * FROM " + snapshot("") + " ORDER BY id",
                 "SELECT * FROM " + snapshot("") + " WHERE id BETWEEN 5 AND 7 AND price > 1 ORDER BY id",
                 "SELECT * FROM " + snapshot(", 2") + " WHERE name = 'name 1' ORDER BY id",
-                "SHOW SNAPSHOTS FROM " + place());
+                "SHOW SNAPSHOTS FROM " + location());
     }
 
     private List<String> changes() {
         return List.of(
-                "CREATE TAG a ON " + place().replace(" WITH", " VERSION 1 WITH"),
-                "PUBLISH TABLE t TO " + place(),
-                "EXPIRE SNAPSHOTS FROM " + place().replace(" WITH", " RETAIN 1 VERSIONS WITH"));
+                "CREATE TAG a ON " + location().replace(" WITH", " VERSION 1 WITH"),
+                "PUBLISH TABLE t TO " + location(),
+                "EXPIRE SNAPSHOTS FROM " + location().replace(" WITH", " RETAIN 1 VERSIONS WITH"));
     }
 
-    private List<byte @Nullable []> damages(byte[] bytes) {
-        List<byte @Nullable []> damages = new ArrayList<>();
-        damages.add(null);
-        damages.add(new byte[0]);
-        damages.add(new byte[bytes.length]);
-        damages.add(Arrays.copyOf(bytes, random.nextInt(bytes.length)));
+    private List<byte @Nullable []> corruptions(byte[] bytes) {
+        List<byte @Nullable []> corruptions = new ArrayList<>();
+        corruptions.add(null);
+        corruptions.add(new byte[0]);
+        corruptions.add(new byte[bytes.length]);
+        corruptions.add(Arrays.copyOf(bytes, random.nextInt(bytes.length)));
         for (int i = 0; i < FLIPS; i++) {
             int bit = random.nextInt(bytes.length * 8);
             byte[] flipped = bytes.clone();
             flipped[bit / 8] ^= (byte) (1 << bit % 8);
-            damages.add(flipped);
+            corruptions.add(flipped);
         }
-        return damages;
+        return corruptions;
     }
 
-    /** @param expected null where any result is right */
-    private void check(String statement, @Nullable List<String> expected, Path object, byte @Nullable [] damaged) {
+    /** Runs a statement and records any violation. {@code expected} is null if any result is acceptable. */
+    private void check(String statement, @Nullable List<String> expected, Path object, byte @Nullable [] corrupted) {
         String name = String.valueOf(object.getFileName());
-        String what = name + " with " + difference(bytesOf(object), damaged) + ": " + statement;
+        String context = name + " with " + difference(bytesOf(object), corrupted) + ": " + statement;
         try {
             if (expected == null) {
                 sql.run(statement);
@@ -215,28 +218,29 @@ class DamagedObjectsSqlTest {
             }
             List<String> found = sql.query(statement);
             if (!found.equals(expected)) {
-                wrong.add(what + " gives " + found);
+                violations.add(context + " returned " + found);
             }
         } catch (SQLException e) {
-            noticed++;
+            detected++;
             String message = String.valueOf(e.getMessage());
-            if (!"XX001".equals(e.getSQLState()) || !message.contains(name) || !isWellPut(message)) {
-                wrong.add(what + " gives " + e.getSQLState() + " " + message);
+            if (!"XX001".equals(e.getSQLState()) || !message.contains(name) || !isReadable(message)) {
+                violations.add(context + " raised " + e.getSQLState() + " " + message);
             }
         }
     }
 
-    /** The location once, and no object of this process. */
-    private boolean isWellPut(String message) {
+    /** Returns whether the message mentions the location at most once and contains no Java identity hash. */
+    private boolean isReadable(String message) {
         return message.split(Pattern.quote(directory.resolve("t").toString()), -1).length <= 2
                 && !message.matches("(?s).*@[0-9a-f]{5,}.*");
     }
 
-    private static String difference(byte[] whole, byte @Nullable [] damaged) {
-        if (damaged == null || damaged.length != whole.length) {
-            return damaged == null ? "nothing" : damaged.length + " of " + whole.length + " bytes";
+    private static String difference(byte[] original, byte @Nullable [] corrupted) {
+        if (corrupted == null || corrupted.length != original.length) {
+            return corrupted == null ? "nothing" : corrupted.length + " of " + original.length + " bytes";
         }
-        int place = Arrays.mismatch(whole, damaged);
-        return "byte " + place + " of " + whole.length + " " + damaged[place] + " instead of " + whole[place];
+        int offset = Arrays.mismatch(original, corrupted);
+        return "byte " + offset + " of " + original.length + " " + corrupted[offset] + " instead of "
+                + original[offset];
     }
 }

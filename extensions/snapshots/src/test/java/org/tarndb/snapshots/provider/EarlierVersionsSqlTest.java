@@ -11,10 +11,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.snapshots.testkit.SqlClient;
 
-/** Predicates on published versions whose columns the table has no longer under these names. */
+/** Tests predicates on old versions after their columns were renamed, dropped or retyped. */
 class EarlierVersionsSqlTest {
-    /** Questions to the version in which T has a price and a net, as {@link #create} says. */
-    private static final List<String> QUESTIONS = List.of(
+    /** Predicates on the original schema from {@link #create}. */
+    private static final List<String> PREDICATES = List.of(
             "price = 20",
             "price > 10 AND price <= 30",
             "net = 2000",
@@ -43,21 +43,21 @@ class EarlierVersionsSqlTest {
                 "DELETE FROM t WHERE net IS NULL; UPDATE t SET tag = 'x'; ALTER TABLE t DROP CONSTRAINT t_pkey; ALTER TABLE t ALTER COLUMN net SET NOT NULL;"
                         + " ALTER TABLE t ADD PRIMARY KEY (id, net)",
             })
-    void anEarlierVersionIsAskedByItsOwnNames(String changes) throws SQLException {
+    void queriesOldVersionWithItsOwnSchema(String changes) throws SQLException {
         for (String options : List.of("", " WITH (partition_by = 'tag, bucket(4, price)', sort_by = 'price')")) {
             try (SqlClient sql = new SqlClient()) {
                 create(sql);
-                List<List<String>> expected = answers(sql, "t");
-                String place = "'" + directory.resolve("t" + Math.abs(options.hashCode())) + "'";
-                sql.run("PUBLISH TABLE t TO " + place + options);
+                List<List<String>> expected = results(sql, "t");
+                String location = "'" + directory.resolve("t" + Math.abs(options.hashCode())) + "'";
+                sql.run("PUBLISH TABLE t TO " + location + options);
                 sql.run(changes.split("; ", -1));
                 sql.run("INSERT INTO t (id" + (changes.contains("(id, net)") ? ", net" : "") + ") VALUES (100"
                         + (changes.contains("(id, net)") ? ", 1" : "") + ")");
-                sql.run("PUBLISH TABLE t TO " + place);
-                assertEquals(expected, answers(sql, "snapshot(" + place + ", 1)"), changes + options);
+                sql.run("PUBLISH TABLE t TO " + location);
+                assertEquals(expected, results(sql, "snapshot(" + location + ", 1)"), changes + options);
                 assertEquals(
                         sql.query("SELECT * FROM t ORDER BY id"),
-                        sql.query("SELECT * FROM snapshot(" + place + ") ORDER BY id"));
+                        sql.query("SELECT * FROM snapshot(" + location + ") ORDER BY id"));
             }
         }
     }
@@ -67,11 +67,12 @@ class EarlierVersionsSqlTest {
         sql.run("INSERT INTO t VALUES (1, 10, 1000, 'a'), (2, 20, 2000, 'b'), (3, 30, NULL, NULL)");
     }
 
-    private static List<List<String>> answers(SqlClient sql, String from) throws SQLException {
-        List<List<String>> answers = new ArrayList<>();
-        for (String question : QUESTIONS) {
-            answers.add(sql.query("SELECT id, price, net, tag FROM " + from + " s WHERE " + question + " ORDER BY id"));
+    private static List<List<String>> results(SqlClient sql, String from) throws SQLException {
+        List<List<String>> results = new ArrayList<>();
+        for (String predicate : PREDICATES) {
+            results.add(
+                    sql.query("SELECT id, price, net, tag FROM " + from + " s WHERE " + predicate + " ORDER BY id"));
         }
-        return answers;
+        return results;
     }
 }

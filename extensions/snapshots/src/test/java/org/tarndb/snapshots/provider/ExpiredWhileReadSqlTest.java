@@ -27,8 +27,8 @@ import org.tarndb.snapshots.testkit.StoreCall.Operation;
 import org.tarndb.snapshots.testkit.StoreFaults;
 
 /**
- * Others publish, and expire what was there, before any one call of a statement, and before any two that follow each other: what it
- * reads is gone, and not damaged.
+ * Publishes and expires concurrently before each store call of a statement. The statement must succeed or report a
+ * missing version, never corruption.
  */
 class ExpiredWhileReadSqlTest {
     private static final int ROWS = 20;
@@ -38,7 +38,7 @@ class ExpiredWhileReadSqlTest {
 
     private SqlClient sql;
     private SqlClient other;
-    private int places;
+    private int locationCount;
 
     @BeforeEach
     void open() throws SQLException {
@@ -56,13 +56,13 @@ class ExpiredWhileReadSqlTest {
         sql.close();
     }
 
-    /** Lets others act before a call, the first being 0, and before the next ones. */
+    /** Runs an action before {@code times} consecutive store calls, starting at the zero-based call {@code from}. */
     private static final class Meanwhile implements StoreFaults {
         private final int from;
         private final int times;
         private final ScriptedFaults.Action action;
         private final AtomicInteger calls = new AtomicInteger();
-        private volatile boolean acts;
+        private volatile boolean running;
 
         Meanwhile(int from, int times, ScriptedFaults.Action action) {
             this.from = from;
@@ -72,14 +72,14 @@ class ExpiredWhileReadSqlTest {
 
         @Override
         public void before(StoreCall call) throws IOException {
-            if (acts) {
-                return; // theirs
+            if (running) {
+                return; // ignore the action's own calls
             }
             int number = calls.getAndIncrement();
             if (number >= from && number < from + times) {
-                acts = true;
+                running = true;
                 action.run();
-                acts = false;
+                running = false;
             }
         }
 
@@ -91,65 +91,68 @@ class ExpiredWhileReadSqlTest {
         }
     }
 
-    private String at(String place) {
-        return "'faulty-file://" + directory.resolve(place) + "'";
+    private String at(String name) {
+        return "'faulty-file://" + directory.resolve(name) + "'";
     }
 
-    /** A table in several data files and a manifest for each, with deletions. Gives its newest version. */
-    private int publish(String place, int files) throws SQLException {
+    /** Publishes a table with several data files, manifests and deletes. Returns its latest version. */
+    private int publish(String name, int files) throws SQLException {
         FaultyStores.use(new ScriptedFaults());
         sql.run("DELETE FROM t");
         for (int file = 0; file < files; file++) {
             for (int id = file; id < ROWS; id += files) {
                 sql.run("INSERT INTO t VALUES (" + id + ", 1)");
             }
-            sql.run("PUBLISH TABLE t TO " + at(place));
+            sql.run("PUBLISH TABLE t TO " + at(name));
         }
-        sql.run("DELETE FROM t WHERE id = 3", "PUBLISH TABLE t TO " + at(place));
+        sql.run("DELETE FROM t WHERE id = 3", "PUBLISH TABLE t TO " + at(name));
         return files + 1;
     }
 
-    private void replaceAndExpire(String place) {
+    private void replaceAndExpire(String name) {
         try {
-            sql.run("UPDATE t SET x = x + 1", "PUBLISH TABLE t TO " + at(place));
-            sql.run("EXPIRE SNAPSHOTS FROM " + at(place) + " RETAIN 1 VERSIONS");
+            sql.run("UPDATE t SET x = x + 1", "PUBLISH TABLE t TO " + at(name));
+            sql.run("EXPIRE SNAPSHOTS FROM " + at(name) + " RETAIN 1 VERSIONS");
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    /** @param version what the statement names, in the place of a hash sign */
-    private List<String> troubles(String text, int files, int times) throws SQLException {
-        List<String> troubles = new ArrayList<>();
+    /**
+     * Runs a statement with an expiry at each store call and returns the unexpected errors. {@code #at} and
+     * {@code #version} are placeholders.
+     */
+    private List<String> unexpectedErrors(String text, int files, int times) throws SQLException {
+        List<String> unexpectedErrors = new ArrayList<>();
         boolean isDone = false;
         for (int call = 0; !isDone; call++) {
-            String place = "t" + places++;
-            int version = publish(place, files);
-            Meanwhile meanwhile = new Meanwhile(call, times, () -> replaceAndExpire(place));
-            String statement = text.replace("#at", at(place)).replace("#version", String.valueOf(version));
+            String name = "t" + locationCount++;
+            int version = publish(name, files);
+            Meanwhile interference = new Meanwhile(call, times, () -> replaceAndExpire(name));
+            String statement = text.replace("#at", at(name)).replace("#version", String.valueOf(version));
             if (statement.startsWith("PUBLISH")) {
                 sql.run("UPDATE t SET x = 100 WHERE id = 4");
             }
-            FaultyStores.use(meanwhile);
+            FaultyStores.use(interference);
             try {
                 other.run(statement);
             } catch (SQLException e) {
                 String message = String.valueOf(e.getMessage());
-                boolean isGone = "42704".equals(e.getSQLState()) && message.contains("version " + version);
-                if (!isGone || !text.contains("#version")) {
-                    troubles.add(call + ": " + e.getSQLState() + " " + message);
+                boolean isExpired = "42704".equals(e.getSQLState()) && message.contains("version " + version);
+                if (!isExpired || !text.contains("#version")) {
+                    unexpectedErrors.add(call + ": " + e.getSQLState() + " " + message);
                 }
             }
             FaultyStores.use(new ScriptedFaults());
             if (statement.startsWith("PUBLISH")) {
                 assertEquals(
                         sql.query("SELECT * FROM t ORDER BY id"),
-                        sql.query("SELECT * FROM snapshot(" + at(place) + ") ORDER BY id"));
+                        sql.query("SELECT * FROM snapshot(" + at(name) + ") ORDER BY id"));
             }
-            isDone = !meanwhile.wasReached();
+            isDone = !interference.wasReached();
             assertTrue(call > 0 || !isDone, statement);
         }
-        return troubles;
+        return unexpectedErrors;
     }
 
     @ParameterizedTest
@@ -162,56 +165,55 @@ class ExpiredWhileReadSqlTest {
                 "EXPIRE SNAPSHOTS FROM #at RETAIN 2 VERSIONS",
                 "PUBLISH TABLE t TO #at"
             })
-    void whatHasExpiredIsNotDamaged(String statement) throws Exception {
-        assertEquals(List.of(), troubles(statement, 2, 1));
-        assertEquals(List.of(), troubles(statement, 2, 2));
+    void concurrentExpiryIsNotReportedAsCorruption(String statement) throws Exception {
+        assertEquals(List.of(), unexpectedErrors(statement, 2, 1));
+        assertEquals(List.of(), unexpectedErrors(statement, 2, 2));
     }
 
     @Test
-    void aTableThatIsDeletedWhileItIsReadIsNoMore() throws Exception {
+    void concurrentlyDeletedTableIsReportedAsMissing() throws Exception {
         boolean isDone = false;
         for (int call = 0; !isDone; call++) {
-            String place = "t" + places++;
-            publish(place, 2);
-            Meanwhile meanwhile = new Meanwhile(call, 1, () -> deleteAll(directory.resolve(place)));
-            FaultyStores.use(meanwhile);
+            String name = "t" + locationCount++;
+            publish(name, 2);
+            Meanwhile interference = new Meanwhile(call, 1, () -> deleteAll(directory.resolve(name)));
+            FaultyStores.use(interference);
             try {
-                other.query("SELECT * FROM snapshot(" + at(place) + ", 3) WHERE x < 2");
+                other.query("SELECT * FROM snapshot(" + at(name) + ", 3) WHERE x < 2");
             } catch (SQLException e) {
                 assertEquals("42704", e.getSQLState(), call + ": " + e);
             }
-            isDone = !meanwhile.wasReached();
+            isDone = !interference.wasReached();
         }
     }
 
-    private static void deleteAll(Path place) throws IOException {
-        try (Stream<Path> files = Files.walk(place)) {
+    private static void deleteAll(Path name) throws IOException {
+        try (Stream<Path> files = Files.walk(name)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }
         }
     }
 
-    /** A store that does not answer the question whether the version is there still is what is reported. */
     @Test
-    void whetherItHasExpiredMayNotBeKnown() throws Exception {
-        String place = "t" + places++;
-        publish(place, 2);
+    void reportsStoreFailureDuringExpiryCheck() throws Exception {
+        String name = "t" + locationCount++;
+        publish(name, 2);
         ScriptedFaults faults = new ScriptedFaults();
         faults.before(Operation.GET, "data/", 1, () -> {
-            replaceAndExpire(place);
+            replaceAndExpire(name);
             faults.fail(Operation.LIST, "", ScriptedFaults.ALWAYS);
         });
         FaultyStores.use(faults);
         SQLException failed = assertThrows(
-                SQLException.class, () -> other.query("SELECT * FROM snapshot(" + at(place) + ", 3) WHERE x < 2"));
+                SQLException.class, () -> other.query("SELECT * FROM snapshot(" + at(name) + ", 3) WHERE x < 2"));
         assertEquals("58030", failed.getSQLState(), failed.toString());
     }
 
-    /** So many manifests are read on several threads. */
+    /** Ten manifests are enough for Iceberg's worker pool to be used. */
     @ParameterizedTest
     @ValueSource(strings = "SELECT * FROM snapshot(#at, #version) WHERE x < 2")
-    void alsoWhereManyManifestsAreRead(String statement) throws Exception {
-        assertEquals(List.of(), troubles(statement, 10, 1));
+    void handlesExpiryDuringParallelManifestReads(String statement) throws Exception {
+        assertEquals(List.of(), unexpectedErrors(statement, 10, 1));
     }
 }

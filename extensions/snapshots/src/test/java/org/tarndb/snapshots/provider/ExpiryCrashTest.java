@@ -29,8 +29,8 @@ import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.snapshots.testkit.StoreCall;
 
 /**
- * EXPIRE SNAPSHOTS is broken off at each of its calls of a store: what is to be kept is there, each other version is whole or
- * gone, and expiring again completes it.
+ * Interrupts EXPIRE SNAPSHOTS at each store call. Retained versions must stay readable, other versions must be intact
+ * or absent, and a second run must complete the expiry.
  */
 class ExpiryCrashTest {
     private static final int VERSIONS = 4;
@@ -40,17 +40,16 @@ class ExpiryCrashTest {
     @TempDir
     Path directory;
 
-    /** What happens at one call. */
     private enum Trouble {
         CRASH,
         FAILURE,
-        LOST_ANSWER
+        LOST_RESPONSE
     }
 
     private SqlClient sql;
     private final Map<Integer, List<String>> published = new TreeMap<>();
-    /** Files and versions that were read already. */
-    private final Set<String> read = new HashSet<>();
+    /** The states whose rows have already been verified. */
+    private final Set<String> verifiedStates = new HashSet<>();
 
     private String manifestStore = "";
 
@@ -73,7 +72,7 @@ class ExpiryCrashTest {
             sql.run("INSERT INTO t VALUES (" + id + ", 0)");
         }
         for (int version = 1; version <= VERSIONS; version++) {
-            // In turn a few rows, as files beside the others, and most of them, which replaces the files.
+            // Alternate between incremental updates and full rewrites.
             sql.run("UPDATE t SET x = " + version + (version % 2 == 0 ? " WHERE id < 3" : ""));
             sql.run("PUBLISH TABLE t TO " + location("file"));
             published.put(version, sql.query("SELECT id, x FROM t ORDER BY id"));
@@ -92,7 +91,7 @@ class ExpiryCrashTest {
                 + ")";
     }
 
-    /** Null where there is no such version. */
+    /** Returns the rows of a version, or null if it does not exist. */
     private @Nullable List<String> rows(String version) throws SQLException {
         try {
             return sql.query("SELECT id, x FROM " + snapshot(version) + " ORDER BY id");
@@ -102,7 +101,7 @@ class ExpiryCrashTest {
         }
     }
 
-    private List<Integer> shown() throws SQLException {
+    private List<Integer> listVersions() throws SQLException {
         return sql.column("VERSION", "SHOW SNAPSHOTS FROM " + location("file")).stream()
                 .map(Integer::valueOf)
                 .toList();
@@ -117,66 +116,66 @@ class ExpiryCrashTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"object_store", "directory"})
-    void itCanBeBrokenOffAnywhere(String store) throws Exception {
+    void resumesAfterFaultAtAnyCall(String store) throws Exception {
         publishAll(store);
         copy(directory.resolve("place"), directory.resolve("saved"));
-        expire(new ScriptedFaults()); // which probes the store, once for all
+        expire(new ScriptedFaults()); // caches the probe so that later runs make identical calls
         restore();
-        ScriptedFaults none = new ScriptedFaults();
-        expire(none);
-        List<StoreCall> calls = List.copyOf(none.calls());
-        List<String> kept = files();
-        assertEquals(List.of(TAGGED, VERSIONS), shown());
+        ScriptedFaults noFaults = new ScriptedFaults();
+        expire(noFaults);
+        List<StoreCall> calls = List.copyOf(noFaults.calls());
+        List<String> expectedFiles = files();
+        assertEquals(List.of(TAGGED, VERSIONS), listVersions());
         for (int call = 0; call < calls.size(); call++) {
-            for (Trouble trouble : Trouble.values()) {
-                // To die over a read is to die after the write before it.
-                if (trouble == Trouble.FAILURE || calls.get(call).operation().isWrite()) {
-                    runOnce(trouble, call, kept);
+            for (Trouble fault : Trouble.values()) {
+                // A crash at a read is equivalent to a crash after the preceding write.
+                if (fault == Trouble.FAILURE || calls.get(call).operation().isWrite()) {
+                    runOnce(fault, call, expectedFiles);
                 }
             }
         }
     }
 
-    private void runOnce(Trouble trouble, int call, List<String> kept) throws Exception {
+    private void runOnce(Trouble fault, int call, List<String> expectedFiles) throws Exception {
         restore();
         ScriptedFaults faults = new ScriptedFaults();
-        plan(faults, trouble, call);
-        String id = trouble + " at call " + call;
+        plan(faults, fault, call);
+        String id = fault + " at call " + call;
         boolean succeeded = tryToExpire(faults, id);
         assertTrue(faults.calls().size() > call, id);
         id += ", " + faults.calls().get(call);
         requireNothingIsLost(id);
         if (succeeded) {
-            assertEquals(List.of(TAGGED, VERSIONS), shown(), id);
+            assertEquals(List.of(TAGGED, VERSIONS), listVersions(), id);
         }
         expire(new ScriptedFaults());
-        assertEquals(List.of(TAGGED, VERSIONS), shown(), id);
-        assertEquals(kept, files(), id);
+        assertEquals(List.of(TAGGED, VERSIONS), listVersions(), id);
+        assertEquals(expectedFiles, files(), id);
         requireNothingIsLost(id);
     }
 
-    /** Makes the place what it was before, without writing again what it still has. */
+    /** Restores the saved directory, copying only files that differ. */
     private void restore() throws IOException {
-        Path place = directory.resolve("place");
+        Path root = directory.resolve("place");
         Path saved = directory.resolve("saved");
-        for (Path path : all(place).stream().sorted(Comparator.reverseOrder()).toList()) {
-            if (!Files.exists(saved.resolve(place.relativize(path)))) {
+        for (Path path : walk(root).stream().sorted(Comparator.reverseOrder()).toList()) {
+            if (!Files.exists(saved.resolve(root.relativize(path)))) {
                 Files.delete(path);
             }
         }
-        for (Path path : all(saved)) {
-            Path copy = place.resolve(saved.relativize(path));
+        for (Path path : walk(saved)) {
+            Path copy = root.resolve(saved.relativize(path));
             if (!Files.exists(copy) || (Files.isRegularFile(path) && Files.mismatch(path, copy) >= 0)) {
                 Files.copy(path, copy, StandardCopyOption.REPLACE_EXISTING);
             }
         }
     }
 
-    private static void plan(ScriptedFaults faults, Trouble trouble, int call) {
-        switch (trouble) {
+    private static void plan(ScriptedFaults faults, Trouble fault, int call) {
+        switch (fault) {
             case CRASH -> faults.crashAt(call, false);
             case FAILURE -> faults.failAt(call);
-            case LOST_ANSWER -> faults.loseAnswerAt(call);
+            case LOST_RESPONSE -> faults.loseAnswerAt(call);
         }
     }
 
@@ -193,10 +192,10 @@ class ExpiryCrashTest {
     }
 
     private void requireNothingIsLost(String id) throws Exception {
-        List<Integer> versions = shown();
+        List<Integer> versions = listVersions();
         assertTrue(versions.containsAll(List.of(TAGGED, VERSIONS)), id + ": " + versions);
-        if (!read.add(files() + " " + versions)) {
-            return; // The same files again, with the same rows.
+        if (!verifiedStates.add(files() + " " + versions)) {
+            return; // this state was already verified
         }
         for (int version : versions) {
             assertEquals(published.get(version), rows(", " + version), id + ", version " + version);
@@ -205,11 +204,11 @@ class ExpiryCrashTest {
         assertEquals(published.get(TAGGED), rows(", 'kept'"), id);
     }
 
-    /** With their sizes. Without those that a tag or an expiry adds, and what is left of a version that was not claimed. */
+    /** Lists file names and sizes, excluding staging manifests and metadata added by tagging or expiry. */
     private List<String> files() throws IOException {
         Path table = directory.resolve("place/t");
         List<String> files = new ArrayList<>();
-        for (Path file : all(table)) {
+        for (Path file : walk(table)) {
             String name = table.relativize(file).toString();
             if (Files.isRegularFile(file) && !name.matches("metadata/v[5-9]\\.metadata\\.json|.*\\.json-.*")) {
                 files.add(name + ", " + Files.size(file) + " bytes");
@@ -220,12 +219,12 @@ class ExpiryCrashTest {
     }
 
     private static void copy(Path from, Path to) throws IOException {
-        for (Path path : all(from)) {
+        for (Path path : walk(from)) {
             Files.copy(path, to.resolve(from.relativize(path)));
         }
     }
 
-    private static List<Path> all(Path tree) throws IOException {
+    private static List<Path> walk(Path tree) throws IOException {
         try (Stream<Path> paths = Files.walk(tree)) {
             return paths.toList();
         }

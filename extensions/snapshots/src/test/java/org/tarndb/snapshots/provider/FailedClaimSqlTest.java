@@ -26,8 +26,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * Publications whose claim fails: what is certain is said, and what was written for nothing is deleted; what may have been won keeps
- * all its files.
+ * Tests cleanup after a failed claim. Files are deleted after a definite failure and kept if the outcome is unknown.
  */
 class FailedClaimSqlTest {
     private static final String[] TABLES = {"t", "u", "v"};
@@ -36,7 +35,7 @@ class FailedClaimSqlTest {
     Path directory;
 
     private SqlClient sql;
-    private int places;
+    private int locationCount;
 
     @BeforeEach
     void open() throws SQLException {
@@ -56,7 +55,7 @@ class FailedClaimSqlTest {
     }
 
     private Path root() {
-        return directory.resolve("at" + places);
+        return directory.resolve("at" + locationCount);
     }
 
     private String uri(String table) {
@@ -83,36 +82,36 @@ class FailedClaimSqlTest {
         }
     }
 
-    private List<String> published(String table) throws SQLException {
+    private List<String> publishedRows(String table) throws SQLException {
         return sql.query("SELECT * FROM snapshot('" + uri(table) + "') ORDER BY id");
     }
 
-    /** Whether the newest version of each table has its rows of now. */
+    /** Asserts for each table whether its latest snapshot is up to date. */
     private void assertPublished(boolean t, boolean u, boolean v) throws SQLException {
         boolean[] expected = {t, u, v};
         for (int i = 0; i < TABLES.length; i++) {
             List<String> rows = sql.query("SELECT * FROM " + TABLES[i] + " ORDER BY id");
-            assertEquals(expected[i], rows.equals(published(TABLES[i])), TABLES[i]);
+            assertEquals(expected[i], rows.equals(publishedRows(TABLES[i])), TABLES[i]);
         }
     }
 
-    private static void assertSays(String message, String... texts) {
+    private static void assertContains(String message, String... texts) {
         for (String text : texts) {
             assertTrue(message.contains(text), () -> "no '" + text + "' in: " + message);
         }
     }
 
-    private static ScriptedFaults refusing(Operation operation, String target) {
+    private static ScriptedFaults rejecting(Operation operation, String target) {
         return new ScriptedFaults().refuse(operation, target, ScriptedFaults.ALWAYS);
     }
 
     @Test
-    void aClaimThatIsRefusedLeavesNoFile() throws Exception {
+    void rejectedClaimLeavesNoFiles() throws Exception {
         sql.run(publish("object_store"));
         change();
         Set<String> before = files();
         for (int attempt = 0; attempt < 3; attempt++) {
-            FaultyStores.use(refusing(Operation.PUT_IF_ABSENT, "/metadata/v"));
+            FaultyStores.use(rejecting(Operation.PUT_IF_ABSENT, "/metadata/v"));
             sql.fails("58030", publish("object_store"));
             FaultyStores.use(new ScriptedFaults());
             assertEquals(before, files());
@@ -121,22 +120,21 @@ class FailedClaimSqlTest {
         assertPublished(true, true, true);
     }
 
-    /** Where a manifest store decides, the first step of a claim is to stage its metadata. */
     @Test
-    void aClaimThatCannotBeStagedLeavesNoFile() throws Exception {
+    void stagingFailureLeavesNoFiles() throws Exception {
         sql.run(publish("directory"));
         change();
         Set<String> before = files();
-        FaultyStores.use(refusing(Operation.PUT, "v/metadata/v"));
+        FaultyStores.use(rejecting(Operation.PUT, "v/metadata/v"));
         sql.fails("58030", publish("directory"));
         FaultyStores.use(new ScriptedFaults());
         assertEquals(before, files());
         assertPublished(false, false, false);
     }
 
-    /** As on a file system that is read-only. */
+    /** Simulates a read-only file system. */
     @Test
-    void whereTheManifestStoreCannotLockNothingIsLeftAndNothingIsInDoubt() throws Exception {
+    void lockFailureIsDefiniteAndLeavesNoFiles() throws Exception {
         sql.run(publish("directory"));
         change();
         Set<String> before = files();
@@ -148,11 +146,11 @@ class FailedClaimSqlTest {
     }
 
     @Test
-    void whereSomeClaimsAreRefusedTheErrorNamesBothKinds() throws Exception {
+    void partialFailureListsStatusOfEachTable() throws Exception {
         sql.run(publish("object_store"));
         change();
-        FaultyStores.use(refusing(Operation.PUT_IF_ABSENT, "u/metadata/v"));
-        assertSays(
+        FaultyStores.use(rejecting(Operation.PUT_IF_ABSENT, "u/metadata/v"));
+        assertContains(
                 sql.fails("58030", publish("object_store")),
                 "Published: " + uri("t").substring("faulty-".length()) + ".",
                 "Not published: " + uri("u").substring("faulty-".length()) + ", "
@@ -163,31 +161,31 @@ class FailedClaimSqlTest {
         assertPublished(true, true, true);
     }
 
-    /** As when the statement is cancelled and its time to clean up is over. */
+    /** Simulates a canceled statement whose grace period has ended. */
     @Test
-    void aCleanUpThatIsBrokenOffHidesNothing() throws Exception {
+    void canceledCleanupDoesNotMaskError() throws Exception {
         sql.run(publish("object_store"));
         change();
-        ScriptedFaults faults = refusing(Operation.PUT_IF_ABSENT, "u/metadata/v");
+        ScriptedFaults faults = rejecting(Operation.PUT_IF_ABSENT, "u/metadata/v");
         faults.before(Operation.DELETE, "", ScriptedFaults.ALWAYS, () -> {
-            throw new TarnException(ErrorCode.QUERY_CANCELED, "The test breaks it off");
+            throw new TarnException(ErrorCode.QUERY_CANCELED, "canceled by test");
         });
         FaultyStores.use(faults);
-        assertSays(
+        assertContains(
                 sql.fails("58030", publish("object_store")),
                 "Published: " + uri("t").substring("faulty-".length()) + ".");
     }
 
     @Test
-    void aClaimInDoubtKeepsItsFilesAndTheRestIsNamed() throws Exception {
+    void unknownOutcomeKeepsFilesOfThatTableOnly() throws Exception {
         sql.run(publish("object_store"));
         change();
         Set<String> before = files();
         FaultyStores.use(new ScriptedFaults().fail(Operation.PUT_IF_ABSENT, "u/metadata/v", ScriptedFaults.ALWAYS));
-        assertSays(
+        assertContains(
                 sql.fails("08007", publish("object_store")),
                 "Published: " + uri("t").substring("faulty-".length()) + ".",
-                "Not known: " + uri("u").substring("faulty-".length()) + ".",
+                "Outcome unknown: " + uri("u").substring("faulty-".length()) + ".",
                 "Not published: " + uri("v").substring("faulty-".length()) + ".");
         Set<String> written = files();
         written.removeAll(before);
@@ -195,9 +193,8 @@ class FailedClaimSqlTest {
         assertTrue(written.stream().noneMatch(file -> file.contains("/v/")), written::toString);
     }
 
-    /** A table that was won stays published, whatever fails when another one is made again. */
     @Test
-    void whatFailsInALaterAttemptIsExplainedToo() throws Exception {
+    void failureDuringRetryListsPublishedTables() throws Exception {
         sql.run(publish("object_store"));
         change();
         Path taken = root().resolve("u/metadata/v2.metadata.json");
@@ -207,41 +204,40 @@ class FailedClaimSqlTest {
             faults.refuse(Operation.PUT, "u/", ScriptedFaults.ALWAYS);
         });
         FaultyStores.use(faults);
-        assertSays(
+        assertContains(
                 sql.fails("58030", publish("object_store")),
                 "Published: " + uri("t").substring("faulty-".length()) + ", " + uri("v").substring("faulty-".length())
                         + ".",
                 "Not published: " + uri("u").substring("faulty-".length()) + ".");
     }
 
-    /** The calls of one publication fail one after the other, in all three ways. */
+    /** Injects a failure, a lost response and a rejection at each store call. */
     @ParameterizedTest
     @ValueSource(strings = {"object_store", "directory"})
-    void whateverCallFailsNoVersionNamesAMissingFile(String manifestStore) throws Exception {
-        ScriptedFaults none = new ScriptedFaults();
+    void allVersionsStayReadableAfterFaultAtAnyCall(String manifestStore) throws Exception {
+        ScriptedFaults noFaults = new ScriptedFaults();
         sql.run(publish(manifestStore));
         change();
-        FaultyStores.use(none);
+        FaultyStores.use(noFaults);
         sql.run(publish(manifestStore));
-        int calls = none.calls().size();
+        int calls = noFaults.calls().size();
         FaultyStores.use(new ScriptedFaults());
         for (int call = 0; call < calls; call++) {
-            int at = call;
-            faultAt(manifestStore, faults -> faults.failAt(at));
-            if (none.calls().get(call).operation().isWrite()) {
-                faultAt(manifestStore, faults -> faults.loseAnswerAt(at));
-                faultAt(manifestStore, faults -> faults.refuseAt(at));
+            int index = call;
+            faultAt(manifestStore, faults -> faults.failAt(index));
+            if (noFaults.calls().get(call).operation().isWrite()) {
+                faultAt(manifestStore, faults -> faults.loseAnswerAt(index));
+                faultAt(manifestStore, faults -> faults.refuseAt(index));
             }
         }
     }
 
-    /** A fault to a publication. */
     private interface Fault {
         void of(ScriptedFaults faults);
     }
 
     private void faultAt(String manifestStore, Fault fault) throws SQLException {
-        places++;
+        locationCount++;
         sql.run(publish(manifestStore));
         change();
         ScriptedFaults faults = new ScriptedFaults();

@@ -14,7 +14,7 @@ class KeptStoresSqlTest {
     Path directory;
 
     @Test
-    void statementsShareAStoreUntilTheDatabaseIsClosed() throws SQLException {
+    void statementsShareStoreUntilDatabaseCloses() throws SQLException {
         int open = FaultyStores.openObjects();
         try (SqlClient sql = new SqlClient("jdbc:tarn:mem:kept_stores")) {
             String to = "'faulty-" + directory.toUri() + "t'";

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Locations, options and tags that nothing can be called. */
+/** Tests validation of locations, options and tag names. */
 class PlaceNamesSqlTest {
     @TempDir
     Path directory;
@@ -51,29 +51,29 @@ class PlaceNamesSqlTest {
                 " ",
                 "nowhere://bucket/t"
             })
-    void aLocationThatIsNoneIsRefusedByAllStatements(String written) {
-        String at = "'" + written.replace("/DIRECTORY", directory.toString()) + "'";
+    void allStatementsRejectInvalidLocation(String template) {
+        String location = "'" + template.replace("/DIRECTORY", directory.toString()) + "'";
         for (String statement : List.of(
-                "PUBLISH TABLE t TO " + at,
-                "CREATE TAG x ON " + at,
-                "DROP TAG x ON " + at,
-                "EXPIRE SNAPSHOTS FROM " + at + " RETAIN 1 VERSIONS",
-                "SHOW SNAPSHOTS FROM " + at,
-                "SELECT * FROM snapshot(" + at + ")")) {
+                "PUBLISH TABLE t TO " + location,
+                "CREATE TAG x ON " + location,
+                "DROP TAG x ON " + location,
+                "EXPIRE SNAPSHOTS FROM " + location + " RETAIN 1 VERSIONS",
+                "SHOW SNAPSHOTS FROM " + location,
+                "SELECT * FROM snapshot(" + location + ")")) {
             client.fails("22023", statement);
         }
     }
 
     @Test
-    void aBranchIsNoTag() throws SQLException {
-        String at = "'" + directory.resolve("t") + "'";
-        client.publish(at);
-        assertTrue(client.fails("22023", "CREATE TAG main ON " + at).contains("branch"));
+    void rejectsBranchNameAsTag() throws SQLException {
+        String location = "'" + directory.resolve("t") + "'";
+        client.publish(location);
+        assertTrue(client.fails("22023", "CREATE TAG main ON " + location).contains("branch"));
     }
 
-    /** A database that nobody listens for would be found out by whether it is reached for. */
+    /** The last statement names an unreachable server, which shows that validation does not connect. */
     @Test
-    void aPublicationIsCheckedWhenItIsMade() throws SQLException {
+    void createPublicationValidatesOptions() throws SQLException {
         String to = "CREATE PUBLICATION p FOR TABLE t TO '" + directory.resolve("t") + "' WITH (";
         for (String store : List.of("etcd:x", "nothing", "directory:", "jdbc:tarn:mem:", "jdbc:h2:mem:")) {
             client.fails("22023", to + "manifest_store = '" + store + "')");
@@ -87,7 +87,7 @@ class PlaceNamesSqlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"nonsense", "object_store", "endpoint", "partition", "partition_by_x"})
-    void anOptionThatNobodyHasIsRefusedWithThoseThatThereAre(String option) {
+    void unknownOptionErrorListsValidOptions(String option) {
         String to = " TABLE t TO '" + directory.resolve("t") + "' WITH (" + option + " = 'x')";
         for (String statement : List.of("CREATE PUBLICATION p FOR" + to, "PUBLISH" + to)) {
             String message = client.fails("22023", statement);
@@ -99,10 +99,10 @@ class PlaceNamesSqlTest {
     }
 
     @Test
-    void aLocationTooLongForItsManifestStoreIsRefusedBeforeAnythingIsWritten() throws IOException {
-        String place = directory + ("/" + "x".repeat(200)).repeat(6);
+    void rejectsOverlongLocationBeforeWriting() throws IOException {
+        String location = directory + ("/" + "x".repeat(200)).repeat(6);
         String message = client.fails(
-                "54000", "PUBLISH TABLE t TO '" + place + "' WITH (manifest_store = 'jdbc:h2:mem:too_long')");
+                "54000", "PUBLISH TABLE t TO '" + location + "' WITH (manifest_store = 'jdbc:h2:mem:too_long')");
         assertTrue(message.contains("1000"), message);
         try (Stream<Path> files = Files.walk(directory)) {
             assertEquals(List.of(), files.filter(Files::isRegularFile).toList());
@@ -111,17 +111,17 @@ class PlaceNamesSqlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"object_store", "directory:rows"})
-    void aDirectoryThatIsCalledLikeAVersionIsNamed(String store) throws IOException, SQLException {
+    void reportsDirectoryAtManifestPath(String store) throws IOException, SQLException {
         String rows = store.replace("rows", directory.resolve("rows").toString());
         String to = "'" + directory.resolve("t") + "' WITH (manifest_store = '" + rows + "')";
         Path version = directory.resolve("t/metadata/v2.metadata.json");
         client.publish(to);
         Files.createDirectories(version);
         client.run("DELETE FROM t WHERE id = 1");
-        // The manifest store has given the version away before: it is published as soon as it can be.
+        // With a manifest store the version is already claimed, and is finalized once the path is free.
         String state = store.equals("object_store") ? "55000" : "08007";
         String message = client.fails(state, "PUBLISH TABLE t TO " + to);
-        assertTrue(message.contains(version + " is a directory"), message);
+        assertTrue(message.contains(version + "\" is a directory"), message);
         Files.delete(version);
         client.publish(to);
         assertTrue(Files.isRegularFile(version));

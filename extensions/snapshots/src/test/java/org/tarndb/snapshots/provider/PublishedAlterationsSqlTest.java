@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.snapshots.testkit.SqlClient;
 
 /**
- * Tables in partitions that are altered between two publications, so that all their rows are written anew, or a column of the
- * partitions has another type. Every version is what the table was, also after the database was opened again.
+ * Tests ALTER TABLE between snapshots of a partitioned table, including table rewrites and type changes of partition
+ * columns.
  */
 class PublishedAlterationsSqlTest {
     private static final int ROWS = 24;
@@ -21,7 +21,7 @@ class PublishedAlterationsSqlTest {
     @TempDir
     Path directory;
 
-    /** What the table was at each publication. */
+    /** The expected rows of each version. */
     private final List<List<String>> versions = new ArrayList<>();
 
     private SqlClient open() throws SQLException {
@@ -55,7 +55,7 @@ class PublishedAlterationsSqlTest {
         }
     }
 
-    /** Twice: with what the database knows of its publications, and without their rows in memory. */
+    /** Publishes before and after an alteration, then again after a restart, when no rows are cached. */
     private void publishAround(String partitionBy, String alteration) throws SQLException {
         try (SqlClient sql = open()) {
             create(sql);
@@ -85,7 +85,7 @@ class PublishedAlterationsSqlTest {
                 "ALTER TABLE t DROP CONSTRAINT t_pkey;ALTER TABLE t ADD CONSTRAINT t_pkey PRIMARY KEY (k)",
                 "ALTER TABLE t ALTER COLUMN g TYPE VARCHAR(20);ALTER TABLE t ALTER COLUMN c TYPE DECIMAL(12, 4)",
             })
-    void allRowsAreWrittenAnew(String alteration) throws SQLException {
+    void publishesAfterTableRewrite(String alteration) throws SQLException {
         publishAround("g", alteration);
     }
 
@@ -103,7 +103,7 @@ class PublishedAlterationsSqlTest {
                 "bucket(4, c)/ALTER TABLE t ALTER COLUMN c TYPE DECIMAL(20, 2)",
                 "month(d)/ALTER TABLE t ALTER COLUMN d TYPE TIMESTAMP",
             })
-    void aColumnOfThePartitionsGetsAnotherType(String change) throws SQLException {
+    void publishesAfterPartitionColumnTypeChange(String change) throws SQLException {
         String[] parts = change.split("/");
         publishAround(parts[0], parts[1]);
     }

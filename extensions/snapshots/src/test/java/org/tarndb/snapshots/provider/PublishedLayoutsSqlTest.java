@@ -21,7 +21,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.snapshot.SnapshotCall;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 
-/** Partitions and orders of published tables, through JDBC. */
+/** Tests partitioning and sort orders through SQL. */
 class PublishedLayoutsSqlTest {
     private static final SnapshotCall CALL = new SnapshotCall(Env.system(), warning -> {}, Cancellation.never());
 
@@ -51,8 +51,8 @@ class PublishedLayoutsSqlTest {
 
     private List<String> partitions(String name) {
         SnapshotLocation location = new SnapshotLocation(directory.resolve(name).toString(), Map.of());
-        try (OpenPlace place = OpenPlace.toRead(CALL, Place.ofTable(location), new OpenStores(CALL.env()))) {
-            Table table = new BaseTable(place.operations(), name);
+        try (OpenPlace handle = OpenPlace.toRead(CALL, Place.ofTable(location), new OpenStores(CALL.env()))) {
+            Table table = new BaseTable(handle.operations(), name);
             List<String> partitions = new ArrayList<>();
             table.newScan()
                     .planFiles()
@@ -62,12 +62,12 @@ class PublishedLayoutsSqlTest {
         }
     }
 
-    /** Names of the newest version's files of rows and deletions. */
+    /** Returns the names of the latest version's data files and delete files. */
     private List<String> partitionedFiles(String name) {
         SnapshotLocation location = new SnapshotLocation(directory.resolve(name).toString(), Map.of());
-        try (OpenPlace place = OpenPlace.toRead(CALL, Place.ofTable(location), new OpenStores(CALL.env()))) {
+        try (OpenPlace handle = OpenPlace.toRead(CALL, Place.ofTable(location), new OpenStores(CALL.env()))) {
             List<String> files = new ArrayList<>();
-            new BaseTable(place.operations(), name).newScan().planFiles().forEach(task -> {
+            new BaseTable(handle.operations(), name).newScan().planFiles().forEach(task -> {
                 files.add(task.file().location());
                 task.deletes().forEach(deletes -> files.add(deletes.location()));
             });
@@ -84,7 +84,7 @@ class PublishedLayoutsSqlTest {
     }
 
     @Test
-    void aPartitionedTableFollowsItsRows() throws SQLException {
+    void partitionedSnapshotReflectsChanges() throws SQLException {
         String publish = "PUBLISH TABLE orders TO " + at("o")
                 + " WITH (partition_by = 'region, day(at)', sort_by = 'total DESC NULLS LAST')";
         sql.query(publish);
@@ -110,7 +110,7 @@ class PublishedLayoutsSqlTest {
     }
 
     @Test
-    void tablesOfOnePublicationMayHaveTheirOwnLayouts() throws SQLException {
+    void supportsPerTableLayouts() throws SQLException {
         sql.run("CREATE TABLE customers (id INT PRIMARY KEY, name VARCHAR(10))");
         sql.run("INSERT INTO customers VALUES (1, 'Ada'), (2, 'Bob')");
         sql.query("PUBLISH TABLE orders, customers TO " + at("both")
@@ -123,32 +123,31 @@ class PublishedLayoutsSqlTest {
     }
 
     @Test
-    void whatCannotBeIsRefusedAndNothingIsPublished() throws SQLException {
-        refused("42703", "partition_by = 'no_such_column'");
-        refused("42703", "sort_by = 'id, no_such_column'");
-        refused("22023", "partition_by = 'week(at)'");
-        refused("42804", "partition_by = 'hour(region)'");
-        refused("22023", "\"partition_by.customers\" = 'id'");
-        refused("22023", "partitioned_by = 'id'");
+    void rejectsInvalidLayoutWithoutPublishing() throws SQLException {
+        assertRejected("42703", "partition_by = 'no_such_column'");
+        assertRejected("42703", "sort_by = 'id, no_such_column'");
+        assertRejected("22023", "partition_by = 'week(at)'");
+        assertRejected("42804", "partition_by = 'hour(region)'");
+        assertRejected("22023", "\"partition_by.customers\" = 'id'");
+        assertRejected("22023", "partitioned_by = 'id'");
         sql.run("ALTER TABLE orders ADD COLUMN wide DECIMAL(50, 2)");
-        refused("0A000", "partition_by = 'wide'");
+        assertRejected("0A000", "partition_by = 'wide'");
         sql.run("CREATE TABLE customers (id INT PRIMARY KEY)");
         String message = sql.fails(
                 "42703", "PUBLISH TABLE orders, customers TO " + at("both") + " WITH (partition_by = 'region')");
         assertTrue(message.contains("CUSTOMERS") && message.contains("REGION"), message);
         sql.query("PUBLISH TABLE orders TO " + at("o"));
-        // It says how a table is published.
+        // Layout options are valid only when publishing.
         sql.fails("22023", "SHOW SNAPSHOTS FROM " + at("o") + " WITH (partition_by = 'id')");
     }
 
-    private void refused(String state, String options) {
+    private void assertRejected(String state, String options) {
         sql.fails(state, "PUBLISH TABLE orders TO " + at("o") + " WITH (" + options + ")");
         sql.fails("42704", "SHOW SNAPSHOTS FROM " + at("o"));
     }
 
-    /** Files of a layout whose column is gone are expired as others are. */
     @Test
-    void versionsOfAnEarlierLayoutExpire() throws SQLException {
+    void expiresVersionsPartitionedByDroppedColumn() throws SQLException {
         sql.query("PUBLISH TABLE orders TO " + at("o") + " WITH (partition_by = 'region', sort_by = 'region')");
         sql.run("DELETE FROM orders WHERE id = 1");
         sql.query("PUBLISH TABLE orders TO " + at("o") + " WITH (partition_by = 'region', sort_by = 'region')");
@@ -167,16 +166,15 @@ class PublishedLayoutsSqlTest {
         assertEquals(partitionedFiles("o"), filesIn("o"), "files of expired versions are gone");
     }
 
-    /** Rather now than each time in the background. */
     @Test
-    void aPublicationThatCannotBeIsNotCreated() throws SQLException {
+    void createPublicationRejectsInvalidLayout() throws SQLException {
         sql.fails("42703", "CREATE PUBLICATION p FOR TABLE orders TO " + at("o") + " WITH (sort_by = 'nowhere')");
         assertEquals(List.of("0"), sql.query("SELECT count(*) FROM information_schema.tarn_publications"));
     }
 
-    /** Expiring is a part of it, which is given the same options. */
+    /** The publication also passes its layout options to expiry, which must ignore them. */
     @Test
-    void aPublicationKeepsItsLayout() throws Exception {
+    void publicationAppliesLayout() throws Exception {
         sql.run(
                 "CREATE PUBLICATION p FOR TABLE orders TO " + at("o")
                         + " EVERY INTERVAL '1' SECOND RETAIN 1 VERSIONS WITH (partition_by = 'bucket(2, id)', sort_by = 'region')");
@@ -186,14 +184,15 @@ class PublishedLayoutsSqlTest {
         assertEquals(List.of("1", "2", "4", "5"), sql.query("SELECT id FROM snapshot(" + at("o") + ") ORDER BY id"));
         sql.run("ALTER PUBLICATION p PAUSE");
         assertEquals(
-                List.of("0"), sql.query("SELECT failures FROM information_schema.tarn_publications"), "expiring, too");
+                List.of("0"),
+                sql.query("SELECT failures FROM information_schema.tarn_publications"),
+                "expiry also succeeded");
         assertEquals(List.of("ID_bucket_2_8=0", "ID_bucket_2_8=1"), partitions("o"));
         sql.run("DROP PUBLICATION p");
     }
 
-    /** Its options name columns: after a renaming they are given anew. */
     @Test
-    void aPublicationGetsAnotherLayout() throws Exception {
+    void alterPublicationChangesLayout() throws Exception {
         sql.run("CREATE PUBLICATION p FOR TABLE orders TO " + at("o")
                 + " EVERY INTERVAL '1' SECOND WITH (partition_by = 'region', sort_by = 'total')");
         sql.awaitPublished(5);

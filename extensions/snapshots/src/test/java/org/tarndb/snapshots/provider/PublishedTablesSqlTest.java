@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.testkit.SqlClient;
 
-/** Published tables through JDBC: everything from the statement to the files and back. */
+/** End-to-end tests of publishing and reading through SQL. */
 class PublishedTablesSqlTest {
     @TempDir
     Path directory;
@@ -49,7 +49,7 @@ class PublishedTablesSqlTest {
     }
 
     @Test
-    void aTableIsPublishedReadAndRestored() throws SQLException {
+    void publishesReadsAndRestoresTable() throws SQLException {
         List<String> rows = sql.query("SELECT * FROM t ORDER BY id");
         publish(at("t"));
         sql.run("UPDATE t SET name = 'changed' WHERE id = 2");
@@ -69,7 +69,7 @@ class PublishedTablesSqlTest {
     }
 
     @Test
-    void tagsAreKeptWhenVersionsExpire() throws SQLException {
+    void expiryRetainsTaggedVersions() throws SQLException {
         for (int version = 1; version <= 3; version++) {
             sql.run("UPDATE t SET name = 'of version " + version + "'");
             publish(at("t"));
@@ -85,7 +85,7 @@ class PublishedTablesSqlTest {
     }
 
     @Test
-    void aPublicationFollowsTheTable() throws Exception {
+    void publicationPublishesChanges() throws Exception {
         sql.run("CREATE PUBLICATION p FOR TABLE t TO " + at("t") + " EVERY INTERVAL '1' SECOND RETAIN 2 VERSIONS");
         String ids = "SELECT id FROM snapshot(" + at("t") + ") ORDER BY id";
         sql.awaitPublished(3);
@@ -95,14 +95,12 @@ class PublishedTablesSqlTest {
         assertEquals(List.of("1", "2", "3", "4"), sql.query(ids));
         sql.run("DROP PUBLICATION p");
         String publications = "SELECT * FROM information_schema.tarn_publications";
-        sql.await(
-                "the end of what was published when it was dropped",
-                () -> sql.query(publications).isEmpty());
+        sql.await("the drop to complete", () -> sql.query(publications).isEmpty());
     }
 
-    /** A tag is a version of the metadata, and has no rows of its own. */
+    /** The tag consumes metadata version 2 without adding a snapshot. */
     @Test
-    void whatHasNotChangedHasTheVersionThatItHad() throws Exception {
+    void unchangedTableKeepsVersionNumber() throws Exception {
         String publish = "PUBLISH TABLE t TO " + at("t");
         assertEquals(List.of("1"), sql.column("version", publish));
         sql.run("CREATE TAG x ON " + at("t"));
@@ -112,9 +110,8 @@ class PublishedTablesSqlTest {
         assertEquals(List.of("3"), sql.column("version", publish));
     }
 
-    /** It does not move to the place of its publication, which was that of both. */
     @Test
-    void aTableStaysWhereItIsWhenAnotherOneLeavesItsPublication() throws Exception {
+    void lastTableOfPublicationKeepsItsSubdirectory() throws Exception {
         sql.run("CREATE TABLE other (g INT PRIMARY KEY)");
         sql.run("CREATE PUBLICATION p FOR TABLE t, other TO " + at("both")
                 + " EVERY INTERVAL '1' SECOND WITH (\"partition_by.other\" = 'g')");
@@ -128,32 +125,32 @@ class PublishedTablesSqlTest {
         sql.run("DROP PUBLICATION p");
     }
 
-    /** Avro does not notice it. */
+    /** Avro itself does not detect truncation. */
     @Test
-    void whatWasCutOffIsReadByNobodyAndTakesNoFileWithIt() throws Exception {
+    void truncatedManifestFailsQueriesAndExpiry() throws Exception {
         for (int i = 4; i < 8; i++) {
             publish(at("t"));
             sql.run("INSERT INTO t (id) VALUES (" + i + ")");
             sql.run("UPDATE t SET id = id + 10 WHERE id = " + (i - 1));
         }
         publish(at("t"));
-        String question = "SELECT id FROM snapshot(" + at("t") + ") ORDER BY id";
-        String rows = sql.query(question).toString();
+        String query = "SELECT id FROM snapshot(" + at("t") + ") ORDER BY id";
+        String rows = sql.query(query).toString();
         Path metadata = directory.resolve("t/metadata");
         List<Path> manifests;
         try (Stream<Path> files = Files.list(metadata)) {
             manifests = files.filter(file -> file.toString().endsWith(".avro")).toList();
         }
-        int noticed = 0;
+        int detected = 0;
         for (Path manifest : manifests) {
-            byte[] whole = Files.readAllBytes(manifest);
-            for (int length : new int[] {whole.length - 1, whole.length / 2}) {
-                Files.write(manifest, Arrays.copyOf(whole, length));
+            byte[] original = Files.readAllBytes(manifest);
+            for (int length : new int[] {original.length - 1, original.length / 2}) {
+                Files.write(manifest, Arrays.copyOf(original, length));
                 try {
-                    assertEquals(rows, sql.query(question).toString(), "of an earlier version");
+                    assertEquals(rows, sql.query(query).toString(), "the manifest is unused by the latest version");
                 } catch (SQLException e) {
                     assertEquals("XX001", e.getSQLState(), e::toString);
-                    noticed++;
+                    detected++;
                     List<Path> before = filesOfTable();
                     SQLException expiry = assertThrows(
                             SQLException.class,
@@ -161,11 +158,11 @@ class PublishedTablesSqlTest {
                     assertEquals("XX001", expiry.getSQLState(), expiry::toString);
                     assertTrue(filesOfTable().containsAll(before));
                 }
-                Files.write(manifest, whole);
-                assertEquals(rows, sql.query(question).toString());
+                Files.write(manifest, original);
+                assertEquals(rows, sql.query(query).toString());
             }
         }
-        assertTrue(noticed >= 4, noticed + " damages of " + manifests);
+        assertTrue(detected >= 4, detected + " corruptions detected in " + manifests);
     }
 
     private List<Path> filesOfTable() throws IOException {
@@ -175,7 +172,7 @@ class PublishedTablesSqlTest {
     }
 
     @Test
-    void whatDidNoHarmIsAWarning() throws Exception {
+    void reportsHintFailureAsWarning() throws Exception {
         publish(at("t"));
         assertNull(sql.warnings());
         Path hint = directory.resolve("t/metadata/version-hint.text");
@@ -189,7 +186,7 @@ class PublishedTablesSqlTest {
         assertTrue(warning.toString().contains("version 2 of "), warning::toString);
         assertNull(warning.getNextWarning());
         sql.query("SELECT COUNT(*) FROM snapshot(" + at("t") + ")");
-        assertNull(sql.warnings(), "of the last execution");
+        assertNull(sql.warnings(), "warnings are cleared by the next statement");
 
         sql.run("INSERT INTO t (id) VALUES (5)");
         sql.run("CREATE PUBLICATION p FOR TABLE t TO " + at("t"));
@@ -201,9 +198,9 @@ class PublishedTablesSqlTest {
         assertEquals(List.of("5"), sql.query("SELECT COUNT(*) FROM snapshot(" + at("t") + ")"));
     }
 
-    /** Files that are not there can't be read: what is needed to see that nothing has changed is not in them. */
+    /** Hides the data files to show that an unchanged table is recognized without reading them. */
     @Test
-    void afterAnOpeningFilesAreReadOnlyWhereRowsHaveChanged() throws Exception {
+    void readsFilesAfterRestartOnlyIfTableChanged() throws Exception {
         String url = "jdbc:tarn:" + directory.resolve("db");
         String publish = "PUBLISH TABLE t TO " + at("kept");
         try (SqlClient first = new SqlClient(url)) {
@@ -219,7 +216,7 @@ class PublishedTablesSqlTest {
             second.run("INSERT INTO t VALUES (3)", "SHUTDOWN");
         }
         try (SqlClient third = new SqlClient(url)) {
-            assertThrows(SQLException.class, () -> third.run(publish), "it has changed");
+            assertThrows(SQLException.class, () -> third.run(publish), "a changed table needs its data files");
             Files.move(hidden, data);
             assertEquals(List.of("2"), third.column("VERSION", publish));
             assertEquals(List.of("1", "2", "3"), sql.query("SELECT * FROM snapshot(" + at("kept") + ") ORDER BY id"));
@@ -228,7 +225,7 @@ class PublishedTablesSqlTest {
     }
 
     @Test
-    void severalTablesArePublishedTogether() throws SQLException {
+    void publishesMultipleTables() throws SQLException {
         sql.run("CREATE TABLE u (x INT)");
         sql.run("INSERT INTO u VALUES (7)");
         assertEquals(

@@ -3,7 +3,7 @@ package org.tarndb.snapshots.provider;
 import java.sql.SQLException;
 import org.tarndb.snapshots.testkit.SqlClient;
 
-/** A database of its own with a table T of three rows. */
+/** A client of a private database that has a three-row table {@code t}. */
 final class PublishingClient extends SqlClient {
     PublishingClient() throws SQLException {
         run(
@@ -11,7 +11,7 @@ final class PublishingClient extends SqlClient {
                 "INSERT INTO t VALUES (1, 'one'), (2, 'two'), (3, 'three')");
     }
 
-    /** Publishes T after a change, so that there is a new version. */
+    /** Modifies and publishes the table, which always creates a new version. */
     void publish(String to) throws SQLException {
         run("UPDATE t SET name = name || '.'", "PUBLISH TABLE t TO " + to);
     }

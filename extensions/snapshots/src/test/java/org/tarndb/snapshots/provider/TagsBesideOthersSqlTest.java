@@ -25,8 +25,8 @@ import org.tarndb.snapshots.testkit.StoreCall.Operation;
 import org.tarndb.snapshots.testkit.StoreFaults;
 
 /**
- * Tags and expiry while others publish, tag and expire, and on stores that fail: at each call of a statement, and at several that
- * follow each other. What a statement says is true of what is there afterwards.
+ * Tests tagging and expiry with concurrent changes and store failures at each call. The reported outcome must match the
+ * resulting state.
  */
 class TagsBesideOthersSqlTest {
     private static final String OBJECT_STORE = "object_store";
@@ -36,8 +36,8 @@ class TagsBesideOthersSqlTest {
 
     private SqlClient sql;
     private SqlClient other;
-    private int places;
-    private String at = "";
+    private int locationCount;
+    private String location = "";
 
     @BeforeEach
     void open() throws SQLException {
@@ -55,29 +55,24 @@ class TagsBesideOthersSqlTest {
         sql.close();
     }
 
-    /** What a statement meets before some of its calls, or after them, which are those of a kind. For one thread. */
+    /** Runs an event before or after a range of matching store calls. Not thread-safe. */
     private static final class Meeting implements StoreFaults {
-        private final Predicate<StoreCall> kind;
+        private final Predicate<StoreCall> filter;
         private final int from;
         private final int to;
         private final boolean isAfter;
         private final Event event;
         private int calls;
-        private boolean isMet;
-        private boolean happens;
+        private boolean matched;
+        private boolean running;
 
-        /**
-         * Before calls.
-         *
-         * @param from the first of them, counted from 0
-         * @param to the first that is none of them any more
-         */
-        Meeting(Predicate<StoreCall> kind, int from, int to, Event event) {
-            this(kind, from, to, false, event);
+        /** Runs the event before the zero-based calls {@code from} (inclusive) to {@code to} (exclusive). */
+        Meeting(Predicate<StoreCall> filter, int from, int to, Event event) {
+            this(filter, from, to, false, event);
         }
 
-        Meeting(Predicate<StoreCall> kind, int from, int to, boolean isAfter, Event event) {
-            this.kind = kind;
+        Meeting(Predicate<StoreCall> filter, int from, int to, boolean isAfter, Event event) {
+            this.filter = filter;
             this.from = from;
             this.to = to;
             this.isAfter = isAfter;
@@ -86,31 +81,31 @@ class TagsBesideOthersSqlTest {
 
         @Override
         public void before(StoreCall call) throws IOException {
-            if (happens) {
-                return; // what others call meanwhile is theirs
+            if (running) {
+                return; // ignore the event's own calls
             }
-            isMet = kind.test(call) && calls >= from && calls < to;
-            calls += kind.test(call) ? 1 : 0;
-            if (isMet && !isAfter) {
-                happen();
+            matched = filter.test(call) && calls >= from && calls < to;
+            calls += filter.test(call) ? 1 : 0;
+            if (matched && !isAfter) {
+                fire();
             }
         }
 
         @Override
         public void after(StoreCall call) throws IOException {
-            if (isMet && isAfter && !happens) {
-                happen();
+            if (matched && isAfter && !running) {
+                fire();
             }
         }
 
-        private void happen() throws IOException {
-            happens = true;
+        private void fire() throws IOException {
+            running = true;
             try {
                 event.happen();
             } catch (SQLException e) {
                 throw new IllegalStateException(e);
             } finally {
-                happens = false;
+                running = false;
             }
         }
 
@@ -125,7 +120,7 @@ class TagsBesideOthersSqlTest {
 
     @FunctionalInterface
     private interface Event {
-        void happen() throws SQLException, IOException;
+        void fire() throws SQLException, IOException;
     }
 
     private static boolean isClaim(StoreCall call) {
@@ -134,67 +129,68 @@ class TagsBesideOthersSqlTest {
     }
 
     private void change() throws SQLException {
-        sql.run("UPDATE t SET x = x + 1", "PUBLISH TABLE t TO " + at);
+        sql.run("UPDATE t SET x = x + 1", "PUBLISH TABLE t TO " + location);
     }
 
-    /** A table at a new place: versions 1, 2, and 4, the second being tagged old. */
+    /** Publishes versions 1, 2 and 4 to a new location and tags version 2 as "old". */
     private void publish(String store) throws SQLException {
-        String place = directory.resolve("t" + places++).toString();
-        at = store.equals(OBJECT_STORE)
-                ? "'faulty-file://" + place + "'"
-                : "'faulty-file://" + place + "?manifest_store=test:directory:" + place + "-rows'";
+        String path = directory.resolve("t" + locationCount++).toString();
+        location = store.equals(OBJECT_STORE)
+                ? "'faulty-file://" + path + "'"
+                : "'faulty-file://" + path + "?manifest_store=test:directory:" + path + "-rows'";
         FaultyStores.use(new ScriptedFaults());
         change();
         change();
-        sql.run("CREATE TAG old ON " + at + " VERSION 2");
+        sql.run("CREATE TAG old ON " + location + " VERSION 2");
         change();
     }
 
-    /** With the versions that have them. All versions can be read. */
+    /** Returns the tags as "version=tag" pairs and asserts that every version is readable. */
     private String tags() throws SQLException {
-        List<String> versions = sql.column("VERSION", "SHOW SNAPSHOTS FROM " + at);
-        List<String> tags = sql.column("TAGS", "SHOW SNAPSHOTS FROM " + at);
+        List<String> versions = sql.column("VERSION", "SHOW SNAPSHOTS FROM " + location);
+        List<String> tags = sql.column("TAGS", "SHOW SNAPSHOTS FROM " + location);
         List<String> tagged = new ArrayList<>();
         for (int i = 0; i < versions.size(); i++) {
             assertEquals(
                     List.of("1"),
-                    sql.query("SELECT COUNT(*) FROM snapshot(" + at + ", " + versions.get(i) + ") WHERE x >= 0"));
-            String ofVersion = String.valueOf(tags.get(i));
-            if (!ofVersion.equals("null")) {
-                tagged.add(versions.get(i) + "=" + ofVersion);
+                    sql.query("SELECT COUNT(*) FROM snapshot(" + location + ", " + versions.get(i) + ") WHERE x >= 0"));
+            String versionTags = String.valueOf(tags.get(i));
+            if (!versionTags.equals("null")) {
+                tagged.add(versions.get(i) + "=" + versionTags);
             }
         }
         return String.join(" ", tagged);
     }
 
-    /** @return null where it has succeeded */
+    /** Runs a statement and returns its error, or null on success. */
     private @Nullable SQLException failureOf(String statement) {
         try {
-            other.run(statement.replace("#at", at));
+            other.run(statement.replace("#at", location));
             return null;
         } catch (SQLException e) {
             return e;
         }
     }
 
-    /** Fails one call, or it and all that follow; a lost answer is one of a call that was done. */
-    private void whatIsSaidIsTrue(String store, String statement, String before, String after) throws SQLException {
+    /** Injects single and persistent failures before and after each call, and compares the outcome with the tags. */
+    private void assertOutcomeMatchesTags(String store, String statement, String before, String after)
+            throws SQLException {
         for (int length : List.of(1, Integer.MAX_VALUE)) {
-            for (boolean isDone : List.of(false, true)) {
+            for (boolean afterCall : List.of(false, true)) {
                 boolean wasReached = true;
                 for (int call = 0; wasReached; call++) {
                     publish(store);
                     assertEquals(before, tags());
-                    Meeting fault = failing(call, length, isDone);
+                    Meeting fault = failing(call, length, afterCall);
                     FaultyStores.use(fault);
                     SQLException failure = failureOf(statement);
                     FaultyStores.use(new ScriptedFaults());
-                    String seen = tags();
-                    String meeting = statement + ", call " + call + ", " + length + ", " + isDone + ": " + failure;
+                    String actual = tags();
+                    String context = statement + ", call " + call + ", " + length + ", " + afterCall + ": " + failure;
                     if (failure == null) {
-                        assertEquals(after, seen, meeting);
+                        assertEquals(after, actual, context);
                     } else if (!"08007".equals(failure.getSQLState())) {
-                        assertEquals(before, seen, meeting);
+                        assertEquals(before, actual, context);
                     }
                     wasReached = fault.wasReached();
                 }
@@ -202,10 +198,10 @@ class TagsBesideOthersSqlTest {
         }
     }
 
-    private static Meeting failing(int call, int length, boolean isDone) {
+    private static Meeting failing(int call, int length, boolean afterCall) {
         int to = length == 1 ? call + 1 : length;
-        return new Meeting(every -> true, call, to, isDone, () -> {
-            throw new IOException("The test fails it");
+        return new Meeting(anyCall -> true, call, to, afterCall, () -> {
+            throw new IOException("injected failure");
         });
     }
 
@@ -217,22 +213,21 @@ class TagsBesideOthersSqlTest {
         "directory, CREATE TAG new ON #at VERSION 1, 2=old, 1=new 2=old",
         "directory, DROP TAG old ON #at, 2=old, ''"
     })
-    void aTagIsThereIfAndOnlyIfTheStatementSaysSo(String store, String statement, String before, String after)
-            throws SQLException {
-        whatIsSaidIsTrue(store, statement, before, after);
+    void reportedOutcomeMatchesTags(String store, String statement, String before, String after) throws SQLException {
+        assertOutcomeMatchesTags(store, statement, before, after);
     }
 
-    /** The kinds of changes that others make, each as often as wanted. */
-    private Event others(String what) {
-        return switch (what) {
+    /** Returns a repeatable concurrent operation. */
+    private Event concurrentOperation(String operation) {
+        return switch (operation) {
             case "publish" -> this::change;
-            case "tag" -> () -> sql.run("CREATE TAG theirs ON " + at + " VERSION 1");
+            case "tag" -> () -> sql.run("CREATE TAG theirs ON " + location + " VERSION 1");
             case "expire" ->
                 () -> {
                     change();
-                    sql.run("EXPIRE SNAPSHOTS FROM " + at + " RETAIN 2 VERSIONS");
+                    sql.run("EXPIRE SNAPSHOTS FROM " + location + " RETAIN 2 VERSIONS");
                 };
-            default -> throw new IllegalArgumentException(what);
+            default -> throw new IllegalArgumentException(operation);
         };
     }
 
@@ -244,7 +239,7 @@ class TagsBesideOthersSqlTest {
         "directory, publish, 1",
         "directory, expire, 1"
     })
-    void othersMayBeFirstAtAnyCall(String store, String what, int times) throws SQLException {
+    void toleratesConcurrentChangeAtAnyCall(String store, String operation, int times) throws SQLException {
         for (String statement : List.of(
                 "CREATE TAG new ON #at VERSION 2",
                 "CREATE TAG old ON #at",
@@ -253,138 +248,138 @@ class TagsBesideOthersSqlTest {
             boolean wasReached = true;
             for (int call = 0; wasReached; call++) {
                 publish(store);
-                Meeting meeting = new Meeting(every -> true, call, call + times, others(what));
-                FaultyStores.use(meeting);
+                Meeting interference = new Meeting(anyCall -> true, call, call + times, concurrentOperation(operation));
+                FaultyStores.use(interference);
                 SQLException failure = failureOf(statement);
                 FaultyStores.use(new ScriptedFaults());
-                if (failure == null || !mayBeForgotten(store, what)) {
+                if (failure == null || !mayExpireClaim(store, operation)) {
                     assertEquals(null, failure, statement + ", call " + call + ": " + failure);
                     assertTagsAfter(statement);
                 } else {
                     assertEquals("08007", failure.getSQLState(), statement + ", call " + call + ": " + failure);
                 }
-                wasReached = meeting.wasReached();
+                wasReached = interference.wasReached();
             }
         }
     }
 
-    /** Metadata that are claimed and not in their place yet may expire: others have finished them, and went on. */
-    private static boolean mayBeForgotten(String store, String what) {
-        return !store.equals(OBJECT_STORE) && what.equals("expire");
+    /** Returns whether another writer can finalize and expire a claimed version, which leaves its outcome unknown. */
+    private static boolean mayExpireClaim(String store, String operation) {
+        return !store.equals(OBJECT_STORE) && operation.equals("expire");
     }
 
     private void assertTagsAfter(String statement) throws SQLException {
-        String seen = tags();
+        String actual = tags();
         if (statement.startsWith("DROP")) {
-            assertEquals("", seen);
+            assertEquals("", actual);
         } else if (statement.equals("CREATE TAG old ON #at")) {
-            assertTrue(seen.matches("\\d+=old"), seen);
+            assertTrue(actual.matches("\\d+=old"), actual);
         } else {
-            assertEquals(statement.contains("new") ? "2=new, old" : "2=old", seen);
+            assertEquals(statement.contains("new") ? "2=new, old" : "2=old", actual);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {OBJECT_STORE, "directory"})
-    void othersMayBeFirstSeveralTimes(String store) throws SQLException {
+    void retriesRepeatedConflicts(String store) throws SQLException {
         for (String statement : List.of(
                 "CREATE TAG new ON #at VERSION 2",
                 "CREATE TAG old ON #at",
                 "DROP TAG old ON #at",
                 "EXPIRE SNAPSHOTS FROM #at RETAIN 1 VERSIONS")) {
             publish(store);
-            Meeting meeting = new Meeting(TagsBesideOthersSqlTest::isClaim, 0, 10, others("publish"));
-            FaultyStores.use(meeting);
+            Meeting interference = new Meeting(TagsBesideOthersSqlTest::isClaim, 0, 10, concurrentOperation("publish"));
+            FaultyStores.use(interference);
             SQLException failure = failureOf(statement);
             FaultyStores.use(new ScriptedFaults());
             assertEquals(null, failure, statement + ": " + failure);
-            assertEquals(10, meeting.times(), statement);
+            assertEquals(10, interference.times(), statement);
             assertTagsAfter(statement);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {OBJECT_STORE, "directory"})
-    void whoIsNeverFirstIsToldHowOftenItWasTried(String store) throws SQLException {
+    void reportsAttemptCountWhenRetriesAreExhausted(String store) throws SQLException {
         for (String statement : List.of(
                 "CREATE TAG new ON #at VERSION 2",
                 "DROP TAG old ON #at",
                 "EXPIRE SNAPSHOTS FROM #at RETAIN 1 VERSIONS")) {
             publish(store);
-            Meeting meeting = new Meeting(TagsBesideOthersSqlTest::isClaim, 0, Integer.MAX_VALUE, others("publish"));
-            FaultyStores.use(meeting);
-            String message = other.fails("40001", statement.replace("#at", at));
+            Meeting interference =
+                    new Meeting(TagsBesideOthersSqlTest::isClaim, 0, Integer.MAX_VALUE, concurrentOperation("publish"));
+            FaultyStores.use(interference);
+            String message = other.fails("40001", statement.replace("#at", location));
             FaultyStores.use(new ScriptedFaults());
-            assertTrue(message.contains(" " + meeting.times() + " times"), meeting.times() + ": " + message);
+            assertTrue(message.contains(" " + interference.times() + " times"), interference.times() + ": " + message);
             assertTrue(message.contains("file://"), message);
             assertEquals("2=old", tags());
         }
     }
 
-    /** Whoever is told that a version is tagged can read it. */
     @ParameterizedTest
     @ValueSource(strings = {OBJECT_STORE, "directory"})
-    void aVersionThatIsTaggedWhileItIsToExpireStays(String store) throws SQLException {
+    void concurrentlyTaggedVersionSurvivesExpiry(String store) throws SQLException {
         int kept = 0;
         boolean wasReached = true;
         for (int call = 0; wasReached; call++) {
             publish(store);
-            List<String> refusals = new ArrayList<>();
-            Meeting meeting = new Meeting(every -> true, call, call + 1, () -> {
+            List<String> errorStates = new ArrayList<>();
+            Meeting interference = new Meeting(anyCall -> true, call, call + 1, () -> {
                 try {
-                    others("tag").happen();
+                    concurrentOperation("tag").happen();
                 } catch (SQLException e) {
-                    refusals.add(e.getSQLState());
+                    errorStates.add(e.getSQLState());
                 }
             });
-            FaultyStores.use(meeting);
+            FaultyStores.use(interference);
             SQLException failure = failureOf("EXPIRE SNAPSHOTS FROM #at RETAIN 1 VERSIONS");
             FaultyStores.use(new ScriptedFaults());
-            wasReached = meeting.wasReached();
+            wasReached = interference.wasReached();
             assertEquals(null, failure, "call " + call + ": " + failure);
-            boolean isTagged = wasReached && refusals.isEmpty();
+            boolean isTagged = wasReached && errorStates.isEmpty();
             assertEquals(isTagged ? "1=theirs 2=old" : "2=old", tags(), "call " + call);
-            refusals.forEach(state -> assertEquals("42704", state));
+            errorStates.forEach(state -> assertEquals("42704", state));
             kept += isTagged ? 1 : 0;
         }
-        assertTrue(kept > 1, "at some calls it is early enough");
+        assertTrue(kept > 1, "the tag wins the race at some calls");
     }
 
     @Test
-    void aNumberThatIsNoVersionIsToldWithThoseNextToIt() throws SQLException {
+    void missingVersionErrorListsNearestVersions() throws SQLException {
         publish(OBJECT_STORE);
         change();
-        sql.run("EXPIRE SNAPSHOTS FROM " + at + " RETAIN 2 VERSIONS"); // 2, 4 and 5 are left
+        sql.run("EXPIRE SNAPSHOTS FROM " + location + " RETAIN 2 VERSIONS"); // retains 2, 4 and 5
         for (String statement : List.of("SELECT * FROM snapshot(#at, #n)", "CREATE TAG x ON #at VERSION #n")) {
-            String written = statement.replace("#at", at);
-            String between = sql.fails("42704", written.replace("#n", "3"));
-            assertTrue(between.contains("no version 3;") && between.contains(" 2 and 4,"), between);
-            String above = sql.fails("42704", written.replace("#n", "6"));
-            assertTrue(above.contains("no version 6;") && above.contains(" 5,"), above);
-            String below = sql.fails("42704", written.replace("#n", "1"));
-            assertTrue(below.contains("no version 1;") && below.contains(" 2,"), below);
+            String template = statement.replace("#at", location);
+            String between = sql.fails("42704", template.replace("#n", "3"));
+            assertTrue(between.contains("no version 3\n") && between.contains(" 2 and 4."), between);
+            String above = sql.fails("42704", template.replace("#n", "6"));
+            assertTrue(above.contains("no version 6\n") && above.contains(" 5."), above);
+            String below = sql.fails("42704", template.replace("#n", "1"));
+            assertTrue(below.contains("no version 1\n") && below.contains(" 2."), below);
         }
     }
 
-    /** However the location was written. */
     @Test
-    void messagesAndPlansHaveTheWholeLocation() throws SQLException {
-        Path place = directory.resolve("whole");
-        at = "'" + place + "'";
+    void errorsAndPlansShowAbsoluteUri() throws SQLException {
+        Path path = directory.resolve("whole");
+        location = "'" + path + "'";
         change();
-        String missing = sql.fails("42704", "DROP TAG x ON " + at);
-        assertTrue(missing.contains("file://" + place), missing);
-        String plan = String.join(" ", sql.column("PLAN", "EXPLAIN SELECT * FROM snapshot(" + at + ")"));
-        assertTrue(plan.contains("file://" + place), plan);
+        String missing = sql.fails("42704", "DROP TAG x ON " + location);
+        assertTrue(missing.contains("file://" + path), missing);
+        String plan = String.join(" ", sql.column("PLAN", "EXPLAIN SELECT * FROM snapshot(" + location + ")"));
+        assertTrue(plan.contains("file://" + path), plan);
     }
 
     @Test
-    void anAgeOfOrphansThatIsTooShortIsRefusedBeforeAnythingExpires() throws SQLException {
+    void rejectsShortOrphanAgeBeforeExpiring() throws SQLException {
         publish(OBJECT_STORE);
         String message = sql.fails(
                 "22023",
-                "EXPIRE SNAPSHOTS FROM " + at + " RETAIN 1 VERSIONS WITH (orphans_older_than = INTERVAL '1' MINUTE)");
+                "EXPIRE SNAPSHOTS FROM " + location
+                        + " RETAIN 1 VERSIONS WITH (orphans_older_than = INTERVAL '1' MINUTE)");
         assertTrue(message.contains("orphans_older_than") && message.contains("INTERVAL '1' HOUR"), message);
-        assertEquals(3, sql.column("VERSION", "SHOW SNAPSHOTS FROM " + at).size());
+        assertEquals(3, sql.column("VERSION", "SHOW SNAPSHOTS FROM " + location).size());
     }
 }

@@ -50,7 +50,7 @@ import org.tarndb.txn.snapshot.SnapshotScan;
 import org.tarndb.txn.snapshot.SnapshotTable;
 import org.tarndb.txn.snapshot.VersionChoice;
 
-/** What SQL calls, on files, with and without a manifest store. */
+/** Tests the provider API on local files, with and without a manifest store. */
 class TarnSnapshotsTest {
     private static final VersionChoice LATEST = new VersionChoice.Latest();
 
@@ -140,7 +140,7 @@ class TarnSnapshotsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {ManifestStores.NONE, "directory"})
-    void eachVersionIsReadAsItWasPublished(String kind) {
+    void readsVersionsByNumberAndTime(String kind) {
         useStore(kind);
         SnapshotLocation location = at("t");
         List<List<String>> expected = new ArrayList<>();
@@ -168,9 +168,8 @@ class TarnSnapshotsTest {
         assertEquals(ErrorCode.SNAPSHOT_NOT_FOUND, code(() -> rows(location, new VersionChoice.Number(4))));
     }
 
-    /** However many versions there are, one of them is opened by the newest metadata. */
     @Test
-    void eachVersionIsFoundByTheNewestMetadataAlone() throws IOException {
+    void opensAnyVersionFromLatestMetadata() throws IOException {
         List<List<String>> expected = new ArrayList<>();
         for (int version = 1; version <= 3; version++) {
             database.put(1, (long) version, "of version " + version);
@@ -194,7 +193,7 @@ class TarnSnapshotsTest {
     }
 
     @Test
-    void tablesPublishedTogetherSaySo() {
+    void tablesPublishedTogetherShareIdAndCsn() {
         List<PublishedTable> published = publish(at("both"), 1, 2);
         assertEquals(2, published.size());
         List<SnapshotInfo> infos = published.stream()
@@ -211,7 +210,7 @@ class TarnSnapshotsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {ManifestStores.NONE, "directory"})
-    void aTagNamesAVersionAndKeepsIt(String kind) throws IOException {
+    void tagProtectsVersionFromExpiry(String kind) throws IOException {
         useStore(kind);
         SnapshotLocation location = at("t");
         List<List<String>> expected = new ArrayList<>();
@@ -259,36 +258,35 @@ class TarnSnapshotsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {SnapshotProperties.CSN, SnapshotProperties.PUBLICATION})
-    void aVersionThatDoesNotSayWhereItIsFromIsDamaged(String property) throws IOException {
+    void missingOriginPropertyIsCorruption(String property) throws IOException {
         publish(at("t"), 1);
         Path metadata = directory.resolve("t/metadata/v1.metadata.json");
-        // Another program writes no checksum.
-        String written = Files.readString(metadata).replaceFirst("\"tarn-crc32c\":\"[0-9a-f]{8}\",", "");
-        Files.writeString(metadata, written.replace(property, "of.another-program"));
-        TarnException damage = assertThrows(TarnException.class, () -> snapshots.list(call, at("t")));
-        assertEquals(ErrorCode.SNAPSHOT_CORRUPTED, damage.code());
-        String message = String.valueOf(damage.getMessage());
+        // Remove the checksum, as another Iceberg writer would.
+        String json = Files.readString(metadata).replaceFirst("\"tarn-crc32c\":\"[0-9a-f]{8}\",", "");
+        Files.writeString(metadata, json.replace(property, "of.another-program"));
+        TarnException error = assertThrows(TarnException.class, () -> snapshots.list(call, at("t")));
+        assertEquals(ErrorCode.SNAPSHOT_CORRUPTED, error.code());
+        String message = String.valueOf(error.getMessage());
         assertTrue(message.contains("version 1 of ") && message.contains(property), message);
     }
 
-    /** Iceberg's word for it: {@code TableProperties.GC_ENABLED}. */
     @Test
-    void nothingExpiresWhereAnotherProgramForbidsToDeleteFiles() throws IOException {
+    void rejectsExpiryWhenGcIsDisabled() throws IOException {
         publish(at("t"), 1);
         database.put(1, 1L, "changed");
         publish(at("t"), 1);
         Path metadata = directory.resolve("t/metadata/v2.metadata.json");
-        String written = Files.readString(metadata).replaceFirst("\"tarn-crc32c\":\"[0-9a-f]{8}\",", "");
-        Files.writeString(metadata, written.replace("\"properties\":{", "\"properties\":{\"gc.enabled\":\"false\","));
-        TarnException refusal = assertThrows(
+        String json = Files.readString(metadata).replaceFirst("\"tarn-crc32c\":\"[0-9a-f]{8}\",", "");
+        Files.writeString(metadata, json.replace("\"properties\":{", "\"properties\":{\"gc.enabled\":\"false\","));
+        TarnException error = assertThrows(
                 TarnException.class, () -> snapshots.expire(call, at("t"), new RetentionPolicy(1, null), null));
-        assertEquals(ErrorCode.OBJECT_NOT_IN_STATE, refusal.code());
-        assertTrue(String.valueOf(refusal.getMessage()).contains("gc.enabled"), refusal.getMessage());
+        assertEquals(ErrorCode.OBJECT_NOT_IN_STATE, error.code());
+        assertTrue(String.valueOf(error.getMessage()).contains("gc.enabled"), error.getMessage());
         assertEquals(2, snapshots.list(call, at("t")).size());
     }
 
     @Test
-    void columnsAreReadInTheOrderAskedForAndRangesLeaveRowsOut() {
+    void scanAppliesProjectionAndRanges() {
         publish(at("t"), 1);
         try (SnapshotTable table = snapshots.open(call, at("t"), LATEST);
                 SnapshotScan scan = table.scan(List.of(1, 0), List.of(new ColumnRange(0, 97L, true, null, false)))) {
@@ -304,41 +302,41 @@ class TarnSnapshotsTest {
     }
 
     @Test
-    void aCanceledScanStops() {
+    void cancellationStopsScan() {
         publish(at("t"), 1);
         Cancellation cancellation = new Cancellation();
         try (SnapshotTable table = snapshots.open(new SnapshotCall(env, warnings::add, cancellation), at("t"), LATEST);
                 SnapshotScan scan = table.scan(List.of(0), List.of())) {
             assertTrue(scan.next());
-            cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "the test"));
+            cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "canceled by test"));
             assertEquals(ErrorCode.QUERY_CANCELED, code(scan::next));
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {ManifestStores.NONE, "directory"})
-    void aCallThatIsCanceledDoesNothing(String kind) {
+    void canceledCallHasNoEffect(String kind) {
         useStore(kind);
         publish(at("t"), 1);
         database.put(1, 1L, "changed");
         publish(at("t"), 1);
         List<SnapshotInfo> before = snapshots.list(call, at("t"));
         Cancellation canceled = new Cancellation();
-        canceled.cancel(new TarnException(ErrorCode.QUERY_TIMEOUT, "the test"));
-        SnapshotCall late = new SnapshotCall(env, warnings::add, canceled);
+        canceled.cancel(new TarnException(ErrorCode.QUERY_TIMEOUT, "canceled by test"));
+        SnapshotCall canceledCall = new SnapshotCall(env, warnings::add, canceled);
         List<Runnable> calls = List.of(
-                () -> snapshots.list(late, at("t")),
-                () -> snapshots.open(late, at("t"), LATEST),
-                () -> snapshots.tag(late, at("t"), "tag", LATEST),
-                () -> snapshots.untag(late, at("t"), "tag", true),
-                () -> snapshots.expire(late, at("t"), new RetentionPolicy(1, null), null));
-        calls.forEach(each -> assertEquals(ErrorCode.QUERY_TIMEOUT, code(each)));
+                () -> snapshots.list(canceledCall, at("t")),
+                () -> snapshots.open(canceledCall, at("t"), LATEST),
+                () -> snapshots.tag(canceledCall, at("t"), "tag", LATEST),
+                () -> snapshots.untag(canceledCall, at("t"), "tag", true),
+                () -> snapshots.expire(canceledCall, at("t"), new RetentionPolicy(1, null), null));
+        calls.forEach(operation -> assertEquals(ErrorCode.QUERY_TIMEOUT, code(operation)));
         assertEquals(before, snapshots.list(call, at("t")));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {ManifestStores.NONE, "directory"})
-    void whatKilledPublicationsLeftIsDeletedWhenItIsOld(String kind) throws IOException {
+    void deletesOnlyOldOrphansWrittenByTarn(String kind) throws IOException {
         useStore(kind);
         for (int version = 1; version <= 3; version++) {
             database.put(1, (long) version, "of version " + version);
@@ -346,9 +344,9 @@ class TarnSnapshotsTest {
         }
         snapshots.tag(call, at("t"), "kept", new VersionChoice.Number(1));
         List<String> first = rows(at("t"), new VersionChoice.Number(1));
-        List<String> clutter = new ArrayList<>(namesOfAnotherPublication());
-        clutter.add("metadata/v9.metadata.json-0b5e0f6e-0000-0000-0000-000000000000");
-        List<String> others = new ArrayList<>(List.of(
+        List<String> orphans = new ArrayList<>(namesOfAnotherPublication());
+        orphans.add("metadata/v9.metadata.json-0b5e0f6e-0000-0000-0000-000000000000");
+        List<String> unrelated = new ArrayList<>(List.of(
                 "README.txt",
                 "data/notes.txt",
                 "data/mine.parquet",
@@ -356,24 +354,24 @@ class TarnSnapshotsTest {
                 "metadata/schema.avro",
                 "metadata/v7.metadata.json.bak"));
         for (String path : namesOfAnotherPublication()) {
-            others.add("data/" + path); // of a table in there
-            others.add("metadata/" + path);
+            unrelated.add("data/" + path); // belongs to a nested table
+            unrelated.add("metadata/" + path);
         }
-        for (String path : Stream.concat(clutter.stream(), others.stream()).toList()) {
+        for (String path : Stream.concat(orphans.stream(), unrelated.stream()).toList()) {
             Path file = directory.resolve("t").resolve(path);
             Files.createDirectories(file.getParent());
             Files.writeString(file, "clutter");
         }
         long files = files("t");
         RetentionPolicy all = new RetentionPolicy(100, null);
-        assertEquals(0, expireIn(Duration.ofHours(71), all).orphans(), "they are too young");
+        assertEquals(0, expireIn(Duration.ofHours(71), all).orphans(), "the orphans are too recent");
         assertEquals(files, files("t"));
-        assertEquals(clutter.size(), expireIn(Duration.ofHours(73), all).orphans());
-        assertEquals(files - clutter.size(), files("t"));
-        for (String path : others) {
+        assertEquals(orphans.size(), expireIn(Duration.ofHours(73), all).orphans());
+        assertEquals(files - orphans.size(), files("t"));
+        for (String path : unrelated) {
             assertTrue(Files.exists(directory.resolve("t").resolve(path)), path);
         }
-        assertEquals(0, expireIn(Duration.ofDays(1000), all).orphans(), "all that is left is needed");
+        assertEquals(0, expireIn(Duration.ofDays(1000), all).orphans(), "no orphans remain");
         assertEquals(first, rows(at("t"), new VersionChoice.Tag("kept")));
         assertEquals(Rows.texts(database.decoded(1)), rows(at("t"), LATEST));
         assertEquals(3, snapshots.list(call, at("t")).size());
@@ -387,7 +385,7 @@ class TarnSnapshotsTest {
                 code(() -> snapshots.expire(call, at("t"), all, Duration.ofMinutes(59))));
     }
 
-    /** As those of the files that are there, but for the UUIDs. */
+    /** Returns the names of the existing files with different UUIDs. */
     private List<String> namesOfAnotherPublication() throws IOException {
         Path table = directory.resolve("t");
         try (Stream<Path> files = Files.walk(table, 2)) {
@@ -395,12 +393,12 @@ class TarnSnapshotsTest {
                     .filter(name -> name.matches("(data|metadata)/.*\\.(avro|parquet)"))
                     .map(name -> name.replaceFirst("\\p{XDigit}{8}(-\\p{XDigit}{4}-)", "0b5e0f6e$1"))
                     .toList();
-            assertTrue(names.size() > 6, "files of data and of deletions, manifests and their lists: " + names);
+            assertTrue(names.size() > 6, "too few files: " + names);
             return names;
         }
     }
 
-    /** Expires when so much time has passed. */
+    /** Runs expiry with the clock advanced by a duration. */
     private ExpiredSnapshots expireIn(Duration later, RetentionPolicy policy) {
         Clock clock = new Clock() {
             @Override
@@ -422,7 +420,7 @@ class TarnSnapshotsTest {
     }
 
     @Test
-    void aDroppedPublicationLeavesNoRowsAndGoesOn() throws IOException {
+    void unregisteredTablesRemainReadableAndWritable() throws IOException {
         useStore("directory");
         List<TableDef> tables = List.of(database.table(1), database.table(2));
         publish(at("both"), 1, 2);
@@ -446,22 +444,21 @@ class TarnSnapshotsTest {
         assertEquals(Rows.texts(database.decoded(1)), rows(at("both/t"), LATEST));
     }
 
-    /** Who only leaves the option out is refused before and after. */
     @Test
-    void whatAStoreHasReleasedIsTakenBackByName() {
+    void leavingManifestStoreRequiresExplicitOption() {
         useStore("directory");
         publish(at("t"), 1);
         snapshots.forget(call, at("t"), List.of(database.table(1)));
         database.put(1, 1L, "changed");
-        SnapshotLocation unsaid = new SnapshotLocation(at("t").uri(), Map.of());
-        assertEquals(ErrorCode.OBJECT_NOT_IN_STATE, code(() -> publish(unsaid, 1)));
+        SnapshotLocation withoutOption = new SnapshotLocation(at("t").uri(), Map.of());
+        assertEquals(ErrorCode.OBJECT_NOT_IN_STATE, code(() -> publish(withoutOption, 1)));
         manifestStore = ManifestStores.NONE;
         assertEquals(2, publish(at("t"), 1).get(0).version());
         database.put(1, 1L, "and again");
-        assertEquals(3, publish(unsaid, 1).get(0).version());
+        assertEquals(3, publish(withoutOption, 1).get(0).version());
     }
 
-    /** Rows of the directory that is a manifest store. */
+    /** Counts the rows in the directory manifest store. */
     private long rowFiles() throws IOException {
         try (Stream<Path> all = Files.walk(directory.resolve("rows"))) {
             return all.filter(path -> path.getFileName().toString().matches("\\d+"))
@@ -469,10 +466,10 @@ class TarnSnapshotsTest {
         }
     }
 
-    /** W6, made to fail by a directory where the hint should be. */
+    /** A directory at the hint's path makes the write fail. */
     @ParameterizedTest
     @ValueSource(strings = {ManifestStores.NONE, "directory"})
-    void whatDidNoHarmIsAWarning(String kind) throws IOException {
+    void reportsHintFailureAsWarning(String kind) throws IOException {
         useStore(kind);
         Files.createDirectories(directory.resolve("t/metadata/version-hint.text/in the way"));
         assertEquals(1, publish(at("t"), 1).get(0).version());
@@ -488,7 +485,7 @@ class TarnSnapshotsTest {
     }
 
     @Test
-    void whatIsWrongIsNamed() {
+    void rejectsInvalidLocationsAndOptions() {
         assertEquals(ErrorCode.SNAPSHOT_NOT_FOUND, code(() -> snapshots.list(call, at("nothing"))));
         assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, code(() -> publish(new SnapshotLocation("", Map.of()), 1)));
         assertEquals(
@@ -503,9 +500,9 @@ class TarnSnapshotsTest {
     }
 
     @Test
-    void aFormatThatIsNotThereIsNamedWithItsModule() {
-        String place = directory.resolve("t").toString();
-        SnapshotLocation lance = new SnapshotLocation(place, Map.of("format", "lance"));
+    void missingFormatErrorNamesModule() {
+        String path = directory.resolve("t").toString();
+        SnapshotLocation lance = new SnapshotLocation(path, Map.of("format", "lance"));
         TarnException error = assertThrows(TarnException.class, () -> publish(lance, 1));
         assertEquals(ErrorCode.FEATURE_NOT_SUPPORTED, error.code());
         assertTrue(String.valueOf(error.getMessage()).contains("tarn-snapshots-lance"), error.getMessage());
@@ -514,13 +511,13 @@ class TarnSnapshotsTest {
         List<TableDef> tables = List.of(database.table(1));
         assertEquals(ErrorCode.FEATURE_NOT_SUPPORTED, code(() -> snapshots.check(tables, lance)));
         assertEquals(ErrorCode.FEATURE_NOT_SUPPORTED, code(() -> snapshots.checkExpirable(lance)));
-        SnapshotLocation sorted = new SnapshotLocation(place, Map.of("format", "lance", "sort_by", "name"));
+        SnapshotLocation sorted = new SnapshotLocation(path, Map.of("format", "lance", "sort_by", "name"));
         assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, code(() -> snapshots.check(tables, sorted)));
         assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, code(() -> publish(sorted, 1)));
         assertFalse(Files.exists(directory.resolve("t")), "nothing is written");
         assertEquals(
                 1,
-                publish(new SnapshotLocation(place, Map.of("format", "Iceberg")), 1)
+                publish(new SnapshotLocation(path, Map.of("format", "Iceberg")), 1)
                         .get(0)
                         .version());
     }

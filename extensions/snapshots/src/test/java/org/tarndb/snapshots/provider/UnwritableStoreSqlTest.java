@@ -16,17 +16,13 @@ import org.tarndb.snapshots.testkit.ScriptedFaults;
 import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
 
-/**
- * A store that can be read and takes nothing, as a file system that is read-only or full: who writes is told that the store
- * failed, and not that nobody knows.
- */
+/** Tests a read-only or full store. Writes must report a definite failure rather than an unknown outcome. */
 class UnwritableStoreSqlTest {
     @TempDir
     Path directory;
 
     private SqlClient sql;
 
-    /** Which writes the store refuses. */
     private enum Refused {
         ALL,
         CLAIMS
@@ -44,32 +40,32 @@ class UnwritableStoreSqlTest {
         sql.close();
     }
 
-    private String at(String manifestStore) {
+    private String location(String manifestStore) {
         String store = manifestStore.equals("directory") ? "directory:" + directory.resolve("rows") : manifestStore;
         return "'faulty-file://" + directory.resolve("t") + "' %s WITH (manifest_store = '" + store + "')";
     }
 
-    private static ScriptedFaults refusing(Refused refused) {
+    private static ScriptedFaults rejecting(Refused rejected) {
         ScriptedFaults faults = new ScriptedFaults().refuse(Operation.PUT_IF_ABSENT, "", ScriptedFaults.ALWAYS);
-        return refused == Refused.ALL ? faults.refuse(Operation.PUT, "", ScriptedFaults.ALWAYS) : faults;
+        return rejected == Refused.ALL ? faults.refuse(Operation.PUT, "", ScriptedFaults.ALWAYS) : faults;
     }
 
-    private void publishVersions(String at) throws SQLException {
+    private void publishVersions(String location) throws SQLException {
         sql.run("CREATE TABLE t (id INT PRIMARY KEY)");
         for (int id = 1; id < 4; id++) {
-            sql.run("INSERT INTO t VALUES (" + id + ")", "PUBLISH TABLE t TO " + String.format(at, ""));
+            sql.run("INSERT INTO t VALUES (" + id + ")", "PUBLISH TABLE t TO " + String.format(location, ""));
         }
-        sql.run("CREATE TAG kept ON " + String.format(at, "VERSION 1"), "INSERT INTO t VALUES (4)");
+        sql.run("CREATE TAG kept ON " + String.format(location, "VERSION 1"), "INSERT INTO t VALUES (4)");
     }
 
-    private void allFail(String at, Refused refused) throws SQLException {
-        FaultyStores.use(refusing(refused));
+    private void assertWritesFail(String location, Refused rejected) throws SQLException {
+        FaultyStores.use(rejecting(rejected));
         String published = "'faulty-file://" + directory.resolve("t") + "'";
         for (String text : new String[] {
-            "PUBLISH TABLE t TO " + String.format(at, ""),
-            "CREATE TAG other ON " + String.format(at, ""),
-            "DROP TAG kept ON " + String.format(at, ""),
-            "EXPIRE SNAPSHOTS FROM " + String.format(at, "RETAIN 1 VERSIONS")
+            "PUBLISH TABLE t TO " + String.format(location, ""),
+            "CREATE TAG other ON " + String.format(location, ""),
+            "DROP TAG kept ON " + String.format(location, ""),
+            "EXPIRE SNAPSHOTS FROM " + String.format(location, "RETAIN 1 VERSIONS")
         }) {
             String message = sql.fails("58030", text);
             assertEquals(2, message.split(Pattern.quote(directory.resolve("t").toString()), -1).length, message);
@@ -82,17 +78,17 @@ class UnwritableStoreSqlTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatIsRefusedHasFailed(Refused refused) throws Exception {
-        String at = at("object_store");
-        publishVersions(at);
-        allFail(at, refused);
+    void rejectedWriteIsDefiniteFailure(Refused rejected) throws Exception {
+        String location = location("object_store");
+        publishVersions(location);
+        assertWritesFail(location, rejected);
     }
 
     @ParameterizedTest
     @ValueSource(strings = "directory")
-    void whereAManifestStoreDecidesToo(String manifestStore) throws Exception {
-        String at = at(manifestStore);
-        publishVersions(at);
-        allFail(at, Refused.ALL);
+    void rejectedWriteIsDefiniteFailureWithManifestStore(String manifestStore) throws Exception {
+        String location = location(manifestStore);
+        publishVersions(location);
+        assertWritesFail(location, Refused.ALL);
     }
 }

@@ -11,20 +11,20 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With and without the option manifest_store at one location. */
+/** Tests mixing statements with and without {@code manifest_store} on one location. */
 class VersionAuthoritySqlTest {
     @TempDir
     Path directory;
 
     private PublishingClient client;
-    private String at;
+    private String location;
     private String external;
 
     @BeforeEach
     void open() throws SQLException {
         client = new PublishingClient();
-        at = "'" + directory.resolve("t") + "'";
-        external = at + " WITH (manifest_store = 'directory:" + directory.resolve("m") + "')";
+        location = "'" + directory.resolve("t") + "'";
+        external = location + " WITH (manifest_store = 'directory:" + directory.resolve("m") + "')";
     }
 
     @AfterEach
@@ -33,60 +33,60 @@ class VersionAuthoritySqlTest {
     }
 
     private List<String> versions() throws SQLException {
-        return client.query("SHOW SNAPSHOTS FROM " + at);
+        return client.query("SHOW SNAPSHOTS FROM " + location);
     }
 
     @Test
-    void whoForgetsTheStoreWritesNothing() throws SQLException {
+    void rejectsWriteThatOmitsManifestStore() throws SQLException {
         client.publish(external);
         client.publish(external);
         client.run("UPDATE t SET name = 'changed'");
-        for (String forgetful : List.of(
-                "PUBLISH TABLE t TO " + at,
-                "CREATE TAG x ON " + at,
-                "EXPIRE SNAPSHOTS FROM " + at + " RETAIN 1 VERSIONS")) {
-            String message = client.fails("55000", forgetful);
+        for (String statement : List.of(
+                "PUBLISH TABLE t TO " + location,
+                "CREATE TAG x ON " + location,
+                "EXPIRE SNAPSHOTS FROM " + location + " RETAIN 1 VERSIONS")) {
+            String message = client.fails("55000", statement);
             assertTrue(message.contains("manifest_store"), message);
         }
         assertEquals(2, versions().size());
-        assertEquals(3, client.query("SELECT * FROM snapshot(" + at + ", 1)").size(), "reading needs no option");
+        assertEquals(
+                3, client.query("SELECT * FROM snapshot(" + location + ", 1)").size(), "reading needs no option");
         client.publish(external);
         client.run("CREATE TAG x ON " + external.replace(" WITH", " VERSION 1 WITH"));
         client.run("EXPIRE SNAPSHOTS FROM " + external.replace(" WITH", " RETAIN 1 VERSIONS WITH"));
         client.publish(external);
-        assertEquals(3, versions().size(), "the tagged one, that before and the newest");
+        assertEquals(3, versions().size(), "the tagged version and the last two");
     }
 
     @Test
-    void aStoreTakesOverATableThatHadNone() throws SQLException {
-        client.publish(at);
-        client.run("CREATE TAG x ON " + at);
-        client.publish(at);
+    void manifestStoreAdoptsExistingTable() throws SQLException {
+        client.publish(location);
+        client.run("CREATE TAG x ON " + location);
+        client.publish(location);
         client.publish(external);
-        client.fails("55000", "CREATE TAG y ON " + at);
+        client.fails("55000", "CREATE TAG y ON " + location);
         client.publish(external);
         assertEquals(4, versions().size());
     }
 
     @Test
-    void aStoreTakesOverATableThatHasNotChanged() throws SQLException {
+    void manifestStoreAdoptsUnchangedTable() throws SQLException {
         client.run("CREATE TABLE still (id INT PRIMARY KEY)", "INSERT INTO still VALUES (1)");
-        String publish = "PUBLISH TABLE still TO " + at;
+        String publish = "PUBLISH TABLE still TO " + location;
         String withStore = "PUBLISH TABLE still TO " + external;
         client.run(publish, publish);
         assertEquals(List.of("2"), client.column("VERSION", withStore));
-        assertEquals(List.of("2"), client.column("VERSION", withStore), "it is taken over once");
+        assertEquals(List.of("2"), client.column("VERSION", withStore), "adoption adds only one version");
         client.fails("55000", publish);
-        assertEquals(List.of("1"), client.query("SELECT * FROM snapshot(" + at + ")"));
+        assertEquals(List.of("1"), client.query("SELECT * FROM snapshot(" + location + ")"));
     }
 
-    /** Also when its first write is no publication. */
     @Test
-    void aTagIsAVersionOfTheStoreToo() throws SQLException {
-        client.publish(at);
+    void manifestStoreAdoptsTableOnCreateTag() throws SQLException {
+        client.publish(location);
         client.run("CREATE TAG x ON " + external);
         client.run("UPDATE t SET name = 'changed'");
-        client.fails("55000", "PUBLISH TABLE t TO " + at);
+        client.fails("55000", "PUBLISH TABLE t TO " + location);
         client.publish(external);
         assertEquals(2, versions().size());
     }

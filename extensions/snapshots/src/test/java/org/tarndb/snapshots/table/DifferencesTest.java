@@ -23,7 +23,7 @@ import org.tarndb.storage.tree.TreeEditor;
 class DifferencesTest {
     private static final int RANGES = 30;
 
-    /** Few differences, which are kept, and more than are. */
+    /** Returns change counts below and above the cache limit. */
     static Stream<Arguments> cases() {
         return Stream.of(Arguments.of(1L, 0), Arguments.of(2L, 1), Arguments.of(3L, 3_000), Arguments.of(4L, 130_000));
     }
@@ -33,7 +33,7 @@ class DifferencesTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void theyAreThoseOfTwoMapsInEachRange(long seed, int changes) {
+    void matchesMapModelInEveryRange(long seed, int changes) {
         Random random = new Random(seed);
         int ids = 2 * changes + 1_000;
         TreeBuilder<byte[]> builder = Tree.builder();
@@ -48,14 +48,14 @@ class DifferencesTest {
             change(editor, random.nextInt(ids), random.nextInt(4));
         }
         Differences differences = new Differences(first, editor.build(), () -> {});
-        assertEquals(expected(0, ids), inWords(differences.all()), "seed " + seed);
+        assertEquals(expected(0, ids), describe(differences.all()), "seed " + seed);
         for (int i = 0; i < RANGES; i++) {
             int from = random.nextInt(ids);
             int to = from + random.nextInt(ids / 50);
             KeyRange range = new KeyRange(key(from), random.nextBoolean(), key(to), random.nextBoolean());
             assertEquals(
                     expected(range.fromInclusive() ? from : from + 1, range.toInclusive() ? to : to - 1),
-                    inWords(differences.in(range)),
+                    describe(differences.in(range)),
                     () -> "seed " + seed + ", " + from + " to " + to);
         }
     }
@@ -82,22 +82,22 @@ class DifferencesTest {
     }
 
     private List<String> expected(int from, int to) {
-        List<String> words = new ArrayList<>();
+        List<String> descriptions = new ArrayList<>();
         for (int id = from; id <= to; id++) {
             String old = before.get(id);
-            String now = after.get(id);
-            if (old == null ? now != null : !old.equals(now)) {
-                words.add(id + ": " + old + " -> " + now);
+            String current = after.get(id);
+            if (old == null ? current != null : !old.equals(current)) {
+                descriptions.add(id + ": " + old + " -> " + current);
             }
         }
-        return words;
+        return descriptions;
     }
 
-    private static List<String> inWords(Iterator<Difference> differences) {
-        List<String> words = new ArrayList<>();
-        differences.forEachRemaining(difference -> words.add(ByteBuffer.wrap(difference.key())
+    private static List<String> describe(Iterator<Difference> differences) {
+        List<String> descriptions = new ArrayList<>();
+        differences.forEachRemaining(difference -> descriptions.add(ByteBuffer.wrap(difference.key())
                         .getInt() + ": " + text(difference.before()) + " -> " + text(difference.after())));
-        return words;
+        return descriptions;
     }
 
     private static @Nullable String text(byte @Nullable [] row) {

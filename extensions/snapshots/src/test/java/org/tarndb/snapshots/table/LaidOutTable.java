@@ -34,18 +34,18 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.publication.LastPublished;
 
-/** A table that is published in a layout, in files of few rows, and what its data files are. */
+/** A fixture that publishes one table in small files and inspects their layout. */
 final class LaidOutTable {
-    private static final String PLACE = "public/t/";
+    private static final String PREFIX = "public/t/";
 
-    /** A data file of the newest snapshot: its partition as text, and its rows that are not deleted, in the file's order. */
+    /** The partition path and live rows, in file order, of a data file. */
     record DataFileRows(String partition, List<@Nullable Object[]> rows) {}
 
     final SampleDatabase database = new SampleDatabase();
     final LastPublished held = LastPublished.inMemory();
-    /** Data files that were opened. */
+    /** The keys of the data files that were opened. */
     final List<String> opened = new ArrayList<>();
-    /** The greatest numbers of temporary files, of data and of sorts, when a file went to the store. */
+    /** The peak number of temporary data files, sampled at each upload. */
     int mostDataFiles;
 
     int mostSortFiles;
@@ -59,7 +59,7 @@ final class LaidOutTable {
         this.sortMemory = sortMemory;
     }
 
-    /** A table with the columns ID, a BIGINT and the primary key, C1, C2 and so on. */
+    /** Defines a table with the BIGINT primary key {@code id} and the columns {@code c1}, {@code c2} and so on. */
     void define(SqlType... types) {
         List<ColumnDef> columns = new ArrayList<>(List.of(new ColumnDef("ID", SqlType.BIGINT, false, null)));
         for (SqlType type : types) {
@@ -78,7 +78,7 @@ final class LaidOutTable {
         PublishOptions options = PublishOptions.in(temporary)
                 .withFiles(6 << 10, new ParquetOptions(3 << 10, 1 << 10, 50))
                 .withSortMemory(sortMemory);
-        Target target = new Target(1, PLACE, new LayoutOptions(partitionBy, sortBy));
+        Target target = new Target(1, PREFIX, new LayoutOptions(partitionBy, sortBy));
         return new TableSnapshotWriter(Env.system(), store, log(), options, held)
                 .publish(
                         new Publication(UUID.randomUUID(), "db", database.version(), List.of(target)),
@@ -87,12 +87,11 @@ final class LaidOutTable {
     }
 
     TableSnapshotReader reader() {
-        return TableSnapshotReader.open(store, log(), PLACE);
+        return TableSnapshotReader.open(store, log(), PREFIX);
     }
 
-    /** The table as Iceberg's library has it. */
     Table iceberg() {
-        return new BaseTable(new PublishedTableOperations(store, log(), PLACE), PLACE);
+        return new BaseTable(new PublishedTableOperations(store, log(), PREFIX), PREFIX);
     }
 
     List<String> expected() {
@@ -118,7 +117,7 @@ final class LaidOutTable {
         return Rows.texts(rows);
     }
 
-    /** How many data files are read for a predicate, and with what result. */
+    /** Adds the matching rows to {@code rows} and returns the number of data files read. */
     int filesRead(ColumnPredicate predicate, List<String> rows) {
         TableSnapshotReader reader = reader();
         SnapshotInfo snapshot = reader.current().orElseThrow();
@@ -129,8 +128,8 @@ final class LaidOutTable {
     }
 
     List<DataFileRows> files() {
-        PublishedTableOperations operations = new PublishedTableOperations(store, log(), PLACE);
-        Table table = new BaseTable(operations, PLACE);
+        PublishedTableOperations operations = new PublishedTableOperations(store, log(), PREFIX);
+        Table table = new BaseTable(operations, PREFIX);
         SnapshotFiles files = new SnapshotFiles(store, operations.io());
         SnapshotInfo snapshot = reader().current().orElseThrow();
         List<DataFileRows> all = new ArrayList<>();
@@ -149,7 +148,7 @@ final class LaidOutTable {
         return all;
     }
 
-    /** Objects in memory, watched. */
+    /** An in-memory store that records reads and temporary file usage. */
     private final class Store extends ForwardingObjectStore {
         Store() {
             super(new MemoryObjectStore(Clock.system()));

@@ -17,7 +17,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** Another layout, and other columns, from one publication to the next. All snapshots stay readable. */
+/** Tests layout and schema changes between snapshots. All snapshots must remain readable. */
 class LayoutEvolutionTest {
     @TempDir
     Path temporary;
@@ -50,7 +50,7 @@ class LayoutEvolutionTest {
     }
 
     @Test
-    void anotherLayoutMeansNewFiles() {
+    void layoutChangeRewritesTable() {
         LaidOutTable table = table();
         publish(table, "", "");
         assertEquals(Kind.FULL, publish(table, "c1", "").kind());
@@ -72,9 +72,9 @@ class LayoutEvolutionTest {
         assertEquals(Kind.INCREMENTAL, publish(table, "", "").kind());
     }
 
-    /** The field of the partitions is known by the column's id; the option names the column as it is called now. */
+    /** Partition fields refer to column IDs, but the option must use the current column name. */
     @Test
-    void aColumnOfThePartitionsIsRenamed() {
+    void supportsRenamingPartitionColumn() {
         LaidOutTable table = table();
         publish(table, "c1", "c2");
         rename(table, 1, "AREA");
@@ -91,7 +91,7 @@ class LayoutEvolutionTest {
     }
 
     @Test
-    void aColumnOfThePartitionsIsDropped() {
+    void supportsDroppingPartitionColumn() {
         LaidOutTable table = table();
         publish(table, "c1, truncate(1, c3)", "c3, c2");
         table.database.define(TableAlterations.withoutColumn(table.database.table(1), 3));
@@ -108,9 +108,8 @@ class LayoutEvolutionTest {
         assertEquals(Kind.FULL, publish(table, "month(c1)", "").kind());
     }
 
-    /** Iceberg reads earlier partitions with the new type; ours are compared within one type alone. */
     @Test
-    void aColumnOfThePartitionsIsWidened() {
+    void wideningPartitionColumnRewritesTable() {
         LaidOutTable table = table();
         publish(table, "c2, c3", "");
         table.database.define(TableAlterations.withChangedColumn(
@@ -126,9 +125,9 @@ class LayoutEvolutionTest {
         assertEquals(Kind.INCREMENTAL, publish(table, "c2, c3", "").kind());
     }
 
-    /** Iceberg's library can't read metadata that have a column and a field of partitions of one name. */
+    /** Iceberg cannot read metadata in which a column and a partition field share a name. */
     @Test
-    void aColumnMayNotHaveTheNameOfAPartitionField() {
+    void rejectsColumnNamedLikePartitionField() {
         LaidOutTable table = table();
         publish(table, "c1", "");
         rename(table, 2, table.iceberg().spec().fields().get(0).name());

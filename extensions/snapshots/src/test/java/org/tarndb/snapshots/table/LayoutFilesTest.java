@@ -27,7 +27,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** Which files are written and read in a layout. */
+/** Tests which files are written and read for partitioned and sorted tables. */
 class LayoutFilesTest {
     private static final long MICROS_PER_DAY = 86_400_000_000L;
     private static final long ENOUGH_MEMORY = 1 << 20;
@@ -35,9 +35,8 @@ class LayoutFilesTest {
     @TempDir
     Path temporary;
 
-    /** Partitions without number cost neither memory nor open files: the rows are sorted in files, and one is written at a time. */
     @Test
-    void manyPartitionsAreWrittenOneAfterTheOther() throws IOException {
+    void writesManyPartitionsOneFileAtATime() throws IOException {
         LaidOutTable table = new LaidOutTable(temporary, 4 << 10);
         table.define(SqlType.INTEGER);
         for (long i = 0; i < 900; i++) {
@@ -51,9 +50,8 @@ class LayoutFilesTest {
         assertEquals(0, table.temporaryFiles(""), "temporary files that are left");
     }
 
-    /** So many small files as there are partitions are no reason to write all rows again, each time. */
     @Test
-    void changesOfManyPartitionsAreWrittenAlone() {
+    void manySmallPartitionsDoNotTriggerCompaction() {
         LaidOutTable table = new LaidOutTable(temporary, ENOUGH_MEMORY);
         table.define(SqlType.INTEGER);
         for (long i = 0; i < 600; i++) {
@@ -69,9 +67,8 @@ class LayoutFilesTest {
         }
     }
 
-    /** The row is deleted where it was and written where it belongs now; no file of another partition is read. */
     @Test
-    void aRowThatMovesLeavesItsOldPartition() {
+    void movingRowReadsOnlyItsOldPartition() {
         LaidOutTable table = new LaidOutTable(temporary, ENOUGH_MEMORY);
         table.define(SqlType.VARCHAR);
         for (long i = 0; i < 400; i++) {
@@ -83,7 +80,7 @@ class LayoutFilesTest {
         PublishResult moved = table.publish("c1", null);
         assertEquals(1, moved.rowsWritten());
         assertEquals(1, moved.rowsDeleted());
-        assertEquals(1, table.opened.size(), "only the file of region 5 is looked through");
+        assertEquals(1, table.opened.size(), "only the file of region 5 is read");
         assertEquals(table.expected(), table.published());
         List<DataFileRows> files = table.files();
         assertEquals(
@@ -99,9 +96,8 @@ class LayoutFilesTest {
         assertEquals(table.expected(), table.published());
     }
 
-    /** In another order than the key's a file is found by its bounds, and read once whatever has changed. */
     @Test
-    void rowsOfSortedFilesAreFoundWhereverTheyLie() {
+    void locatesChangedRowsWithOneReadPerSortedFile() {
         LaidOutTable table = new LaidOutTable(temporary, ENOUGH_MEMORY);
         table.define(SqlType.INTEGER);
         for (long i = 0; i < 3_000; i++) {
@@ -122,7 +118,7 @@ class LayoutFilesTest {
     }
 
     @Test
-    void rowsWithoutPrimaryKeyAreLaidOutToo() {
+    void supportsTableWithoutPrimaryKey() {
         LaidOutTable table = new LaidOutTable(temporary, ENOUGH_MEMORY);
         table.database.define(new TableDef(
                 1,
@@ -145,9 +141,9 @@ class LayoutFilesTest {
         assertEquals(Kind.UNCHANGED, table.publish("truncate(5, a)", "a desc").kind());
     }
 
-    /** Iceberg's library would go over to the greatest numbers there, and conditions would miss the row. */
+    /** Iceberg's transform would wrap around to a large value, and pruning would then miss the row. */
     @Test
-    void numbersThatCannotBeTruncatedAreRefused() {
+    void rejectsTruncateUnderflow() {
         LaidOutTable table = new LaidOutTable(temporary, ENOUGH_MEMORY);
         table.define(SqlType.INTEGER, SqlType.BIGINT, SqlType.decimal(4, 2));
         table.database.put(1, 1L, (long) Integer.MIN_VALUE, Long.MIN_VALUE, new BigDecimal("-99.99"));
@@ -160,7 +156,7 @@ class LayoutFilesTest {
     }
 
     @Test
-    void conditionsRuleOutPartitions() {
+    void predicatesPrunePartitions() {
         LaidOutTable table = new LaidOutTable(temporary, ENOUGH_MEMORY);
         table.define(SqlType.VARCHAR, SqlType.TIMESTAMP, SqlType.UUID);
         for (long i = 0; i < 480; i++) {
@@ -190,9 +186,9 @@ class LayoutFilesTest {
         return columns.get(column).fieldId();
     }
 
-    /** Statistics of files rule out some, too: at most so many are read. */
+    /** Asserts the result and an upper bound on the files read. File statistics may prune further. */
     private static void assertPruned(
-            LaidOutTable table, String partitionBy, ColumnPredicate predicate, int partitions, int mostRead) {
+            LaidOutTable table, String partitionBy, ColumnPredicate predicate, int partitions, int maxFilesRead) {
         table.publish(partitionBy, null);
         List<DataFileRows> files = table.files();
         assertEquals(
@@ -201,18 +197,18 @@ class LayoutFilesTest {
                 partitionBy);
         List<String> rows = new ArrayList<>();
         int read = table.filesRead(predicate, rows);
-        int place = columns(table).stream().map(FileColumn::fieldId).toList().indexOf(predicate.fieldId());
+        int position = columns(table).stream().map(FileColumn::fieldId).toList().indexOf(predicate.fieldId());
         assertEquals(
                 Rows.texts(table.database.decoded(1).stream()
-                        .filter(row -> predicate.test(row[place]))
+                        .filter(row -> predicate.test(row[position]))
                         .collect(Collectors.toList())),
                 rows,
                 partitionBy);
-        assertTrue(read <= mostRead, partitionBy + ": " + read + " files read");
+        assertTrue(read <= maxFilesRead, partitionBy + ": " + read + " files read");
     }
 
     @Test
-    void metadataSayHowFilesAreLaidOut() {
+    void recordsLayoutInMetadata() {
         LaidOutTable table = new LaidOutTable(temporary, ENOUGH_MEMORY);
         table.define(SqlType.VARCHAR, SqlType.DATE);
         table.database.put(1, 1L, "a", 19_000L);

@@ -23,8 +23,8 @@ import org.tarndb.snapshots.table.LaidOutTable.DataFileRows;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Random changes, published in several layouts: every snapshot is the version that it was made of, and every data file has rows of one
- * partition, in their order. What partition and order are is said here a second time, after Iceberg's specification.
+ * Publishes random changes in several layouts and checks the files against an independent implementation of Iceberg's
+ * partitioning and ordering rules.
  */
 class LayoutModelTest {
     private static final long MICROS_PER_HOUR = 3_600_000_000L;
@@ -37,7 +37,7 @@ class LayoutModelTest {
     @TempDir
     Path temporary;
 
-    /** @param partition of a row; null where there is one */
+    /** Layout options with their reference partition function and row order. */
     record Layout(
             @Nullable String partitionBy,
             @Nullable String sortBy,
@@ -53,13 +53,13 @@ class LayoutModelTest {
         Comparator<@Nullable Object[]> byId = Comparator.comparing(row -> (Long) value(row, ID));
         Comparator<@Nullable Object[]> byNumber =
                 Comparator.comparing(row -> (Double) row[NUMBER], Comparator.nullsLast(Double::compare));
-        Comparator<@Nullable Object[]> byTextDown = Comparator.comparing(
-                row -> (String) row[TEXT], Comparator.nullsFirst(LayoutModelTest::compareCodePointsDown));
+        Comparator<@Nullable Object[]> byTextDescending = Comparator.comparing(
+                row -> (String) row[TEXT], Comparator.nullsFirst(LayoutModelTest::compareCodePointsDescending));
         return List.of(
                 new Layout("c1", null, row -> String.valueOf(row[REGION]), byId),
                 new Layout("c2", null, row -> String.valueOf(row[NUMBER]), byId),
                 new Layout("bucket(4, id), truncate(2, c4)", null, LayoutModelTest::bucketAndPrefix, byId),
-                new Layout("day(C3)", "c4 desc, c2", row -> hours(row, 24), byTextDown.thenComparing(byNumber)),
+                new Layout("day(C3)", "c4 desc, c2", row -> hours(row, 24), byTextDescending.thenComparing(byNumber)),
                 new Layout("hour(c3), c1", "c2 ASC NULLS LAST", LayoutModelTest::hourAndRegion, byNumber),
                 new Layout(null, "\"C2\", id", row -> 0, byNumber.thenComparing(byId)),
                 new Layout(
@@ -70,8 +70,8 @@ class LayoutModelTest {
                                 row -> (Double) row[NUMBER], Comparator.nullsLast(Comparator.<Double>reverseOrder()))));
     }
 
-    private static int compareCodePointsDown(String one, String other) {
-        return Arrays.compareUnsigned(other.getBytes(StandardCharsets.UTF_8), one.getBytes(StandardCharsets.UTF_8));
+    private static int compareCodePointsDescending(String left, String right) {
+        return Arrays.compareUnsigned(right.getBytes(StandardCharsets.UTF_8), left.getBytes(StandardCharsets.UTF_8));
     }
 
     private static Object value(@Nullable Object[] row, int column) {
@@ -82,7 +82,7 @@ class LayoutModelTest {
         return value;
     }
 
-    /** Specification, appendix B: the hash of a long is murmur3 of its eight bytes, little-endian. */
+    /** Computes the bucket as the Murmur3 hash of eight little-endian bytes (Iceberg specification, appendix B). */
     private static Object bucketAndPrefix(@Nullable Object[] row) {
         int hash = Hashing.murmur3_32_fixed().hashLong((Long) value(row, ID)).asInt();
         String text = (String) row[TEXT];
@@ -103,7 +103,7 @@ class LayoutModelTest {
 
     @ParameterizedTest
     @MethodSource("layouts")
-    void everySnapshotIsTheVersionItWasMadeOf(Layout layout) {
+    void everySnapshotMatchesSourceVersion(Layout layout) {
         long seed = new Random().nextLong();
         Random random = new Random(seed);
         String context = layout + ", seed " + seed;
@@ -150,7 +150,7 @@ class LayoutModelTest {
     }
 
     private static void check(List<DataFileRows> files, Layout layout, String context) {
-        Map<String, Object> ofFiles = new HashMap<>();
+        Map<String, Object> partitionsByPath = new HashMap<>();
         for (DataFileRows file : files) {
             Set<Object> partitions = new HashSet<>();
             for (int i = 0; i < file.rows().size(); i++) {
@@ -160,9 +160,12 @@ class LayoutModelTest {
             }
             assertEquals(1, partitions.size(), context + ": rows of one partition in " + file.partition());
             Object partition = partitions.iterator().next();
-            assertEquals(partition, ofFiles.getOrDefault(file.partition(), partition), context);
-            ofFiles.put(file.partition(), partition);
+            assertEquals(partition, partitionsByPath.getOrDefault(file.partition(), partition), context);
+            partitionsByPath.put(file.partition(), partition);
         }
-        assertEquals(ofFiles.size(), new HashSet<>(ofFiles.values()).size(), context + ": a partition has one value");
+        assertEquals(
+                partitionsByPath.size(),
+                new HashSet<>(partitionsByPath.values()).size(),
+                context + ": a partition has one value");
     }
 }

@@ -33,24 +33,21 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.publication.LastPublished;
 
-/** What files' statistics rule out: never a row that a predicate keeps. */
+/** Tests file pruning by column statistics. */
 class PruningTest {
     @TempDir
     Path temporary;
 
-    /**
-     * For each type a table whose rows lie in the order of that column, cut into many small files: so that bounds are close and
-     * every mistake at one of them loses rows.
-     */
+    /** Uses many tiny files for each type, so that any error in a bound loses rows. */
     @Test
-    void noRowIsLostWhateverTheTypeAndTheBounds() {
+    void pruningNeverDropsMatchingRows() {
         long seed = new Random().nextLong();
         Random random = new Random(seed);
         int skipped = 0;
         for (SqlType type : SampleTables.allTypes()) {
             skipped += check(type, random, "seed " + seed + ", " + type);
         }
-        assertTrue(skipped > 30, "files are skipped at all: " + skipped);
+        assertTrue(skipped > 30, "too few files skipped: " + skipped);
     }
 
     private int check(SqlType type, Random random, String context) {
@@ -116,18 +113,18 @@ class PruningTest {
         List<ColumnPredicate> all = new ArrayList<>(List.of(new IsNull(id), new IsNotNull(id)));
         for (Object value : values) {
             if (value != null) {
-                List<ColumnPredicate> three = new ArrayList<>(List.of(
+                List<ColumnPredicate> candidates = new ArrayList<>(List.of(
                         Range.equalTo(id, value),
                         new Range(id, value, random.nextBoolean(), null, false),
                         new Range(id, null, false, value, random.nextBoolean())));
-                three.removeIf(predicate -> !isCutInBounds(value) && random.nextInt(6) != 0);
-                all.addAll(three);
+                candidates.removeIf(predicate -> !hasTruncatedBounds(value) && random.nextInt(6) != 0);
+                all.addAll(candidates);
             }
         }
         return all;
     }
 
-    private static boolean isCutInBounds(Object value) {
+    private static boolean hasTruncatedBounds(Object value) {
         return (value instanceof String text && text.length() > 20)
                 || (value instanceof byte[] bytes && bytes.length == 20);
     }

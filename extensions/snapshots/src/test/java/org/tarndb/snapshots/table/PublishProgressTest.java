@@ -33,7 +33,7 @@ import org.tarndb.txn.snapshot.PublishListener;
 import org.tarndb.txn.snapshot.PublishPhase;
 import org.tarndb.txn.snapshot.PublishProgress;
 
-/** What a publication tells while it runs. */
+/** Tests progress reporting and cancellation. */
 class PublishProgressTest {
     private static final int ROWS = 3000;
 
@@ -42,8 +42,8 @@ class PublishProgressTest {
 
     private final CountingObjectStore store = new CountingObjectStore();
     private final SampleDatabase database = new SampleDatabase();
-    private final List<PublishProgress> told = new ArrayList<>();
-    private LastPublished held = LastPublished.inMemory();
+    private final List<PublishProgress> updates = new ArrayList<>();
+    private LastPublished cache = LastPublished.inMemory();
 
     @BeforeEach
     void define() {
@@ -62,8 +62,8 @@ class PublishProgressTest {
     }
 
     private PublishResult publish() {
-        told.clear();
-        return publish(told::add, Cancellation.never());
+        updates.clear();
+        return publish(updates::add, Cancellation.never());
     }
 
     private PublishResult publish(PublishListener listener, Cancellation cancellation) {
@@ -74,24 +74,24 @@ class PublishProgressTest {
                         store,
                         ProtocolMetadataLog.of(store, Env.system(), (table, version, step, cause) -> {}),
                         PublishOptions.in(temporary),
-                        held)
+                        cache)
                 .publish(publication, listener, cancellation)
                 .get(0);
     }
 
-    /** In each phase: also before a file has been begun, as the first rows are only looked at. */
+    /** Cancels both while rows are being sampled and after the temporary file was created. */
     @Test
-    void whatIsCancelledEndsAsCancelledAndLeavesNoFile() throws IOException {
+    void cancellationLeavesNoFiles() throws IOException {
         for (int rows : new int[] {ROWS, 3 * ROWS}) {
             for (long id = 0; id < rows; id++) {
                 database.put(1, id, "value " + id);
             }
             Set<String> before = Set.copyOf(keys());
             Cancellation cancellation = new Cancellation();
-            TarnException cancelled = new TarnException(ErrorCode.QUERY_CANCELED, "the test said so");
+            TarnException canceled = new TarnException(ErrorCode.QUERY_CANCELED, "canceled by test");
             PublishListener listener = progress -> {
                 if (progress.phase() == PublishPhase.WRITING && progress.rowsDone() >= rows - 2 * ROWS) {
-                    cancellation.cancel(cancelled);
+                    cancellation.cancel(canceled);
                 }
             };
             TarnException e = assertThrows(TarnException.class, () -> publish(listener, cancellation));
@@ -109,27 +109,27 @@ class PublishProgressTest {
     }
 
     private List<String> steps() {
-        return told.stream()
-                .map(at -> at.phase() + " " + at.rowsDone() + "/" + at.rowsTotal())
+        return updates.stream()
+                .map(update -> update.phase() + " " + update.rowsDone() + "/" + update.rowsTotal())
                 .toList();
     }
 
     @Test
-    void aFullPublicationTellsOfItsRowsInChunks() {
+    void fullRunReportsRowsPeriodically() {
         PublishResult published = publish();
         assertEquals(
                 List.of("WRITING 0/3000", "WRITING 1024/3000", "WRITING 2048/3000", "COMMITTING 3000/3000"), steps());
         long before = 0;
-        for (PublishProgress at : told) {
-            assertTrue(at.bytesWritten() >= before, "bytes are never taken back");
-            before = at.bytesWritten();
-            assertEquals(1, at.tableId());
+        for (PublishProgress update : updates) {
+            assertTrue(update.bytesWritten() >= before, "the byte count never decreases");
+            before = update.bytesWritten();
+            assertEquals(1, update.tableId());
         }
         assertEquals(published.bytesWritten(), before);
     }
 
     @Test
-    void anIncrementalOneTellsOfWhatHasChanged() {
+    void incrementalRunReportsChangedRows() {
         publish();
         database.put(1, 1L, "changed");
         database.put(1, 7L, "changed");
@@ -140,10 +140,10 @@ class PublishProgressTest {
     }
 
     @Test
-    void whereFilesAreComparedTheirRowsAreCounted() {
+    void fileComparisonReportsRowsRead() {
         publish();
         database.put(1, 1L, "changed");
-        held = LastPublished.inMemory();
+        cache = LastPublished.inMemory();
         publish();
         assertEquals(
                 List.of(
@@ -158,9 +158,9 @@ class PublishProgressTest {
     }
 
     @Test
-    void nothingIsWrittenWhereNothingHasChanged() {
+    void unchangedTableReportsNoProgress() {
         publish();
         publish();
-        assertEquals(List.of(), told);
+        assertEquals(List.of(), updates);
     }
 }

@@ -62,7 +62,7 @@ class PublishingTest {
 
     private final CountingObjectStore store = new CountingObjectStore();
     private final SampleDatabase database = new SampleDatabase();
-    private LastPublished held = LastPublished.inMemory();
+    private LastPublished cache = LastPublished.inMemory();
 
     private MetadataLog log() {
         return ProtocolMetadataLog.of(store, Env.system(), NO_WARNINGS);
@@ -74,7 +74,7 @@ class PublishingTest {
 
     private List<PublishResult> publish(MetadataLog log, Target... targets) {
         Publication publication = new Publication(UUID.randomUUID(), "db", database.version(), List.of(targets));
-        return new TableSnapshotWriter(Env.system(), store, log, options(), held)
+        return new TableSnapshotWriter(Env.system(), store, log, options(), cache)
                 .publish(publication, Cancellation.never());
     }
 
@@ -109,12 +109,12 @@ class PublishingTest {
         return count;
     }
 
-    private List<String> published() {
+    private List<String> publishedRows() {
         TableSnapshotReader reader = reader(T);
         return rows(reader, reader.current().orElseThrow());
     }
 
-    private List<String> expected() {
+    private List<String> expectedRows() {
         return Rows.texts(database.decoded(1));
     }
 
@@ -138,7 +138,7 @@ class PublishingTest {
     }
 
     @Test
-    void everyTypeIsPublishedAndReadBackExactly() {
+    void roundTripsAllTypes() {
         long seed = new Random().nextLong();
         Random random = new Random(seed);
         TableDef table = SampleTables.ofAllTypes();
@@ -156,7 +156,7 @@ class PublishingTest {
         assertEquals(1, result.version());
         assertEquals(300, result.rows());
         assertTrue(result.filesAdded() > 2, "several files");
-        assertEquals(expected(), published(), "seed " + seed);
+        assertEquals(expectedRows(), publishedRows(), "seed " + seed);
         SnapshotInfo snapshot = reader(T).current().orElseThrow();
         assertEquals(
                 table.columns().stream().map(ColumnDef::type).toList(),
@@ -165,7 +165,7 @@ class PublishingTest {
     }
 
     @Test
-    void changesAloneAreWritten() {
+    void writesOnlyChangedRows() {
         fillT(2_000);
         PublishResult full = publish();
         database.put(1, 700L, "changed");
@@ -176,10 +176,10 @@ class PublishingTest {
         assertEquals(2, next.rowsWritten());
         assertEquals(2, next.rowsDeleted());
         assertTrue(next.bytesWritten() < full.bytesWritten() / 3, next + " after " + full);
-        assertEquals(expected(), published());
+        assertEquals(expectedRows(), publishedRows());
     }
 
-    /** Where a row lies follows from its key then; with a gap anywhere in a file, or any more of the key, it does not. */
+    /** With consecutive keys, a row's position can be computed from its key. */
     @ParameterizedTest
     @CsvSource({
         "BIGINT, 0, 1, true",
@@ -193,7 +193,7 @@ class PublishingTest {
         "BIGINT, -9223372036854775808, 30744573456182586, false",
         "INTEGER, -2147483648, 7000000, false"
     })
-    void noFileIsOpenedForKeysWithoutGaps(String type, long first, long step, boolean hasNoGaps) {
+    void opensNoFileForConsecutiveKeys(String type, long first, long step, boolean hasNoGaps) {
         SqlType key = switch (type) {
             case "BIGINT" -> SqlType.BIGINT;
             case "INTEGER" -> SqlType.INTEGER;
@@ -204,7 +204,7 @@ class PublishingTest {
             database.put(1, first + i * step, "value " + i);
         }
         publish();
-        assertTrue(published().size() > 600);
+        assertTrue(publishedRows().size() > 600);
         for (int i : new int[] {0, 1, 49, 50, 51, 299, 599, 600}) {
             database.put(1, first + i * step, "changed " + i);
         }
@@ -214,15 +214,15 @@ class PublishingTest {
         assertEquals(Kind.INCREMENTAL, next.kind());
         assertEquals(9, next.rowsDeleted());
         assertEquals(hasNoGaps, store.bytesRead() == before);
-        assertEquals(expected(), published());
+        assertEquals(expectedRows(), publishedRows());
     }
 
-    /** The one that is reached after a restart, or in another process. */
+    /** An empty cache simulates a restart or another process. */
     @Test
-    void changesAreFoundWithoutTheEarlierVersionToo() {
+    void findsChangesWithoutCachedVersion() {
         fillT(2_000);
         publish();
-        held = LastPublished.inMemory();
+        cache = LastPublished.inMemory();
         database.put(1, 700L, "changed");
         database.put(1, 5_000L, "new");
         database.remove(1, database.keys(1).get(3));
@@ -230,11 +230,11 @@ class PublishingTest {
         assertEquals(Kind.INCREMENTAL, next.kind());
         assertEquals(2, next.rowsWritten());
         assertEquals(2, next.rowsDeleted());
-        assertEquals(expected(), published());
+        assertEquals(expectedRows(), publishedRows());
     }
 
     @Test
-    void withoutChangesThereIsNoNewSnapshot() {
+    void unchangedTableCreatesNoSnapshot() {
         fillT(100);
         PublishResult first = publish();
         database.commitNothing();
@@ -243,27 +243,27 @@ class PublishingTest {
         assertEquals(Kind.UNCHANGED, second.kind());
         assertEquals(first.snapshotId(), second.snapshotId());
         assertEquals(1, second.version());
-        held.evict(Long.MAX_VALUE);
+        cache.evict(Long.MAX_VALUE);
         assertEquals(first.snapshotId(), publish().snapshotId());
         assertEquals(1, reader(T).snapshots().size());
     }
 
     @Test
-    void anEmptyTableIsPublishedAndAllRowsMayGo() {
+    void publishesEmptyTable() {
         database.define(table(1, SqlType.BIGINT, SqlType.VARCHAR));
         assertEquals(0, publish().rows());
-        assertEquals(List.of(), published());
+        assertEquals(List.of(), publishedRows());
         fill(1, 500);
         publish();
         database.removeAll(1);
         publish();
-        assertEquals(List.of(), published());
+        assertEquals(List.of(), publishedRows());
         assertEquals(3, reader(T).snapshots().size());
     }
 
-    /** Random changes, each publication with or without the earlier version in memory; all snapshots stay as they were. */
+    /** Publishes random changes and randomly evicts the cached version. */
     @Test
-    void everySnapshotIsTheVersionItWasMadeOf() {
+    void everySnapshotMatchesSourceVersion() {
         long seed = new Random().nextLong();
         Random random = new Random(seed);
         database.define(table(1, SqlType.VARCHAR, SqlType.INTEGER));
@@ -273,9 +273,9 @@ class PublishingTest {
                 change(random);
             }
             if (random.nextBoolean()) {
-                held.evict(Long.MAX_VALUE);
+                cache.evict(Long.MAX_VALUE);
             }
-            bySnapshot.put(publish().snapshotId(), expected());
+            bySnapshot.put(publish().snapshotId(), expectedRows());
         }
         TableSnapshotReader reader = reader(T);
         assertEquals(bySnapshot.size(), reader.snapshots().size(), "seed " + seed);
@@ -295,7 +295,7 @@ class PublishingTest {
     }
 
     @Test
-    void rowsWithoutPrimaryKeyAreKnownByTheirIds() {
+    void usesRowIdWithoutPrimaryKey() {
         database.define(new TableDef(
                 1,
                 new TableName("PUBLIC", "T"),
@@ -312,17 +312,17 @@ class PublishingTest {
         PublishResult next = publish();
         assertEquals(Kind.INCREMENTAL, next.kind());
         assertEquals(1, next.rowsDeleted());
-        assertEquals(expected(), published());
-        held.evict(Long.MAX_VALUE);
+        assertEquals(expectedRows(), publishedRows());
+        cache.evict(Long.MAX_VALUE);
         assertEquals(Kind.UNCHANGED, publish().kind());
     }
 
     @Test
-    void theSchemaEvolvesByFieldIds() {
+    void evolvesSchemaByFieldId() {
         fillT(1_000);
         publish();
         SnapshotInfo first = reader(T).current().orElseThrow();
-        List<String> before = expected();
+        List<String> before = expectedRows();
         TableDef table = TableAlterations.withChangedColumn(
                 database.table(1), 1, new ColumnDef("RENAMED", SqlType.VARCHAR, true, null));
         table = TableAlterations.withColumn(table, new ColumnDef("C1", SqlType.SMALLINT, true, null), null);
@@ -331,10 +331,10 @@ class PublishingTest {
         PublishResult next = publish();
         assertEquals(Kind.INCREMENTAL, next.kind(), "renaming and adding a column write no rows");
         assertEquals(1, next.rowsWritten());
-        assertEquals(expected(), published());
+        assertEquals(expectedRows(), publishedRows());
         database.define(TableAlterations.withoutColumn(database.table(1), 1));
         publish();
-        assertEquals(expected(), published());
+        assertEquals(expectedRows(), publishedRows());
         SnapshotInfo last = reader(T).current().orElseThrow();
         assertEquals(
                 List.of("C0", "C1"),
@@ -343,7 +343,7 @@ class PublishingTest {
     }
 
     @Test
-    void aWidenedColumnNeedsNoRewriting() {
+    void wideningColumnDoesNotRewriteTable() {
         database.define(table(1, SqlType.BIGINT, SqlType.INTEGER, SqlType.decimal(5, 2)));
         for (long i = 0; i < 1_000; i++) {
             database.put(1, i, -i, BigDecimal.valueOf(i, 2));
@@ -358,22 +358,22 @@ class PublishingTest {
         PublishResult next = publish();
         assertEquals(Kind.INCREMENTAL, next.kind());
         assertEquals(1, next.rowsWritten());
-        assertEquals(expected(), published());
+        assertEquals(expectedRows(), publishedRows());
     }
 
-    /** Files without the column would read as NULL: Iceberg v2 knows no other value. */
+    /** Iceberg v2 has no column defaults, so old files would read as NULL. */
     @Test
-    void aColumnAddedWithAValueMeansNewFiles() {
+    void addingColumnWithDefaultRewritesTable() {
         fillT(500);
         publish();
         database.define(
                 TableAlterations.withColumn(database.table(1), new ColumnDef("C2", SqlType.INTEGER, true, "5"), 5L));
         assertEquals(Kind.FULL, publish().kind());
-        assertEquals(expected(), published());
+        assertEquals(expectedRows(), publishedRows());
     }
 
     @Test
-    void aDecimalThatOutgrowsIcebergMeansNewFiles() {
+    void exceedingIcebergDecimalPrecisionRewritesTable() {
         database.define(table(1, SqlType.BIGINT, SqlType.decimal(38, 2)));
         for (long i = 0; i < 300; i++) {
             database.put(1, i, BigDecimal.valueOf(i, 2));
@@ -382,11 +382,11 @@ class PublishingTest {
         database.define(TableAlterations.withChangedColumn(
                 database.table(1), 1, database.table(1).columns().get(1).withType(SqlType.decimal(60, 2))));
         assertEquals(Kind.FULL, publish().kind());
-        assertEquals(expected(), published());
+        assertEquals(expectedRows(), publishedRows());
     }
 
     @Test
-    void tablesPublishedTogetherBelongTogether() {
+    void tablesPublishedTogetherShareIdAndCsn() {
         fillT(50);
         database.define(table(2, SqlType.BIGINT, SqlType.VARCHAR));
         fill(2, 60);
@@ -394,7 +394,7 @@ class PublishingTest {
         database.put(2, 1L, "changed");
         List<PublishResult> second = publish(log(), T, U);
         assertEquals(Kind.UNCHANGED, second.get(0).kind());
-        assertEquals(2, second.get(0).version(), "it has a snapshot all the same");
+        assertEquals(2, second.get(0).version(), "the unchanged table also gets a snapshot");
         SnapshotInfo t = reader(T).current().orElseThrow();
         SnapshotInfo u = reader(U).current().orElseThrow();
         assertEquals(t.publicationId(), u.publicationId());
@@ -403,7 +403,7 @@ class PublishingTest {
     }
 
     @Test
-    void aManifestStoreThatClaimsSeveralTablesPublishesAllOrNone() {
+    void manifestStoreCommitsTablesAtomically() {
         MemoryManifestStore manifests = new MemoryManifestStore();
         MetadataLog log = ProtocolMetadataLog.with(manifests, store, Env.system(), NO_WARNINGS);
         assertTrue(log.maxTables() > 1);
@@ -411,7 +411,7 @@ class PublishingTest {
         database.define(table(2, SqlType.BIGINT, SqlType.VARCHAR));
         fill(2, 60);
         publish(log, T, U);
-        held.evict(Long.MAX_VALUE);
+        cache.evict(Long.MAX_VALUE);
         database.put(1, 1L, "changed");
         database.put(2, 1L, "changed");
         AtomicBoolean first = new AtomicBoolean(true);
@@ -424,7 +424,7 @@ class PublishingTest {
         assertEquals(2, both.get(0).version(), "T was not published by the attempt that lost U");
         assertEquals(3, both.get(1).version());
         TableSnapshotReader reader = TableSnapshotReader.open(store, log, T.table());
-        assertEquals(expected(), rows(reader, reader.current().orElseThrow()));
+        assertEquals(expectedRows(), rows(reader, reader.current().orElseThrow()));
         assertEquals(
                 reader.current().orElseThrow().publicationId(),
                 TableSnapshotReader.open(store, log, U.table())
@@ -433,12 +433,11 @@ class PublishingTest {
                         .publicationId());
     }
 
-    /** The version that was asked for, not the newest, and its own rows. */
     @Test
-    void eachVersionOfTheMetadataCanBeOpened() {
+    void opensSpecificMetadataVersion() {
         fillT(50);
         publish();
-        List<String> first = expected();
+        List<String> first = expectedRows();
         database.put(1, 1L, "changed");
         publish();
         TableSnapshotReader reader = TableSnapshotReader.open(store, log(), T.table(), 1);
@@ -449,69 +448,68 @@ class PublishingTest {
                         .code());
     }
 
-    /** Both are made from the same version; the second one finds the first and is made again from it. */
     @Test
-    void aPublicationThatLosesIsMadeAgain() {
+    void retriesFromWinningVersionAfterConflict() {
         fillT(500);
         publish();
-        LastPublished others = LastPublished.inMemory();
+        LastPublished otherCache = LastPublished.inMemory();
         database.put(1, 1L, "first");
         MetadataLog racing = new RacingLog(log(), () -> {
-            LastPublished mine = held;
-            held = others;
+            LastPublished ownCache = cache;
+            cache = otherCache;
             publish();
-            held = mine;
+            cache = ownCache;
         });
         database.put(1, 2L, "second");
         PublishResult result = publish(racing, T).get(0);
-        assertEquals(2, result.version(), "the other one had published the same version");
+        assertEquals(2, result.version(), "the winner published the same rows");
         assertEquals(Kind.UNCHANGED, result.kind());
-        assertEquals(expected(), published());
+        assertEquals(expectedRows(), publishedRows());
         assertNoOrphans();
     }
 
-    /** Files that no version refers to are deleted by the loser. */
+    /** Asserts that every data file is referenced by a snapshot. */
     private void assertNoOrphans() {
         try {
             List<String> data =
                     store.keys().stream().filter(key -> key.contains("/data/")).toList();
             TableSnapshotReader reader = reader(T);
-            List<String> known = new ArrayList<>();
+            List<String> referenced = new ArrayList<>();
             for (SnapshotInfo snapshot : reader.snapshots()) {
-                known.addAll(reader.objectKeys(snapshot));
+                referenced.addAll(reader.objectKeys(snapshot));
             }
-            assertTrue(known.containsAll(data), data + " of which are known " + known);
+            assertTrue(referenced.containsAll(data), data + " should all be in " + referenced);
         } catch (IOException e) {
             throw new AssertionError(e);
         }
     }
 
     @Test
-    void anUnknownOutcomeDeletesNothingAndIsSaid() throws IOException {
+    void unknownOutcomeKeepsFiles() throws IOException {
         fillT(300);
         publish();
         database.put(1, 1L, "changed");
-        MetadataLog silent = new RacingLog(log(), () -> {}) {
+        MetadataLog unresponsive = new RacingLog(log(), () -> {}) {
             @Override
             public List<Outcome> commit(List<Claim> claims) {
                 super.commit(claims);
-                TarnException silence = new TarnException(ErrorCode.PUBLICATION_OUTCOME_UNKNOWN, "no answer");
-                return Collections.nCopies(claims.size(), new Outcome.Unknown(silence));
+                TarnException failure = new TarnException(ErrorCode.PUBLICATION_OUTCOME_UNKNOWN, "no response");
+                return Collections.nCopies(claims.size(), new Outcome.Unknown(failure));
             }
         };
-        TarnException error = assertThrows(TarnException.class, () -> publish(silent, T));
+        TarnException error = assertThrows(TarnException.class, () -> publish(unresponsive, T));
         assertEquals(ErrorCode.PUBLICATION_OUTCOME_UNKNOWN, error.code());
-        assertEquals(expected(), published(), "it was won after all, and its files are there");
+        assertEquals(expectedRows(), publishedRows(), "the commit succeeded and its files exist");
         assertEquals(Kind.UNCHANGED, publish().kind());
     }
 
     @Test
-    void anotherTableOrAnOlderVersionIsRefused() {
+    void rejectsDifferentTableOrOlderVersion() {
         fillT(10);
         Publication old = new Publication(UUID.randomUUID(), "db", database.version(), List.of(T));
         database.put(1, 1L, "changed");
         publish();
-        TableSnapshotWriter writer = new TableSnapshotWriter(Env.system(), store, log(), options(), held);
+        TableSnapshotWriter writer = new TableSnapshotWriter(Env.system(), store, log(), options(), cache);
         assertEquals(
                 ErrorCode.PUBLICATION_OUTDATED,
                 assertThrows(TarnException.class, () -> writer.publish(old, Cancellation.never()))
@@ -520,16 +518,16 @@ class PublishingTest {
         TarnException error = assertThrows(TarnException.class, () -> writer.publish(other, Cancellation.never()));
         assertEquals(ErrorCode.OBJECT_NOT_IN_STATE, error.code());
         assertTrue(String.valueOf(error.getMessage()).contains("another location"), error.getMessage());
-        assertEquals(expected(), published());
+        assertEquals(expectedRows(), publishedRows());
     }
 
     @Test
-    void aCanceledPublicationLeavesNothing() throws IOException {
+    void cancellationLeavesNoFiles() throws IOException {
         fillT(500);
         Cancellation cancellation = new Cancellation();
-        cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "the test said so"));
+        cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "canceled by test"));
         Publication publication = new Publication(UUID.randomUUID(), "db", database.version(), List.of(T));
-        TableSnapshotWriter writer = new TableSnapshotWriter(Env.system(), store, log(), options(), held);
+        TableSnapshotWriter writer = new TableSnapshotWriter(Env.system(), store, log(), options(), cache);
         assertThrows(TarnException.class, () -> writer.publish(publication, cancellation));
         assertEquals(List.of(), store.keys());
         try (Stream<Path> left = Files.list(temporary)) {
@@ -538,7 +536,7 @@ class PublishingTest {
     }
 
     @Test
-    void filesThatStatisticsRuleOutAreNotOpened() {
+    void skipsFilesByStatistics() {
         fillT(2_000);
         publish();
         TableSnapshotReader reader = reader(T);
@@ -553,9 +551,8 @@ class PublishingTest {
         assertTrue(reader.fileCount(snapshot) > 1);
     }
 
-    /** Deletions gather until a file is written anew, and files until all are. */
     @Test
-    void deletionsDoNotPileUp() {
+    void compactionBoundsPositionDeletes() {
         fillT(400);
         publish();
         for (long i = 0; i < 400; i += 2) {
@@ -565,7 +562,7 @@ class PublishingTest {
             }
         }
         publish();
-        assertEquals(expected(), published());
+        assertEquals(expectedRows(), publishedRows());
         TableSnapshotReader reader = reader(T);
         assertTrue(reader.deletedRows(reader.current().orElseThrow()) <= 200);
     }

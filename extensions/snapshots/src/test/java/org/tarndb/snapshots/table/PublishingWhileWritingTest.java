@@ -33,8 +33,8 @@ import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.publication.LastPublished;
 
 /**
- * Transactions of a real database commit between any two files of a publication, in its own thread: if they had to wait for it, this
- * would never end.
+ * Commits transactions from the publishing thread between file uploads. The test would deadlock if publishing blocked
+ * writers.
  */
 class PublishingWhileWritingTest {
     private static final TableName ACCOUNTS = new TableName("PUBLIC", "ACCOUNTS");
@@ -81,7 +81,7 @@ class PublishingWhileWritingTest {
         transaction.commit();
     }
 
-    /** Takes from one account what it gives to another. */
+    /** Moves one unit between two accounts. */
     private void transfer() {
         long from = transfers * 7L % ROWS;
         long to = (transfers * 11L + 1) % ROWS;
@@ -115,18 +115,18 @@ class PublishingWhileWritingTest {
     }
 
     @Test
-    void everySnapshotIsOneStateOfTheDatabase() {
+    void everySnapshotIsTransactionallyConsistent() {
         create();
         ObjectStore store = new WritingStore(new CountingObjectStore());
         MetadataLog log = ProtocolMetadataLog.of(store, Env.system(), (table, version, step, cause) -> {
             throw new AssertionError(cause);
         });
         PublishOptions options = PublishOptions.in(temporary).withFiles(2 << 10, new ParquetOptions(1 << 10, 256, 50));
-        LastPublished held = LastPublished.inMemory();
-        TableSnapshotWriter writer = new TableSnapshotWriter(Env.system(), store, log, options, held);
+        LastPublished cache = LastPublished.inMemory();
+        TableSnapshotWriter writer = new TableSnapshotWriter(Env.system(), store, log, options, cache);
         for (int i = 0; i < 6; i++) {
             if (i == 3) {
-                held.evict(Long.MAX_VALUE);
+                cache.evict(Long.MAX_VALUE);
             }
             writer.publish(
                     new Publication(
@@ -136,7 +136,7 @@ class PublishingWhileWritingTest {
                             List.of(new Publication.Target(table().id(), "accounts/"))),
                     Cancellation.never());
         }
-        assertTrue(transfers > 20, "writers were at work: " + transfers);
+        assertTrue(transfers > 20, "too few transfers: " + transfers);
         TableSnapshotReader reader = TableSnapshotReader.open(store, log, "accounts/");
         assertEquals(6, reader.snapshots().size());
         for (SnapshotInfo snapshot : reader.snapshots()) {
@@ -150,7 +150,7 @@ class PublishingWhileWritingTest {
                 }
             }
             assertEquals(ROWS, rows);
-            assertEquals(ROWS * BALANCE, sum, "money was made or lost in the snapshot with CSN " + snapshot.csn());
+            assertEquals(ROWS * BALANCE, sum, "total balance at CSN " + snapshot.csn());
         }
         database.close();
     }

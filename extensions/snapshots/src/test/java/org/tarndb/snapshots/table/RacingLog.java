@@ -5,14 +5,14 @@ import java.util.Optional;
 import org.tarndb.snapshots.iceberg.MetadataLog;
 import org.tarndb.snapshots.iceberg.VersionAuthority;
 
-/** A log in which another writer is first, once. */
+/** A log that runs a competing writer just before the first commit. */
 class RacingLog implements MetadataLog {
     private final MetadataLog log;
-    private Runnable first;
+    private Runnable competitor;
 
-    RacingLog(MetadataLog log, Runnable first) {
+    RacingLog(MetadataLog log, Runnable competitor) {
         this.log = log;
-        this.first = first;
+        this.competitor = competitor;
     }
 
     @Override
@@ -37,9 +37,9 @@ class RacingLog implements MetadataLog {
 
     @Override
     public List<Outcome> commit(List<Claim> claims) {
-        Runnable once = first;
-        first = () -> {};
-        once.run();
+        Runnable action = competitor;
+        competitor = () -> {};
+        action.run();
         return log.commit(claims);
     }
 

@@ -7,7 +7,7 @@ import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.snapshots.objectstore.ObjectReader;
 import org.tarndb.storage.env.Clock;
 
-/** Objects in memory; counts the bytes that readers ask for. Thread-safe. */
+/** An in-memory store that counts the bytes read through {@link #open}. Thread-safe. */
 public final class CountingObjectStore extends ForwardingObjectStore {
     private final AtomicLong bytesRead = new AtomicLong();
 
@@ -15,7 +15,6 @@ public final class CountingObjectStore extends ForwardingObjectStore {
         super(new MemoryObjectStore(Clock.system()));
     }
 
-    /** Bytes that parts of objects were read of so far. */
     public long bytesRead() {
         return bytesRead.get();
     }

@@ -13,15 +13,15 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * A writer dies at each of its calls, before it or after; or the call fails, or its answer is lost. Then come a reader, a
- * writer, a reader and a writer, or a reader that dies too. Whole versions, once, and nothing left over that a row needs.
+ * Injects a crash, failure or lost response at each store call of a writer, then runs other readers and writers. Each
+ * commit must appear completely and at most once.
  */
 public abstract class CrashSuite extends ProtocolSuite {
     private enum Trouble {
         CRASH_BEFORE,
         CRASH_AFTER,
         FAILURE,
-        LOST_ANSWER
+        LOST_RESPONSE
     }
 
     private enum Others {
@@ -32,66 +32,67 @@ public abstract class CrashSuite extends ProtocolSuite {
     }
 
     @ParameterizedTest
-    @MethodSource("worlds")
-    void afterTroubleAtAnyCallTheTableIsWhole(StorePair stores, ManifestNaming naming) throws Exception {
-        in(stores, naming, world -> {
+    @MethodSource("configurations")
+    void tableStaysConsistentAfterFaultAtAnyCall(StorePair stores, ManifestNaming naming) throws Exception {
+        withFixture(stores, naming, fixture -> {
             List<String> history = new ArrayList<>();
-            world.process("creator").append("first");
+            fixture.process("creator").append("first");
             history.add("first");
-            for (Trouble trouble : Trouble.values()) {
+            for (Trouble fault : Trouble.values()) {
                 int call = 0;
-                while (runOnce(world, history, trouble, call, Others.values()[call % 4])) {
+                while (runOnce(fixture, history, fault, call, Others.values()[call % 4])) {
                     call++;
                 }
-                assertTrue(call > 12, trouble + ": " + call + " calls");
+                assertTrue(call > 12, fault + ": " + call + " calls");
             }
         });
     }
 
-    /** Gives whether the trouble came. */
-    private static boolean runOnce(World world, List<String> history, Trouble trouble, int call, Others others)
+    /** Runs one scenario and returns whether the writer reached the faulty call. */
+    private static boolean runOnce(World fixture, List<String> history, Trouble fault, int call, Others followUp)
             throws Exception {
-        String id = trouble + "-" + call;
-        TestProcess victim = world.process("victim");
-        plan(victim.faults(), trouble, call);
+        String id = fault + "-" + call;
+        TestProcess victim = fixture.process("victim");
+        plan(victim.faults(), fault, call);
         Boolean published = publish(victim, id);
-        boolean struck = victim.faults().calls().size() > call;
-        if (others == Others.CRASHING_READER) {
-            crashReaders(world);
+        boolean faultReached = victim.faults().calls().size() > call;
+        if (followUp == Others.CRASHING_READER) {
+            crashReaders(fixture);
         }
-        if (others == Others.READER || others == Others.BOTH) {
-            world.process("reader").ids();
+        if (followUp == Others.READER || followUp == Others.BOTH) {
+            fixture.process("reader").ids();
         }
-        List<String> expected = expected(world, history, id, published);
-        if (others != Others.READER) {
-            world.process("writer").append("after " + id);
+        List<String> expected = expected(fixture, history, id, published);
+        if (followUp != Others.READER) {
+            fixture.process("writer").append("after " + id);
             expected.add("after " + id);
         }
-        TestProcess reader = world.process("last reader");
+        TestProcess reader = fixture.process("last reader");
         assertEquals(expected, reader.ids(), id);
         assertEquals(expected.size(), reader.latest(), "no gaps");
         for (int version = history.size(); version <= expected.size(); version++) {
-            assertEquals(expected.subList(0, version), world.finalIds(version), id);
+            assertEquals(expected.subList(0, version), fixture.finalIds(version), id);
             assertEquals(
-                    world.naming().finalPath(version),
-                    world.row(version).orElseThrow().path(),
+                    fixture.naming().finalPath(version),
+                    fixture.row(version).orElseThrow().path(),
                     id);
         }
         history.clear();
         history.addAll(expected);
-        return struck;
+        return faultReached;
     }
 
-    /** What was said to be published is there, what was said to have failed is not, the rest as it is. */
-    private static List<String> expected(World world, List<String> history, String id, @Nullable Boolean published) {
-        List<String> with = new ArrayList<>(history);
-        with.add(id);
-        boolean there =
-                published != null ? published : world.process("judge").ids().equals(with);
-        return there ? with : new ArrayList<>(history);
+    /** Returns the expected history. If the outcome is unknown, a fresh reader determines it. */
+    private static List<String> expected(World fixture, List<String> history, String id, @Nullable Boolean published) {
+        List<String> extended = new ArrayList<>(history);
+        extended.add(id);
+        boolean committed = published != null
+                ? published
+                : fixture.process("observer").ids().equals(extended);
+        return committed ? extended : new ArrayList<>(history);
     }
 
-    /** Null when it is not known. */
+    /** Returns whether the commit succeeded, or null if the outcome is unknown. */
     private static @Nullable Boolean publish(TestProcess victim, String id) {
         try {
             victim.append(id);
@@ -103,25 +104,25 @@ public abstract class CrashSuite extends ProtocolSuite {
         }
     }
 
-    private static void crashReaders(World world) {
+    private static void crashReaders(World fixture) {
         for (int call = 0; ; call++) {
-            TestProcess reader = world.process("crashing reader");
+            TestProcess reader = fixture.process("crashing reader");
             reader.faults().crashAt(call, call % 2 == 0);
             try {
                 reader.latest();
                 return;
             } catch (Crashed e) {
-                // the next one comes further, or finds less to do
+                // Expected. The next reader crashes one call later.
             }
         }
     }
 
-    private static void plan(ScriptedFaults faults, Trouble trouble, int call) {
-        switch (trouble) {
+    private static void plan(ScriptedFaults faults, Trouble fault, int call) {
+        switch (fault) {
             case CRASH_BEFORE -> faults.crashAt(call, false);
             case CRASH_AFTER -> faults.crashAt(call, true);
             case FAILURE -> faults.failAt(call);
-            case LOST_ANSWER -> faults.loseAnswerAt(call);
+            case LOST_RESPONSE -> faults.loseAnswerAt(call);
         }
     }
 }

@@ -1,6 +1,6 @@
 package org.tarndb.snapshots.testkit;
 
-/** A process that died: nothing of it runs on, neither handlers of exceptions nor clean-up that calls a store. */
+/** A simulated process crash. It is an Error so that exception handlers in the code under test do not run. */
 public final class Crashed extends Error {
     private static final long serialVersionUID = 1L;
 

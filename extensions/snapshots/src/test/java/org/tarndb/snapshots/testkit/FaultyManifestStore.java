@@ -8,7 +8,7 @@ import org.tarndb.snapshots.manifest.ManifestClaim;
 import org.tarndb.snapshots.manifest.ManifestRow;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
 
-/** A manifest store as one process sees it, with its faults. The target of a call ends with {@code @version}. */
+/** A manifest store wrapper that injects faults. Calls for a single row have the target {@code base@version}. */
 public class FaultyManifestStore implements ExternalManifestStore {
     private final ExternalManifestStore store;
     private final StoreFaults faults;

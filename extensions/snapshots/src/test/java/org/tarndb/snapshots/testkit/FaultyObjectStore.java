@@ -9,7 +9,7 @@ import org.tarndb.snapshots.objectstore.ObjectReader;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
 
-/** An object store as one process sees it, with its faults. */
+/** An object store wrapper that injects faults. */
 public final class FaultyObjectStore extends ForwardingObjectStore {
     private final StoreFaults faults;
 

@@ -15,9 +15,11 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 
 /**
- * Stores with faults for those who name them in SQL. {@code faulty-s3://bucket/t} is {@code s3://bucket/t}, and {@code
- * test:jdbc:...} the manifest store {@code jdbc:...}, as a process with the faults of {@link #use} sees them; others go to the
- * same places by their own names. Files are not forced to the disk: a process dies, not the machine. For one test of a JVM at a time.
+ * Fault-injecting stores for SQL tests. Prefix a location with {@code faulty-} or a manifest store with {@code test:}
+ * to apply the faults set by {@link #use}.
+ *
+ * <p>Files are not synced, because these tests simulate process crashes rather than power failures. The state is
+ * global, so tests must not run concurrently in one JVM.
  */
 public final class FaultyStores {
     private static final String PREFIX = "faulty-";
@@ -28,12 +30,12 @@ public final class FaultyStores {
 
     private FaultyStores() {}
 
-    /** How many object stores are open. */
+    /** Returns the number of open object stores. */
     public static int openObjects() {
         return OPEN.get();
     }
 
-    /** Stores may stay open when others are chosen. */
+    /** Delegates to the current faults, because cached stores outlive a call to {@link #use}. */
     private static final StoreFaults CURRENT = new StoreFaults() {
         @Override
         public void before(StoreCall call) throws IOException {
@@ -46,17 +48,17 @@ public final class FaultyStores {
         }
     };
 
-    /** From now on these are what stores have. */
+    /** Sets the faults for all subsequent store calls. */
     public static void use(StoreFaults faults) {
         current = faults;
     }
 
-    private static Env withoutDisk(Env env) {
+    private static Env withoutSync(Env env) {
         FileSystem files = UnforcedFiles.of(env.files());
         return new Env(files, env.clock(), env.waits(), env.threads(), env.entropy(), env.processors());
     }
 
-    /** For {@link java.util.ServiceLoader}. */
+    /** The provider of the {@code faulty-file} and {@code faulty-s3} schemes. */
     public static final class Objects implements ObjectStoreProvider {
         @Override
         public Set<String> schemes() {
@@ -72,7 +74,7 @@ public final class FaultyStores {
         public ObjectStore open(URI location, Map<String, String> options, Env env) throws IOException {
             OPEN.incrementAndGet();
             return new ForwardingObjectStore(new FaultyObjectStore(
-                    ObjectStores.openToRead(inner(location), options, withoutDisk(env)), CURRENT)) {
+                    ObjectStores.openToRead(inner(location), options, withoutSync(env)), CURRENT)) {
                 @Override
                 public void close() {
                     OPEN.decrementAndGet();
@@ -86,7 +88,7 @@ public final class FaultyStores {
         }
     }
 
-    /** For {@link java.util.ServiceLoader}. */
+    /** The provider of {@code test:} manifest stores. */
     public static final class Manifests implements ManifestStoreProvider {
         @Override
         public String kind() {
@@ -94,8 +96,8 @@ public final class FaultyStores {
         }
 
         @Override
-        public ExternalManifestStore open(String place, Env env) throws IOException {
-            return new FaultyManifestStore(ManifestStores.open(place, withoutDisk(env)), CURRENT);
+        public ExternalManifestStore open(String address, Env env) throws IOException {
+            return new FaultyManifestStore(ManifestStores.open(address, withoutSync(env)), CURRENT);
         }
     }
 }

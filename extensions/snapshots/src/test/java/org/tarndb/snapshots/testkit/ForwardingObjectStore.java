@@ -9,7 +9,7 @@ import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.snapshots.objectstore.ObjectReader;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 
-/** Does what another store does; a test overrides what is to be different. */
+/** A delegating store whose methods tests can override. */
 public class ForwardingObjectStore implements ObjectStore {
     private final ObjectStore store;
 

@@ -3,7 +3,6 @@ package org.tarndb.snapshots.testkit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +17,7 @@ import org.tarndb.snapshots.manifest.ManifestClaim;
 import org.tarndb.snapshots.manifest.ManifestRow;
 import org.tarndb.storage.testkit.Interleavings;
 
-/** What {@link ExternalManifestStore} promises. Every store's test extends this. */
+/** The contract tests that every {@link ExternalManifestStore} must pass. */
 public abstract class ManifestStoreContract {
     private static final String A = "s3://bucket/a table/";
     private static final String B = "file:///data/b/";
@@ -27,10 +26,10 @@ public abstract class ManifestStoreContract {
 
     private ExternalManifestStore store;
 
-    /** A store without rows. */
+    /** Opens a store without rows. */
     protected abstract ExternalManifestStore openEmpty() throws Exception;
 
-    /** Another one over the same rows, as another process has. */
+    /** Opens a second client of the same store, as another process would. */
     protected abstract ExternalManifestStore openAgain() throws Exception;
 
     @BeforeEach
@@ -44,7 +43,7 @@ public abstract class ManifestStoreContract {
     }
 
     @Test
-    void aRowComesBackAsItWasPut() throws Exception {
+    void roundTripsRows() throws Exception {
         List<ManifestRow> rows = List.of(
                 row(A, 1, "metadata/v1.metadata.json-1b4e28ba-2fa1-41d2-883f-0016d3cca427", 17, hash('a')),
                 row(A, 2, "p\u00fc/\u6f22 %20?#", 1L << 40, null),
@@ -62,7 +61,7 @@ public abstract class ManifestStoreContract {
     }
 
     @Test
-    void theLatestIsTheHighestThatIsNotDetached() throws Exception {
+    void latestIgnoresDetachedVersions() throws Exception {
         assertEquals(Optional.empty(), store.getLatestVersion(A));
         assertTrue(put(ManifestClaim.of(row(A, DETACHED, "d"))));
         assertEquals(Optional.empty(), store.getLatestVersion(A));
@@ -76,7 +75,7 @@ public abstract class ManifestStoreContract {
     }
 
     @Test
-    void aListIsInUnsignedOrder() throws Exception {
+    void listsInUnsignedOrder() throws Exception {
         for (long version : new long[] {10, -1, 9, DETACHED, 1}) {
             assertTrue(put(ManifestClaim.of(row(A, version, "p"))));
         }
@@ -87,7 +86,7 @@ public abstract class ManifestStoreContract {
     }
 
     @Test
-    void aRowIsAddedOnce() throws Exception {
+    void rejectsDuplicateClaim() throws Exception {
         assertTrue(put(next(A, 1, "mine", null)));
         assertFalse(put(next(A, 1, "theirs", null)));
         assertFalse(put(next(A, 1, "mine", null)));
@@ -97,7 +96,7 @@ public abstract class ManifestStoreContract {
     }
 
     @Test
-    void theNextVersionFollowsTheLatest() throws Exception {
+    void claimMustFollowLatestVersion() throws Exception {
         assertFalse(put(next(A, 2, "gap", null)));
         assertTrue(put(next(A, 1, "p1", null)));
         assertFalse(put(next(A, 3, "gap", null)));
@@ -105,16 +104,16 @@ public abstract class ManifestStoreContract {
         assertTrue(put(next(A, 2, "p2", null)));
         assertTrue(put(next(A, 3, "p3", null)));
         store.delete(A, 2, "p2");
-        assertFalse(put(next(A, 2, "late", null)), "a version that was expired is not free");
+        assertFalse(put(next(A, 2, "late", null)), "an expired version cannot be claimed");
         store.delete(A, 1, "p1");
-        assertFalse(put(next(A, 1, "late", null)), "nor is the first");
+        assertFalse(put(next(A, 1, "late", null)), "expired version 1 cannot be claimed");
         assertEquals(
                 List.of(3L, DETACHED),
                 store.list(A).stream().map(ManifestRow::version).toList());
     }
 
     @Test
-    void theNextVersionWasMadeFromTheLatest() throws Exception {
+    void claimMustMatchPredecessorHash() throws Exception {
         assertTrue(put(ManifestClaim.next(row(A, 1, "p1", 5, hash('a')), null)));
         assertFalse(put(next(A, 2, "of another table", hash('b'))));
         assertTrue(put(next(A, 2, "p2", hash('a'))));
@@ -122,7 +121,7 @@ public abstract class ManifestStoreContract {
     }
 
     @Test
-    void aRowIsReplacedIfItHasTheExpectedPath() throws Exception {
+    void replacesRowOnlyWithExpectedPath() throws Exception {
         assertFalse(store.putIfExists(row(A, 1, "final"), "staging"));
         assertEquals(Optional.empty(), store.get(A, 1));
         assertTrue(put(next(A, 1, "staging", null)));
@@ -132,12 +131,12 @@ public abstract class ManifestStoreContract {
         assertTrue(store.putIfExists(row(A, 1, "final", 9, hash('a')), "staging"));
         assertFalse(store.putIfExists(row(A, 1, "final", 9, hash('a')), "staging"));
         assertEquals(Optional.of(row(A, 1, "final", 9, hash('a'))), store.get(A, 1));
-        assertTrue(store.putIfExists(row(A, 1, "final", 10, null), "final"), "it forgets what it is not given");
+        assertTrue(store.putIfExists(row(A, 1, "final", 10, null), "final"), "a null hash clears the stored hash");
         assertEquals(List.of(row(A, 1, "final", 10, null)), store.list(A));
     }
 
     @Test
-    void rowsGoOneByOneOrWithTheirTable() throws Exception {
+    void deletesSingleRowsAndWholeTables() throws Exception {
         for (long version : new long[] {1, 2, DETACHED}) {
             assertTrue(put(ManifestClaim.of(row(A, version, "p" + version))));
             assertTrue(put(ManifestClaim.of(row(B, version, "p" + version))));
@@ -154,12 +153,12 @@ public abstract class ManifestStoreContract {
         assertEquals(List.of(), store.list(A));
         assertEquals(Optional.empty(), store.getLatestVersion(A));
         assertEquals(3, store.list(B).size());
-        assertTrue(put(next(A, 1, "anew", null)));
+        assertTrue(put(next(A, 1, "recreated", null)));
     }
 
     @Test
-    void severalClaimsAreOne() throws Exception {
-        assumeTrue(store.maxTables() > 1);
+    void multiTableClaimIsAtomic() throws Exception {
+        assertTrue(store.maxTables() > 1);
         assertTrue(store.putIfNotExists(List.of(next(A, 1, "a1", null), next(B, 1, "b1", null))));
         assertTrue(put(ManifestClaim.next(row(B, 2, "b2", 1, hash('b')), null)));
         assertFalse(store.putIfNotExists(List.of(next(A, 2, "a2", null), next(B, 2, "late", null))));
@@ -172,23 +171,23 @@ public abstract class ManifestStoreContract {
     }
 
     @Test
-    void ofRacingClaimsOneWins() throws Exception {
+    void exactlyOneConcurrentClaimWins() throws Exception {
         for (int version = 1; version <= RACES; version++) {
             long contended = version;
-            race(4, own -> List.of(next(A, contended, "writer " + own, null)));
+            race(4, racer -> List.of(next(A, contended, "writer " + racer, null)));
             assertEquals(contended, store.list(A).size());
         }
     }
 
     @Test
-    void ofRacingClaimsOfTwoTablesOneWinsBoth() throws Exception {
-        assumeTrue(store.maxTables() > 1);
+    void exactlyOneConcurrentClaimWinsBothTables() throws Exception {
+        assertTrue(store.maxTables() > 1);
         for (int version = 1; version <= RACES; version++) {
             long contended = version;
-            race(3, own -> {
-                ManifestClaim a = next(A, contended, "writer " + own, null);
-                ManifestClaim b = next(B, contended, "writer " + own, null);
-                return own % 2 == 0 ? List.of(a, b) : List.of(b, a);
+            race(3, racer -> {
+                ManifestClaim a = next(A, contended, "writer " + racer, null);
+                ManifestClaim b = next(B, contended, "writer " + racer, null);
+                return racer % 2 == 0 ? List.of(a, b) : List.of(b, a);
             });
             assertEquals(
                     store.getLatestVersion(A).orElseThrow().path(),
@@ -197,7 +196,7 @@ public abstract class ManifestStoreContract {
     }
 
     @Test
-    void ofRacingReplacementsOneWins() throws Exception {
+    void exactlyOneConcurrentReplacementWins() throws Exception {
         for (int version = 1; version <= RACES; version++) {
             long contended = version;
             assertTrue(put(next(A, contended, "staging", null)));
@@ -205,11 +204,11 @@ public abstract class ManifestStoreContract {
             AtomicInteger winner = new AtomicInteger();
             Interleavings.Action[] racers = new Interleavings.Action[3];
             for (int i = 0; i < racers.length; i++) {
-                int own = i;
+                int racer = i;
                 racers[i] = () -> {
-                    if (store.putIfExists(row(A, contended, "helper " + own), "staging")) {
+                    if (store.putIfExists(row(A, contended, "helper " + racer), "staging")) {
                         wins.incrementAndGet();
-                        winner.set(own);
+                        winner.set(racer);
                     }
                 };
             }
@@ -230,11 +229,11 @@ public abstract class ManifestStoreContract {
         AtomicInteger winner = new AtomicInteger();
         List<Interleavings.Action> actions = new ArrayList<>();
         for (int i = 0; i < racers; i++) {
-            int own = i;
+            int racer = i;
             actions.add(() -> {
-                if (store.putIfNotExists(claims.of(own))) {
+                if (store.putIfNotExists(claims.of(racer))) {
                     wins.incrementAndGet();
-                    winner.set(own);
+                    winner.set(racer);
                 }
             });
         }

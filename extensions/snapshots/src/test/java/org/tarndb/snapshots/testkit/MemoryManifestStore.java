@@ -10,7 +10,7 @@ import org.tarndb.snapshots.manifest.ExternalManifestStore;
 import org.tarndb.snapshots.manifest.ManifestClaim;
 import org.tarndb.snapshots.manifest.ManifestRow;
 
-/** Rows in memory: the plain meaning of {@link ExternalManifestStore}. */
+/** An in-memory reference implementation of {@link ExternalManifestStore}. */
 public final class MemoryManifestStore implements ExternalManifestStore {
     @GuardedBy("this")
     private final Map<String, NavigableMap<Long, ManifestRow>> tables = new TreeMap<>();

@@ -19,7 +19,7 @@ import org.tarndb.snapshots.objectstore.ObjectReader;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.storage.env.Clock;
 
-/** Objects in memory. Each put gives its object another ETag, as some stores do. */
+/** An in-memory object store. Like some real stores, it assigns a new ETag on every put. */
 public final class MemoryObjectStore implements ObjectStore {
     private record Stored(ObjectInfo info, byte[] content) {}
 
@@ -92,12 +92,12 @@ public final class MemoryObjectStore implements ObjectStore {
         return found;
     }
 
-    /** The keys of all objects, sorted. */
+    /** Returns all keys in sorted order. */
     public synchronized List<String> keys() {
         return List.copyOf(objects.keySet());
     }
 
-    /** The content, or null where there is no object. */
+    /** Returns an object's content, or null if it does not exist. */
     public synchronized byte @Nullable [] peek(String key) {
         Stored stored = objects.get(key);
         return stored == null ? null : stored.content().clone();
@@ -120,7 +120,8 @@ public final class MemoryObjectStore implements ObjectStore {
         @Override
         public void readFully(long position, byte[] target, int offset, int length) throws IOException {
             if (position + length > content.length) {
-                throw new EOFException(content.length + " bytes; no " + length + " at " + position);
+                throw new EOFException(
+                        "cannot read " + length + " bytes at offset " + position + " of " + content.length);
             }
             System.arraycopy(content, Math.toIntExact(position), target, offset, length);
         }

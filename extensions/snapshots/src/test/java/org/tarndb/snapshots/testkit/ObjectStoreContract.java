@@ -28,7 +28,7 @@ import org.tarndb.snapshots.objectstore.PutIfAbsentProbe;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.testkit.Interleavings;
 
-/** What {@link ObjectStore} promises. Every store's test extends this. */
+/** The contract tests that every {@link ObjectStore} must pass. */
 public abstract class ObjectStoreContract {
     private static final int RACES = 20;
 
@@ -37,10 +37,10 @@ public abstract class ObjectStoreContract {
 
     private ObjectStore store;
 
-    /** A store over an empty location. */
+    /** Opens a store at an empty location. */
     protected abstract ObjectStore openEmpty() throws Exception;
 
-    /** Another one over the same location, as another process has. */
+    /** Opens a second client of the same location, as another process would. */
     protected abstract ObjectStore openAgain() throws Exception;
 
     @BeforeEach
@@ -54,7 +54,7 @@ public abstract class ObjectStoreContract {
     }
 
     @Test
-    void whatIsPutIsSeenByAll() throws Exception {
+    void putIsVisibleToOtherClients() throws Exception {
         ObjectInfo info = store.put("a/b/c.bin", bytes("hello"));
         assertEquals("a/b/c.bin", info.key());
         assertEquals(5, info.sizeBytes());
@@ -66,7 +66,7 @@ public abstract class ObjectStoreContract {
     }
 
     @Test
-    void aPutReplacesTheWholeObject() throws Exception {
+    void putReplacesWholeObject() throws Exception {
         store.put("k", bytes("a long content"));
         store.put("k", bytes("short"));
         assertEquals("short", text(store.get("k")));
@@ -77,7 +77,7 @@ public abstract class ObjectStoreContract {
     }
 
     @Test
-    void aFileIsPutAsItIs() throws Exception {
+    void uploadsFile() throws Exception {
         byte[] content = new byte[700_001];
         new Random(1).nextBytes(content);
         Path file = Files.write(scratch.resolve("source"), content);
@@ -89,7 +89,7 @@ public abstract class ObjectStoreContract {
     }
 
     @Test
-    void putIfAbsentLeavesWhatIsThere() throws Exception {
+    void putIfAbsentPreservesExistingObject() throws Exception {
         assertEquals(5, store.putIfAbsent("k", bytes("first")).orElseThrow().sizeBytes());
         assertTrue(store.putIfAbsent("k", bytes("second")).isEmpty());
         assertTrue(store.putIfAbsent("k", bytes("first")).isEmpty());
@@ -103,17 +103,17 @@ public abstract class ObjectStoreContract {
     }
 
     @Test
-    void ofRacingPutsOneWinsWithItsOwnBytes() throws Exception {
+    void exactlyOneConcurrentPutWins() throws Exception {
         for (int race = 0; race < RACES; race++) {
             String key = "race/" + race;
             AtomicInteger winner = new AtomicInteger(-1);
             AtomicInteger wins = new AtomicInteger();
             Interleavings.Action[] racers = new Interleavings.Action[4];
             for (int i = 0; i < racers.length; i++) {
-                int own = i;
+                int racer = i;
                 racers[i] = () -> {
-                    if (store.putIfAbsent(key, bytes("racer " + own)).isPresent()) {
-                        winner.set(own);
+                    if (store.putIfAbsent(key, bytes("racer " + racer)).isPresent()) {
+                        winner.set(racer);
                         wins.incrementAndGet();
                     }
                 };
@@ -125,7 +125,7 @@ public abstract class ObjectStoreContract {
     }
 
     @Test
-    void absenceIsAnAnswerOfItsOwn() throws Exception {
+    void reportsMissingObject() throws Exception {
         store.put("there/is", bytes("x"));
         for (String key : List.of("no", "there/isn't", "there")) {
             assertTrue(store.head(key).isEmpty(), key);
@@ -138,7 +138,7 @@ public abstract class ObjectStoreContract {
     }
 
     @Test
-    void partsAreRead() throws Exception {
+    void readsByteRanges() throws Exception {
         store.put("k", bytes("0123456789"));
         try (ObjectReader reader = store.open("k")) {
             assertEquals(10, reader.sizeBytes());
@@ -154,7 +154,7 @@ public abstract class ObjectStoreContract {
     }
 
     @Test
-    void aListHasWhatBeginsWithThePrefix() throws Exception {
+    void listsByPrefix() throws Exception {
         for (String key : List.of("a/1", "a/2", "a/sub/3", "ab", "b/1")) {
             store.put(key, bytes(key));
         }
@@ -171,7 +171,7 @@ public abstract class ObjectStoreContract {
     }
 
     @Test
-    void whatIsDeletedIsGone() throws Exception {
+    void deleteIsIdempotent() throws Exception {
         store.put("a/1", bytes("x"));
         store.put("a/2", bytes("y"));
         store.delete("a/1");
@@ -181,7 +181,7 @@ public abstract class ObjectStoreContract {
     }
 
     @Test
-    void keysOfAllCharactersAreKept() throws Exception {
+    void supportsSpecialCharactersInKeys() throws Exception {
         Set<String> keys = new TreeSet<>();
         for (String key : List.of(
                 "with space/a b", "per%cent", "pl+us", "q?u", "h#h", "\u00fc\u6f22", "a=1/b=2", "x&y", "~t", "c:d")) {
@@ -198,7 +198,7 @@ public abstract class ObjectStoreContract {
     }
 
     @Test
-    void whatIsNoKeyIsRefused() {
+    void rejectsInvalidKeys() {
         for (String key : List.of("", "/a", "a/", "a//b", "../a", "a/../b", "./a", ".")) {
             assertThrows(IllegalArgumentException.class, () -> store.put(key, bytes("x")), key);
             assertThrows(IllegalArgumentException.class, () -> store.putIfAbsent(key, bytes("x")), key);
@@ -209,13 +209,13 @@ public abstract class ObjectStoreContract {
     }
 
     @Test
-    void theLocationEndsWithASlash() {
+    void locationEndsWithSlash() {
         assertTrue(store.location().isAbsolute());
         assertTrue(store.location().toString().endsWith("/"));
     }
 
     @Test
-    void theProbeFindsItSafeAndLeavesNothing() throws Exception {
+    void passesProbeWithoutLeavingObjects() throws Exception {
         PutIfAbsentProbe.check(store, "", Entropy.system());
         PutIfAbsentProbe.check(store, "metadata/", Entropy.system());
         assertEquals(List.of(), store.list(""));

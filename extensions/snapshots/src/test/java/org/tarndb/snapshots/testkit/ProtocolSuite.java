@@ -11,25 +11,30 @@ import org.tarndb.snapshots.manifest.ManifestNaming;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Tests of the protocol that run over pairs of stores and all naming schemes. */
+/** The base class of protocol tests, which run for every store pair and naming scheme. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class ProtocolSuite {
-    /** The pairs of stores to run over. */
+    /** Returns the store pairs to test. */
     protected abstract Stream<StorePair> stores();
 
-    /** What a test does in a world of its own. */
+    /** A test body that runs in a fresh fixture. */
     @FunctionalInterface
     public interface Scenario {
-        void run(World world) throws Exception;
+        void run(World fixture) throws Exception;
     }
 
-    Stream<Arguments> worlds() {
+    Stream<Arguments> configurations() {
         return stores().flatMap(pair -> ManifestNaming.all().stream().map(naming -> Arguments.of(pair, naming)));
     }
 
-    static void in(StorePair stores, ManifestNaming naming, Scenario scenario) throws Exception {
-        try (World world = new World(stores, naming)) {
-            scenario.run(world);
+    /** Returns the configurations whose naming scheme supports detached versions. */
+    Stream<Arguments> lanceConfigurations() {
+        return configurations().filter(arguments -> arguments.get()[1] != ManifestNaming.ICEBERG_PATHS);
+    }
+
+    static void withFixture(StorePair stores, ManifestNaming naming, Scenario scenario) throws Exception {
+        try (World fixture = new World(stores, naming)) {
+            scenario.run(fixture);
         }
     }
 

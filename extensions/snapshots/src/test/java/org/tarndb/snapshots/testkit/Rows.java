@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Rows as text that tells every two different values apart. */
+/** Row formatting for assertions. Distinct values produce distinct text. */
 public final class Rows {
     private Rows() {}
 
@@ -14,7 +14,7 @@ public final class Rows {
         return Arrays.stream(row).map(Rows::text).collect(Collectors.joining("|"));
     }
 
-    /** Sorted: two lists of rows are equal if they have the same rows, however often each. */
+    /** Formats and sorts rows so that lists compare as multisets. */
     public static List<String> texts(List<@Nullable Object[]> rows) {
         return rows.stream().map(Rows::text).sorted().toList();
     }

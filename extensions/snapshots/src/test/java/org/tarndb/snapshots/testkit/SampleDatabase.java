@@ -12,7 +12,7 @@ import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 
-/** A database of versions without transactions: each change makes the next one. Not thread-safe. */
+/** A minimal database without transactions, in which every change creates a new version. Not thread-safe. */
 public final class SampleDatabase {
     private DatabaseVersion version = DatabaseVersion.empty();
     private long lastRowId;
@@ -38,7 +38,7 @@ public final class SampleDatabase {
         return tableVersion(id).rows();
     }
 
-    /** Adds a table, or gives one another definition that its rows are of too. */
+    /** Adds a table, or replaces its definition with one that is compatible with its rows. */
     public void define(TableDef table) {
         Catalog changed = version.catalog().withTable(table);
         version = version.withCatalog(changed).withTable(table.id(), tableVersion(table.id()));
@@ -49,7 +49,7 @@ public final class SampleDatabase {
         version = version.withCsn(version.csn() + 1);
     }
 
-    /** Another version of the same content, as a commit elsewhere makes it. */
+    /** Advances the CSN without changing any table. */
     public void commitNothing() {
         next();
     }
@@ -60,7 +60,7 @@ public final class SampleDatabase {
         next();
     }
 
-    /** Inserts a row, or replaces the one with its primary key. */
+    /** Inserts a row, replacing any row with the same primary key. */
     public void put(long id, @Nullable Object... values) {
         TableDef table = table(id);
         byte[] row = table.layout().encode(values);
@@ -78,7 +78,7 @@ public final class SampleDatabase {
         change(id, rows -> Tree.empty());
     }
 
-    /** All rows in the order of their keys, in internal form. */
+    /** Returns the decoded rows in key order. */
     public List<@Nullable Object[]> decoded(long id) {
         List<@Nullable Object[]> all = new ArrayList<>();
         Cursor<byte[]> cursor = rows(id).cursor(KeyRange.all());
@@ -88,7 +88,7 @@ public final class SampleDatabase {
         return all;
     }
 
-    /** Row keys in their order. */
+    /** Returns the row keys in order. */
     public List<byte[]> keys(long id) {
         List<byte[]> all = new ArrayList<>();
         Cursor<byte[]> cursor = rows(id).cursor(KeyRange.all());

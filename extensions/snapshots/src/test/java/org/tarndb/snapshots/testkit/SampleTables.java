@@ -19,14 +19,14 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.Values;
 
-/** Tables and values of every type. */
+/** Sample tables and values that cover every SQL type. */
 public final class SampleTables {
     private static final long MIN_DAY = LocalDate.of(1, 1, 1).toEpochDay();
     private static final long MAX_DAY = LocalDate.of(9999, 12, 31).toEpochDay();
 
     private SampleTables() {}
 
-    /** Every type that a column can have, with the parameters at which its form in files changes. */
+    /** Returns every column type, including the precisions at which the file representation changes. */
     public static List<SqlType> allTypes() {
         return List.of(
                 SqlType.BOOLEAN,
@@ -61,7 +61,7 @@ public final class SampleTables {
                 SqlType.INTERVAL_DAY_TIME);
     }
 
-    /** A table ID BIGINT PRIMARY KEY, C1, C2... with all types. */
+    /** Returns a table with a BIGINT primary key and one column per type. */
     public static TableDef ofAllTypes() {
         List<ColumnDef> columns = new ArrayList<>();
         columns.add(new ColumnDef("ID", SqlType.BIGINT, false, null));
@@ -71,14 +71,14 @@ public final class SampleTables {
         return new TableDef(1, new TableName("PUBLIC", "T"), columns, List.of(0), "T_PKEY", List.of());
     }
 
-    /** A random value, NULL or an extreme one at times, in internal form. */
+    /** Returns a random value in internal representation, sometimes NULL or an edge case. */
     public static @Nullable Object value(SqlType type, Random random) {
         List<Object> edges = edges(type);
         int choice = random.nextInt(10);
-        return choice == 0 ? null : choice < 4 ? edges.get(random.nextInt(edges.size())) : any(type, random);
+        return choice == 0 ? null : choice < 4 ? edges.get(random.nextInt(edges.size())) : randomValue(type, random);
     }
 
-    /** Values at the ends of a type's range and where mistakes are made. */
+    /** Returns the boundary and special values of a type. */
     public static List<Object> edges(SqlType type) {
         return switch (type.kind()) {
             case BOOLEAN -> List.of(true, false);
@@ -87,10 +87,10 @@ public final class SampleTables {
             case INTEGER -> List.of((long) Integer.MIN_VALUE, (long) Integer.MAX_VALUE, 0L);
             case BIGINT, INTERVAL_YEAR_MONTH, INTERVAL_DAY_TIME -> List.of(Long.MIN_VALUE, Long.MAX_VALUE, 0L, -1L);
             case DECIMAL -> {
-                BigInteger most = BigInteger.TEN.pow(type.precision()).subtract(BigInteger.ONE);
+                BigInteger max = BigInteger.TEN.pow(type.precision()).subtract(BigInteger.ONE);
                 yield List.of(
-                        new BigDecimal(most, type.scale()),
-                        new BigDecimal(most.negate(), type.scale()),
+                        new BigDecimal(max, type.scale()),
+                        new BigDecimal(max.negate(), type.scale()),
                         new BigDecimal(BigInteger.ZERO, type.scale()),
                         new BigDecimal(BigInteger.ONE.negate(), type.scale()));
             }
@@ -125,17 +125,17 @@ public final class SampleTables {
                         DateTimes.truncate(-1L, type));
             case TIMESTAMP_WITH_TIME_ZONE ->
                 List.of(
-                        at(MIN_DAY * DateTimes.MICROS_PER_DAY, 0),
-                        at((MAX_DAY + 1) * DateTimes.MICROS_PER_DAY - 1, 0),
-                        at(-1, 18 * 3600),
-                        at(-1, -18 * 3600),
-                        at(0, 5 * 3600 + 1800 + 7));
+                        timestamp(MIN_DAY * DateTimes.MICROS_PER_DAY, 0),
+                        timestamp((MAX_DAY + 1) * DateTimes.MICROS_PER_DAY - 1, 0),
+                        timestamp(-1, 18 * 3600),
+                        timestamp(-1, -18 * 3600),
+                        timestamp(0, 5 * 3600 + 1800 + 7));
             case UUID -> List.of(new UUID(0, 0), new UUID(-1, -1), new UUID(Long.MIN_VALUE, 1));
-            case NULL -> throw new IllegalArgumentException("no column is " + type);
+            case NULL -> throw new IllegalArgumentException("invalid column type " + type);
         };
     }
 
-    private static Object any(SqlType type, Random random) {
+    private static Object randomValue(SqlType type, Random random) {
         return switch (type.kind()) {
             case BOOLEAN -> random.nextBoolean();
             case TINYINT -> (long) (byte) random.nextInt();
@@ -156,13 +156,13 @@ public final class SampleTables {
             case DATE -> MIN_DAY + random.nextInt((int) (MAX_DAY - MIN_DAY));
             case TIME -> DateTimes.truncate((long) (random.nextDouble() * DateTimes.NANOS_PER_DAY), type);
             case TIMESTAMP -> DateTimes.truncate(random.nextInt() * 1_000_001L, type);
-            case TIMESTAMP_WITH_TIME_ZONE -> at(random.nextInt() * 1_000_001L, (random.nextInt(97) - 48) * 900);
+            case TIMESTAMP_WITH_TIME_ZONE -> timestamp(random.nextInt() * 1_000_001L, (random.nextInt(97) - 48) * 900);
             case UUID -> new UUID(random.nextLong(), random.nextLong());
-            case NULL -> throw new IllegalArgumentException("no column is " + type);
+            case NULL -> throw new IllegalArgumentException("invalid column type " + type);
         };
     }
 
-    private static OffsetDateTime at(long micros, int offsetSeconds) {
+    private static OffsetDateTime timestamp(long micros, int offsetSeconds) {
         return Values.toLocalDateTime(micros)
                 .atOffset(ZoneOffset.UTC)
                 .withOffsetSameInstant(ZoneOffset.ofTotalSeconds(offsetSeconds));

@@ -10,14 +10,14 @@ import org.tarndb.snapshots.objectstore.NotWrittenException;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
 
 /**
- * Faults that a test writes down: each rule is for one operation and a part of its target, and strikes a number of times. Also
- * counts the calls, and lets the process die at one of them. For one thread at a time.
+ * Rule-based fault injection that also records calls. A rule matches an operation and a substring of its target, and
+ * fires a set number of times. Call indexes are zero-based and count from when the rule is added. Not thread-safe.
  */
 public final class ScriptedFaults implements StoreFaults {
-    /** {@link #fail}'s number for always. */
+    /** A repeat count for rules that never expire. */
     public static final int ALWAYS = Integer.MAX_VALUE;
 
-    /** Something that others do meanwhile. */
+    /** An action that runs when a rule fires. */
     @FunctionalInterface
     public interface Action {
         void run() throws IOException;
@@ -45,71 +45,71 @@ public final class ScriptedFaults implements StoreFaults {
     private boolean crashAfter;
     private boolean dead;
 
-    /** Fails the call: nothing is done. */
+    /** Fails matching calls before they take effect. */
     public ScriptedFaults fail(Operation operation, String targetPart, int times) {
         return before(operation, targetPart, times, () -> {
-            throw new IOException("The test fails it");
+            throw new IOException("injected failure");
         });
     }
 
-    /** Fails a write as a store does that knows for certain that nothing was done. */
+    /** Fails matching calls with {@link NotWrittenException}. */
     public ScriptedFaults refuse(Operation operation, String targetPart, int times) {
         return before(operation, targetPart, times, () -> {
-            throw refusal();
+            throw rejection();
         });
     }
 
-    private static IOException refusal() {
-        return new NotWrittenException("The test refuses it", new IOException("read-only"));
+    private static IOException rejection() {
+        return new NotWrittenException("injected rejection", new IOException("read-only"));
     }
 
-    /** Loses the answer: the call is done and seems to have failed. */
+    /** Fails matching calls after they take effect. */
     public ScriptedFaults loseAnswer(Operation operation, String targetPart, int times) {
         rules.add(new Rule(operation, targetPart, true, times, () -> {
-            throw new IOException("The test loses the answer");
+            throw new IOException("injected lost response");
         }));
         return this;
     }
 
-    /** Lets others act before the call. */
+    /** Runs an action before matching calls. */
     public ScriptedFaults before(Operation operation, String targetPart, int times, Action action) {
         rules.add(new Rule(operation, targetPart, false, times, action));
         return this;
     }
 
-    /** Lets others act after the call, before its answer arrives. */
+    /** Runs an action once, after a matching call takes effect and before it returns. */
     public ScriptedFaults after(Operation operation, String targetPart, Action action) {
         rules.add(new Rule(operation, targetPart, true, 1, action));
         return this;
     }
 
-    /** Lets others act after every such call. */
+    /** Runs an action after every call of an operation. */
     public ScriptedFaults afterEach(Operation operation, Action action) {
         rules.add(new Rule(operation, "", true, ALWAYS, action));
         return this;
     }
 
-    /** The process dies at a call, the first being 0: before it is done, or after. */
+    /** Crashes the process before or after the call at an index. */
     public void crashAt(int call, boolean after) {
         crashAt = calls.size() + call;
         crashAfter = after;
     }
 
-    /** Fails one call, whatever it is, the first being 0. */
+    /** Fails the call at an index before it takes effect. */
     public void failAt(int call) {
-        atCall(call, false, List.of(Operation.values()), () -> new IOException("The test fails it"));
+        atCall(call, false, List.of(Operation.values()), () -> new IOException("injected failure"));
     }
 
-    /** Loses the answer of one call, whatever it is, the first being 0. */
+    /** Fails the call at an index after it takes effect. */
     public void loseAnswerAt(int call) {
-        atCall(call, true, List.of(Operation.values()), () -> new IOException("The test loses the answer"));
+        atCall(call, true, List.of(Operation.values()), () -> new IOException("injected lost response"));
     }
 
-    /** Refuses one call, the first being 0, if it is a write. */
+    /** Fails the call at an index with {@link NotWrittenException} if it is a write. */
     public void refuseAt(int call) {
         List<Operation> writes =
                 Stream.of(Operation.values()).filter(Operation::isWrite).toList();
-        atCall(call, false, writes, ScriptedFaults::refusal);
+        atCall(call, false, writes, ScriptedFaults::rejection);
     }
 
     private void atCall(int call, boolean after, List<Operation> operations, Supplier<IOException> failure) {
@@ -128,7 +128,7 @@ public final class ScriptedFaults implements StoreFaults {
         rules.clear();
     }
 
-    /** All calls that were tried, in their order. */
+    /** Returns all attempted calls in order. */
     public List<StoreCall> calls() {
         return calls;
     }
@@ -151,27 +151,27 @@ public final class ScriptedFaults implements StoreFaults {
             dead = true;
             throw new Crashed("before " + call);
         }
-        strike(call, false);
+        fireRules(call, false);
     }
 
     @Override
     public void after(StoreCall call) throws IOException {
-        strike(call, true);
+        fireRules(call, true);
         if (calls.size() - 1 == crashAt && crashAfter) {
             dead = true;
             throw new Crashed("after " + call);
         }
     }
 
-    private void strike(StoreCall call, boolean after) throws IOException {
+    private void fireRules(StoreCall call, boolean after) throws IOException {
         List<Action> actions = new ArrayList<>();
-        for (Iterator<Rule> all = rules.iterator(); all.hasNext(); ) {
-            Rule rule = all.next();
+        for (Iterator<Rule> iterator = rules.iterator(); iterator.hasNext(); ) {
+            Rule rule = iterator.next();
             if (rule.after == after
                     && rule.operation == call.operation()
                     && call.target().contains(rule.targetPart)) {
                 if (rule.times != ALWAYS && --rule.times == 0) {
-                    all.remove();
+                    iterator.remove();
                 }
                 actions.add(rule.action);
             }

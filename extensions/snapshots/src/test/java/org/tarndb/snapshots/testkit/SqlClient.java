@@ -16,16 +16,15 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** SQL in few words: a connection with one statement. For one thread. */
+/** A JDBC connection with convenience methods for tests. Not thread-safe. */
 public class SqlClient implements AutoCloseable {
-    /** Only a test that fails takes as long. */
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final String url;
     private final Connection connection;
     private final Statement statement;
 
-    /** Of a database in memory that no other connection has. */
+    /** Connects to a private in-memory database. */
     public SqlClient() throws SQLException {
         this("jdbc:tarn:mem:");
     }
@@ -36,7 +35,6 @@ public class SqlClient implements AutoCloseable {
         statement = connection.createStatement();
     }
 
-    /** Of the database. */
     public final String url() {
         return url;
     }
@@ -46,15 +44,15 @@ public class SqlClient implements AutoCloseable {
     }
 
     public final void run(String... statements) throws SQLException {
-        for (String each : statements) {
-            statement.execute(each);
+        for (String sql : statements) {
+            statement.execute(sql);
         }
     }
 
-    /** The rows in their order, as the texts of their columns with bars between them. */
-    public final List<String> query(String text) throws SQLException {
+    /** Runs a query and returns each row as its values joined by "|". */
+    public final List<String> query(String sql) throws SQLException {
         List<String> rows = new ArrayList<>();
-        try (ResultSet result = statement.executeQuery(text)) {
+        try (ResultSet result = statement.executeQuery(sql)) {
             int columns = result.getMetaData().getColumnCount();
             while (result.next()) {
                 List<String> row = new ArrayList<>();
@@ -67,10 +65,10 @@ public class SqlClient implements AutoCloseable {
         return rows;
     }
 
-    /** One column of the rows, of a command too, which has no list of columns. */
-    public final List<String> column(String name, String text) throws SQLException {
+    /** Runs a query or command and returns one column of the result. */
+    public final List<String> column(String name, String sql) throws SQLException {
         List<String> values = new ArrayList<>();
-        try (ResultSet result = statement.executeQuery(text)) {
+        try (ResultSet result = statement.executeQuery(sql)) {
             while (result.next()) {
                 values.add(result.getString(name));
             }
@@ -78,29 +76,30 @@ public class SqlClient implements AutoCloseable {
         return values;
     }
 
-    /** Of what was run last. */
+    /** Returns the warnings of the last statement. */
     public final @Nullable SQLWarning warnings() throws SQLException {
         return statement.getWarnings();
     }
 
-    /** @return the message of the failure */
-    public final String fails(String state, String text) {
-        SQLException failure = assertThrows(SQLException.class, () -> run(text), text);
-        assertEquals(state, failure.getSQLState(), () -> text + ": " + failure);
+    /** Asserts that a statement fails with the SQLSTATE, and returns the error message. */
+    public final String fails(String state, String sql) {
+        SQLException failure = assertThrows(SQLException.class, () -> run(sql), sql);
+        assertEquals(state, failure.getSQLState(), () -> sql + ": " + failure);
         return String.valueOf(failure.getMessage());
     }
 
-    /** Looks again and again for what a publication is to bring about. */
-    public final void await(String what, Callable<Boolean> condition) throws Exception {
+    /** Polls until a condition holds. On timeout, fails with the status of the publications. */
+    public final void await(String description, Callable<Boolean> condition) throws Exception {
         long start = System.nanoTime();
         while (!condition.call()) {
-            if (System.nanoTime() - start > PATIENCE_NANOS) {
-                fail(what + " did not come: " + query("SELECT * FROM information_schema.tarn_publications"));
+            if (System.nanoTime() - start > TIMEOUT_NANOS) {
+                fail("timed out waiting for " + description + ": "
+                        + query("SELECT * FROM information_schema.tarn_publications"));
             }
         }
     }
 
-    /** Waits until the newest that the one publication has published has so many rows. */
+    /** Waits until the only publication has published a version with the specified row count. */
     public final void awaitPublished(int rows) throws Exception {
         String lastRows = "SELECT last_rows FROM information_schema.tarn_publications";
         await(rows + " rows", () -> query(lastRows).equals(List.of(String.valueOf(rows))));

@@ -1,12 +1,12 @@
 package org.tarndb.snapshots.testkit;
 
 /**
- * A call of a store.
+ * A recorded store call.
  *
- * @param target the key of an object, or the base and version of a row
+ * @param target an object key, or the base and version of a manifest row
  */
 public record StoreCall(Operation operation, String target) {
-    /** Of which method. Those of rows belong to manifest stores. */
+    /** The store method. The {@code ROW_} operations belong to manifest stores. */
     public enum Operation {
         PUT(true),
         PUT_IF_ABSENT(true),

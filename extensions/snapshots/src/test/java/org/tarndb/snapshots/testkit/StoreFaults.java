@@ -2,7 +2,9 @@ package org.tarndb.snapshots.testkit;
 
 import java.io.IOException;
 
-/** What happens around the calls of a store. An exception before a call fails it; one after a call loses its answer. */
+/**
+ * Hooks around store calls. Throwing before a call simulates a failure; throwing after it simulates a lost response.
+ */
 public interface StoreFaults {
     void before(StoreCall call) throws IOException;
 

@@ -5,14 +5,9 @@ import org.tarndb.snapshots.manifest.ExternalManifestStore;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.storage.env.Clock;
 
-/**
- * A kind of object store and a kind of manifest store. Both may be used by several tests, which keep to tables of their own.
- *
- * @param objects opens a store; a clock is there for those that tell the time by none of their own
- * @param rows opens a store
- */
+/** Factories for an object store and a manifest store. Tests may share the stores because each uses its own tables. */
 public record StorePair(String name, Objects objects, Supplier<ExternalManifestStore> rows) {
-    /** Opens object stores. */
+    /** An object store factory. The clock is for stores that have none of their own. */
     @FunctionalInterface
     public interface Objects {
         ObjectStore open(Clock clock);

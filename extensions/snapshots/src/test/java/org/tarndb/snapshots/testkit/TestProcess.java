@@ -19,9 +19,9 @@ import org.tarndb.snapshots.manifest.PutResult;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 
-/** A process that publishes and reads through stores with its own faults. For one thread at a time. */
+/** A simulated process that reads and commits with its own injected faults. Not thread-safe. */
 public final class TestProcess {
-    private final World world;
+    private final World fixture;
     private final String name;
     private final Env env;
     private final ScriptedFaults faults = new ScriptedFaults();
@@ -29,17 +29,17 @@ public final class TestProcess {
     private final ManifestLog log;
     private final CommitLoop loop;
 
-    TestProcess(World world, String name, Env env) {
-        this(world, name, env, null);
+    TestProcess(World fixture, String name, Env env) {
+        this(fixture, name, env, null);
     }
 
-    /** @param wrapped makes of the world's rows what the process sees of them; null for those with its faults */
-    TestProcess(World world, String name, Env env, @Nullable UnaryOperator<ExternalManifestStore> wrapped) {
-        this.world = world;
+    /** Creates a process. {@code decorator} decorates the manifest store; null applies this process's faults. */
+    TestProcess(World fixture, String name, Env env, @Nullable UnaryOperator<ExternalManifestStore> decorator) {
+        this.fixture = fixture;
         this.name = name;
         this.env = env;
         this.log = new ExternalManifestLog(
-                wrapped == null ? new FaultyManifestStore(world.rows(), faults) : wrapped.apply(world.rows()),
+                decorator == null ? new FaultyManifestStore(fixture.rows(), faults) : decorator.apply(fixture.rows()),
                 env.entropy(),
                 (table, version, step, cause) -> warnings.add(step));
         this.loop = new CommitLoop(log, env, CommitLoop.Limits.DEFAULT);
@@ -49,7 +49,7 @@ public final class TestProcess {
         return faults;
     }
 
-    /** What the protocol warned of. */
+    /** Returns the steps for which the protocol reported warnings. */
     public List<ProtocolListener.Step> warnings() {
         return warnings;
     }
@@ -72,46 +72,49 @@ public final class TestProcess {
 
     public ManifestTable table(String table) {
         return new ManifestTable(
-                world.base(table), new FaultyObjectStore(world.objects(), faults), world.prefix(table), world.naming());
+                fixture.base(table),
+                new FaultyObjectStore(fixture.objects(), faults),
+                fixture.prefix(table),
+                fixture.naming());
     }
 
-    /** Publishes the next version of table "a", whose history has one id more. */
+    /** Commits a version of table "a" that appends an ID to its history. */
     public ManifestLocation append(String id) {
         return append(id, new Cancellation());
     }
 
     public ManifestLocation append(String id, Cancellation cancellation) {
-        return loop.commit(List.of(table()), latest -> appended(latest, id), cancellation)
+        return loop.commit(List.of(table()), latest -> withId(latest, id), cancellation)
                 .get(0);
     }
 
-    /** Publishes the next versions of both tables together. */
+    /** Atomically appends an ID to both tables. */
     public List<ManifestLocation> appendToBoth(String id) {
         List<ManifestTable> both = List.of(table("a"), table("b"));
-        return loop.commit(both, latest -> appended(latest, id), new Cancellation());
+        return loop.commit(both, latest -> withId(latest, id), new Cancellation());
     }
 
-    private static List<byte[]> appended(List<Optional<Manifest>> latest, String id) {
+    private static List<byte[]> withId(List<Optional<Manifest>> latest, String id) {
         List<byte[]> manifests = new ArrayList<>();
-        for (Optional<Manifest> each : latest) {
+        for (Optional<Manifest> current : latest) {
             List<String> ids = new ArrayList<>(
-                    each.map(manifest -> World.ids(manifest.content())).orElse(List.of()));
+                    current.map(manifest -> World.ids(manifest.content())).orElse(List.of()));
             ids.add(id);
             manifests.add(World.manifest(ids));
         }
         return manifests;
     }
 
-    /** What {@link #append} would publish now. */
+    /** Returns the draft that {@link #append} would commit now. */
     public ManifestDraft draft(String id) {
-        Optional<Manifest> latest = log.getLatestManifestLocation(table()).map(at -> log.read(table(), at));
+        Optional<Manifest> latest = log.getLatestManifestLocation(table()).map(location -> log.read(table(), location));
         return ManifestDraft.next(
                 table(),
                 latest.map(Manifest::location).orElse(null),
-                appended(List.of(latest), id).get(0));
+                withId(List.of(latest), id).get(0));
     }
 
-    /** One attempt, without verification. */
+    /** Makes one commit attempt without verifying its outcome. */
     public PutResult put(ManifestDraft draft) {
         return log.put(List.of(draft), new Cancellation());
     }
@@ -120,14 +123,14 @@ public final class TestProcess {
         return new OutcomeVerification(log, env).decide(List.of(draft), undecided);
     }
 
-    /** The history of table "a" as this process reads it; empty when there is no such table. */
+    /** Reads the history of table "a", which is empty if the table does not exist. */
     public List<String> ids() {
         return log.getLatestManifestLocation(table())
-                .map(at -> World.ids(log.read(table(), at).content()))
+                .map(location -> World.ids(log.read(table(), location).content()))
                 .orElse(List.of());
     }
 
-    /** The version that this process takes for the latest of table "a"; 0 when there is none. */
+    /** Reads the latest version of table "a", or 0 if it has none. */
     public long latest() {
         return log.getLatestManifestLocation(table())
                 .map(ManifestLocation::version)

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 
-/** Files that nobody waits for the disk for. For tests in which processes die, but no machine does. */
+/** A file system wrapper that skips syncs, for tests that do not simulate power failures. */
 final class UnforcedFiles {
     private UnforcedFiles() {}
 

@@ -19,33 +19,33 @@ import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 
 /**
- * Two empty tables, "a" and "b", in one pair of stores, and the processes that use them. A manifest is a list of ids, one for
- * each commit of the table's history, so that a commit that was lost or done twice can be seen.
+ * A fixture with two initially empty tables, "a" and "b", in one pair of stores. Each manifest lists one ID per commit,
+ * which exposes lost or duplicated commits. Helper methods refer to table "a" and bypass the protocol.
  */
 public final class World implements AutoCloseable {
-    private static final AtomicLong WORLDS = new AtomicLong();
+    private static final AtomicLong COUNTER = new AtomicLong();
 
     private final ManifestNaming naming;
     private final DeterministicScheduler scheduler = new DeterministicScheduler(1);
     private final ObjectStore objects;
     private final ExternalManifestStore rows;
-    private final String prefix = "world" + WORLDS.incrementAndGet() + "/";
+    private final String prefix = "fixture" + COUNTER.incrementAndGet() + "/";
     private final Env env;
 
     World(StorePair stores, ManifestNaming naming) {
         this.naming = naming;
         this.objects = stores.objects().open(scheduler);
         this.rows = stores.rows().get();
-        Random random = new Random(WORLDS.get());
+        Random random = new Random(COUNTER.get());
         this.env = new Env(FileSystem.local(), scheduler, scheduler, scheduler, random::nextLong);
     }
 
-    /** A process without faults. */
+    /** Creates a process on the virtual clock, initially without faults. */
     public TestProcess process(String name) {
         return new TestProcess(this, name, env);
     }
 
-    /** One on the real clock, for tests with threads. */
+    /** Creates a process on the real clock, for multithreaded tests. */
     public TestProcess realProcess(String name) {
         return new TestProcess(this, name, Env.system());
     }
@@ -58,12 +58,12 @@ public final class World implements AutoCloseable {
         return scheduler;
     }
 
-    /** Without faults. */
+    /** Returns the object store without fault injection. */
     public ObjectStore objects() {
         return objects;
     }
 
-    /** Without faults. */
+    /** Returns the manifest store without fault injection. */
     public ExternalManifestStore rows() {
         return rows;
     }
@@ -76,12 +76,12 @@ public final class World implements AutoCloseable {
         return objects.uriOf(prefix + table) + "/";
     }
 
-    /** The key of a path of table "a". */
+    /** Converts a table-relative path to an object key. */
     public String key(String path) {
         return prefix("a") + path;
     }
 
-    /** The key of the final manifest of table "a". */
+    /** Returns the key of a version's final manifest. */
     public String finalKey(long version) {
         return key(naming.finalPath(version));
     }
@@ -90,7 +90,7 @@ public final class World implements AutoCloseable {
         return rows.get(base("a"), version);
     }
 
-    /** The ids in the final manifest of table "a", looked at past all protocol. */
+    /** Returns the IDs in a version's final manifest. */
     public List<String> finalIds(long version) throws IOException {
         return ids(objects.get(finalKey(version)));
     }
@@ -99,7 +99,7 @@ public final class World implements AutoCloseable {
         return objects.head(finalKey(version)).isPresent();
     }
 
-    /** The paths of table "a" that wait at staging names. */
+    /** Returns the existing staging paths. */
     public List<String> staging() throws IOException {
         List<String> found = new ArrayList<>();
         for (String path : paths()) {
@@ -110,7 +110,7 @@ public final class World implements AutoCloseable {
         return found;
     }
 
-    /** The latest version of table "a" that a tool sees which lists its directory; 0 when there is none. */
+    /** Returns the latest version visible in a directory listing, or 0 if there is none. */
     public long latestFinal() throws IOException {
         return paths().stream()
                 .map(naming::versionOf)
@@ -120,7 +120,7 @@ public final class World implements AutoCloseable {
                 .orElse(0);
     }
 
-    /** Makes versions of table "a" as a tool does that knows no manifest store. */
+    /** Writes versions directly, as a tool without a manifest store would. */
     public void putObjects(int versions) throws IOException {
         List<String> ids = new ArrayList<>();
         for (int version = 1; version <= versions; version++) {
@@ -129,7 +129,7 @@ public final class World implements AutoCloseable {
         }
     }
 
-    /** All paths of table "a", sorted. */
+    /** Returns all table-relative paths in sorted order. */
     public List<String> paths() throws IOException {
         List<String> found = new ArrayList<>();
         for (ObjectInfo object : objects.list(prefix("a"))) {

@@ -1,7 +1,4 @@
-/**
- * For the tests of all modules with stores: the suites that each store must pass ({@code ...Contract}), stores in memory, and
- * decorators that fail, lose the answer or let others act before and after any call.
- */
+/** Test support shared by all store modules: contract and protocol suites, in-memory stores and fault injection. */
 @NullMarked
 package org.tarndb.snapshots.testkit;
 
