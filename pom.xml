@@ -179,6 +179,12 @@
         </exclusions>
       </dependency>
       <dependency>
+        <!-- Iceberg depends on 0.27, which is affected by CVE-2025-67721. -->
+        <groupId>io.airlift</groupId>
+        <artifactId>aircompressor</artifactId>
+        <version>2.0.3</version>
+      </dependency>
+      <dependency>
         <!-- Tarn supplies the zstd codec and uses no other compression. -->
         <groupId>org.apache.parquet</groupId>
         <artifactId>parquet-hadoop</artifactId>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>tarn-snapshots</artifactId>
   <name>Tarn snapshots</name>
-  <description>The external manifest protocol, manifest stores, object stores, tables published as Parquet and Iceberg</description>
+  <description>Publishes tables to object stores as Apache Iceberg snapshots</description>
   <dependencies>
     <dependency>
       <groupId>org.tarndb</groupId>
@@ -29,6 +29,16 @@
     <dependency>
       <groupId>org.apache.iceberg</groupId>
       <artifactId>iceberg-core</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Declared directly so that applications also get the patched version instead of Iceberg's. -->
+      <groupId>io.airlift</groupId>
+      <artifactId>aircompressor</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.parquet</groupId>
@@ -58,7 +68,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The tests run as users do: without Hadoop. -->
+        <!-- Run the tests without Hadoop, which is not a run-time dependency. -->
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <classpathDependencyExcludes>
@@ -67,7 +77,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- Fault-injecting stores and the suites that every store must pass, for the modules of other stores. -->
+        <!-- Shares the contract suites and fault injection with the other store modules. -->
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>

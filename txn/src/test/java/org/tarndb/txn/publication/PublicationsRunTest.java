@@ -48,8 +48,8 @@ import org.tarndb.txn.snapshot.VersionChoice;
 class PublicationsRunTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
-    private static final TableDef TABLE = TableDef.builder(1, new TableName("PUBLIC", "T"))
-            .columns(List.of(new ColumnDef("X", SqlType.INTEGER, false, null)))
+    private static final TableDef TABLE = TableDef.builder(1, new TableName("public", "t"))
+            .columns(List.of(new ColumnDef("x", SqlType.INTEGER, false, null)))
             .build();
 
     private final DeterministicScheduler scheduler = new DeterministicScheduler(1);
@@ -97,7 +97,7 @@ class PublicationsRunTest {
             }
             published.add(request.version().csn());
             provider.warnings.forEach(request.call().warnings());
-            return List.of(new PublishedTable("T", request.to().uri(), published.size(), 1, 10, 100));
+            return List.of(new PublishedTable("t", request.to().uri(), published.size(), 1, 10, 100));
         }
 
         private static void reportProgress(PublishRequest request, long rows, long bytes) {
@@ -161,7 +161,7 @@ class PublicationsRunTest {
     }
 
     private static PublicationDef everyMinute(boolean paused) {
-        return new PublicationDef(2, "P", List.of(1L), "file:///t", false, new TreeMap<>(), 60_000, 3, 0, paused);
+        return new PublicationDef(2, "p", List.of(1L), "file:///t", false, new TreeMap<>(), 60_000, 3, 0, paused);
     }
 
     private void confirm(DatabaseVersion next) {
@@ -299,8 +299,8 @@ class PublicationsRunTest {
         provider.gate = gate;
         define(everyMinute(false));
         RunStatus started = run();
-        assertEquals("P", started.publication());
-        assertEquals(new TableName("PUBLIC", "T"), started.table());
+        assertEquals("p", started.publication());
+        assertEquals(new TableName("public", "t"), started.table());
         assertEquals("file:///t", started.location());
         assertEquals(PublishPhase.WRITING, started.phase());
         assertEquals(List.of(0L, 4000L, 0L), List.of(started.rowsDone(), started.rowsTotal(), started.rowsPerSecond()));
@@ -400,11 +400,11 @@ class PublicationsRunTest {
         write();
         advance(10 * MINUTE);
         assertEquals(1, provider.published.size());
-        assertEquals(List.of("file:///t T"), provider.forgotten);
+        assertEquals(List.of("file:///t t"), provider.unregistered);
     }
 
     private void drop() {
-        confirm(version.withCatalog(version.catalog().withoutPublication("P")));
+        confirm(version.withCatalog(version.catalog().withoutPublication("p")));
     }
 
     @Test
@@ -427,11 +427,11 @@ class PublicationsRunTest {
         provider.gate = gate;
         define(everyMinute(false));
         drop();
-        assertTrue(provider.forgotten.isEmpty());
+        assertTrue(provider.unregistered.isEmpty());
         gate.set();
         scheduler.runUntilIdle();
         assertTrue(provider.published.isEmpty(), "canceled");
-        assertEquals(1, provider.forgotten.size());
+        assertEquals(1, provider.unregistered.size());
         assertTrue(publications.statuses().isEmpty());
     }
 
@@ -467,7 +467,7 @@ class PublicationsRunTest {
         provider.failure = null;
         advance(Backoff.MAX_NANOS);
         assertTrue(publications.statuses().isEmpty());
-        assertEquals(1, provider.forgotten.size());
+        assertEquals(1, provider.unregistered.size());
     }
 
     @Test
@@ -478,7 +478,7 @@ class PublicationsRunTest {
         publications.close();
         provider.failure = null;
         advance(10 * MINUTE);
-        assertTrue(provider.forgotten.isEmpty());
+        assertTrue(provider.unregistered.isEmpty());
         assertTrue(publications.statuses().isEmpty());
     }
 
@@ -487,8 +487,8 @@ class PublicationsRunTest {
         DatabaseVersion defined = version.withCatalog(version.catalog().withPublication(everyMinute(false)))
                 .withCsn(1);
         publications.confirmed(defined);
-        confirm(defined.withCatalog(defined.catalog().withoutPublication("P")));
-        assertEquals(List.of("file:///t T"), provider.forgotten);
+        confirm(defined.withCatalog(defined.catalog().withoutPublication("p")));
+        assertEquals(List.of("file:///t t"), provider.unregistered);
         assertTrue(publications.statuses().isEmpty());
     }
 
@@ -496,9 +496,9 @@ class PublicationsRunTest {
     @Test
     void unregistersTablesDroppedWithPublication() {
         define(everyMinute(false));
-        confirm(version.withCatalog(version.catalog().withoutPublication("P").withoutTable(1))
+        confirm(version.withCatalog(version.catalog().withoutPublication("p").withoutTable(1))
                 .withoutTable(1));
-        assertEquals(List.of("file:///t T"), provider.forgotten);
+        assertEquals(List.of("file:///t t"), provider.unregistered);
     }
 
     @Test

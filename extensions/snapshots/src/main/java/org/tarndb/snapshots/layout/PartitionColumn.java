@@ -38,7 +38,7 @@ record PartitionColumn(FileColumn column, String transform) {
     /** Returns whether the fields are duplicates. Iceberg allows only one time transform per column. */
     boolean isRedundantTo(PartitionColumn other) {
         return column.equals(other.column)
-                && (transform.equals(other.transform) || (isTimeTransform() && other.isOfTime()));
+                && (transform.equals(other.transform) || (isTimeTransform() && other.isTimeTransform()));
     }
 
     private boolean isTimeTransform() {

@@ -41,7 +41,7 @@ class PublishedTableOperationsTest {
 
     private static TableMetadata metadata(PublishedTableOperations operations) {
         return TableMetadata.newTableMetadata(
-                new Schema(Types.NestedField.required(1, "ID", Types.LongType.get())),
+                new Schema(Types.NestedField.required(1, "id", Types.LongType.get())),
                 PartitionSpec.unpartitioned(),
                 SortOrder.unsorted(),
                 operations.location(),
@@ -108,9 +108,9 @@ class PublishedTableOperationsTest {
     @Test
     void ignoresCommentThatContradictsFieldType() {
         Schema schema = new Schema(
-                Types.NestedField.optional(1, "A", Types.IntegerType.get(), "CHARACTER VARYING"),
-                Types.NestedField.optional(2, "B", Types.LongType.get(), "free text"),
-                Types.NestedField.optional(3, "C", Types.DecimalType.of(9, 2), "DECIMAL(9, 3)"));
+                Types.NestedField.optional(1, "a", Types.IntegerType.get(), "CHARACTER VARYING"),
+                Types.NestedField.optional(2, "b", Types.LongType.get(), "free text"),
+                Types.NestedField.optional(3, "c", Types.DecimalType.of(9, 2), "DECIMAL(9, 3)"));
         assertEquals(
                 List.of("INTEGER", "BIGINT", "DECIMAL(9, 2)"),
                 IcebergSchemas.columns(schema).stream()

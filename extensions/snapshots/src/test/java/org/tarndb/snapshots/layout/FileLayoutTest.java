@@ -22,19 +22,19 @@ import org.tarndb.storage.type.TypeKind;
 class FileLayoutTest {
     private static final TableDef TABLE = new TableDef(
             1,
-            new TableName("PUBLIC", "T"),
+            new TableName("public", "t"),
             List.of(
-                    new ColumnDef("ID", SqlType.BIGINT, false, null),
-                    new ColumnDef("NAME", SqlType.VARCHAR, true, null),
+                    new ColumnDef("id", SqlType.BIGINT, false, null),
+                    new ColumnDef("name", SqlType.VARCHAR, true, null),
                     new ColumnDef("a \"name\", odd", SqlType.VARCHAR, true, null),
-                    new ColumnDef("DAY", SqlType.DATE, true, null),
-                    new ColumnDef("AT", SqlType.TIMESTAMP_TZ, true, null),
-                    new ColumnDef("X", SqlType.DOUBLE, true, null),
-                    new ColumnDef("WIDE", SqlType.decimal(60, 2), true, null),
-                    new ColumnDef("FINE", new SqlType(TypeKind.TIME, 9, 0), true, null),
-                    new ColumnDef("LASTS", SqlType.INTERVAL_DAY_TIME, true, null)),
+                    new ColumnDef("day", SqlType.DATE, true, null),
+                    new ColumnDef("at", SqlType.TIMESTAMP_TZ, true, null),
+                    new ColumnDef("x", SqlType.DOUBLE, true, null),
+                    new ColumnDef("wide", SqlType.decimal(60, 2), true, null),
+                    new ColumnDef("fine", new SqlType(TypeKind.TIME, 9, 0), true, null),
+                    new ColumnDef("lasts", SqlType.INTERVAL_DAY_TIME, true, null)),
             List.of(0),
-            "T_PKEY",
+            "t_pkey",
             List.of());
 
     private static FileLayout layout(@Nullable String partitionBy, @Nullable String sortBy) {
@@ -45,19 +45,19 @@ class FileLayoutTest {
     void parsesTerms() {
         assertEquals(
                 List.of(
-                        new PartitionTerm("identity", "NAME"),
+                        new PartitionTerm("identity", "name"),
                         new PartitionTerm("identity", "a \"name\", odd"),
-                        new PartitionTerm("bucket[16]", "ID"),
-                        new PartitionTerm("identity", "BUCKET"),
-                        new PartitionTerm("truncate[10]", "name"),
-                        new PartitionTerm("day", "DAY")),
+                        new PartitionTerm("bucket[16]", "id"),
+                        new PartitionTerm("identity", "bucket"),
+                        new PartitionTerm("truncate[10]", "Name"),
+                        new PartitionTerm("day", "day")),
                 LayoutParser.partitionTerms(
-                        " name,\"a \"\"name\"\", odd\" ,Bucket( 16 , id ), bucket, TRUNCATE(10,\"name\"), day(day)"));
+                        " name,\"a \"\"name\"\", odd\" ,Bucket( 16 , id ), bucket, TRUNCATE(10,\"Name\"), day(day)"));
         assertEquals(
                 List.of(
-                        new SortTerm("A", false, false),
-                        new SortTerm("B", true, true),
-                        new SortTerm("C", true, false),
+                        new SortTerm("a", false, false),
+                        new SortTerm("b", true, true),
+                        new SortTerm("c", true, false),
                         new SortTerm("DESC", false, true)),
                 LayoutParser.sortTerms("a, b desc, c DESC NULLS LAST, \"DESC\" asc nulls first"));
     }
@@ -136,6 +136,6 @@ class FileLayoutTest {
     void errorNamesTableAndColumn() {
         String message =
                 assertThrows(TarnException.class, () -> layout("nowhere", null)).toString();
-        assertTrue(message.contains("table \"t\"") && message.contains("NOWHERE"), message);
+        assertTrue(message.contains("table \"t\"") && message.contains("nowhere"), message);
     }
 }

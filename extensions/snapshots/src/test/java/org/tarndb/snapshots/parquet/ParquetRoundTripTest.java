@@ -280,10 +280,10 @@ class ParquetRoundTripTest {
     private static TableDef numbers(SqlType type) {
         return new TableDef(
                 1,
-                new TableName("PUBLIC", "T"),
-                List.of(new ColumnDef("A", type, false, null), new ColumnDef("B", SqlType.VARCHAR, true, null)),
+                new TableName("public", "t"),
+                List.of(new ColumnDef("a", type, false, null), new ColumnDef("b", SqlType.VARCHAR, true, null)),
                 List.of(0),
-                "T_PKEY",
+                "t_pkey",
                 List.of());
     }
 
@@ -295,13 +295,13 @@ class ParquetRoundTripTest {
         assertFalse(opensAsNumbers(schema.columns().get(1)), "text");
         FileSchema twoKeys = FileSchema.of(new TableDef(
                 1,
-                new TableName("PUBLIC", "T"),
+                new TableName("public", "t"),
                 List.of(
-                        new ColumnDef("A", SqlType.BIGINT, false, null),
-                        new ColumnDef("B", SqlType.BIGINT, false, null),
-                        new ColumnDef("C", SqlType.BIGINT, true, null)),
+                        new ColumnDef("a", SqlType.BIGINT, false, null),
+                        new ColumnDef("b", SqlType.BIGINT, false, null),
+                        new ColumnDef("c", SqlType.BIGINT, true, null)),
                 List.of(0, 1),
-                "T_PKEY",
+                "t_pkey",
                 List.of()));
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (long i = 0; i < 1_000; i++) {
@@ -323,21 +323,21 @@ class ParquetRoundTripTest {
     void readsOldFileWithEvolvedSchema() throws IOException {
         TableDef before = new TableDef(
                 1,
-                new TableName("PUBLIC", "T"),
+                new TableName("public", "t"),
                 List.of(
-                        new ColumnDef("A", SqlType.INTEGER, false, null),
-                        new ColumnDef("B", SqlType.REAL, true, null),
-                        new ColumnDef("C", SqlType.decimal(5, 2), true, null),
-                        new ColumnDef("D", SqlType.VARCHAR, true, null)),
+                        new ColumnDef("a", SqlType.INTEGER, false, null),
+                        new ColumnDef("b", SqlType.REAL, true, null),
+                        new ColumnDef("c", SqlType.decimal(5, 2), true, null),
+                        new ColumnDef("d", SqlType.VARCHAR, true, null)),
                 List.of(0),
-                "T_PKEY",
+                "t_pkey",
                 List.of());
         write(FileSchema.of(before), fileRows(before, 500, new Random(4)));
         List<@Nullable Object[]> rows = read(FileSchema.of(before).columns(), List.of(), FileSchema.of(before));
         TableDef after = TableAlterations.withoutColumn(before, 3);
-        after = TableAlterations.withChangedColumn(after, 1, new ColumnDef("D", SqlType.DOUBLE, true, null));
-        after = TableAlterations.withChangedColumn(after, 2, new ColumnDef("C", SqlType.decimal(30, 2), true, null));
-        after = TableAlterations.withColumn(after, new ColumnDef("E", SqlType.VARCHAR, true, null), null);
+        after = TableAlterations.withChangedColumn(after, 1, new ColumnDef("d", SqlType.DOUBLE, true, null));
+        after = TableAlterations.withChangedColumn(after, 2, new ColumnDef("c", SqlType.decimal(30, 2), true, null));
+        after = TableAlterations.withColumn(after, new ColumnDef("e", SqlType.VARCHAR, true, null), null);
         FileSchema schema = FileSchema.of(after);
         assertRows(
                 rows.stream()

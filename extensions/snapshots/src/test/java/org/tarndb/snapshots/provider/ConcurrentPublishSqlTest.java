@@ -44,7 +44,7 @@ class ConcurrentPublishSqlTest {
             for (int i = 0; i < PUBLICATIONS; i++) {
                 int id = publisher * PUBLICATIONS + i;
                 sql.run("INSERT INTO t VALUES (" + id + ")");
-                String version = sql.column("VERSION", publish()).get(0);
+                String version = sql.column("version", publish()).get(0);
                 assertEquals(List.of("1"), sql.query(count(", " + version) + " WHERE id = " + id));
             }
         }
@@ -85,9 +85,9 @@ class ConcurrentPublishSqlTest {
                     List.of("0|null|WAITING"),
                     sql.query("SELECT failures, error, state FROM information_schema.tarn_publications"));
             assertEquals(
-                    List.of("P|DONE"),
+                    List.of("p|DONE"),
                     sql.query("SELECT publication_name, phase FROM information_schema.tarn_publication_runs"
-                            + " WHERE publication_name = 'P'"));
+                            + " WHERE publication_name = 'p'"));
             assertEquals(List.of("3"), sql.query(count("")));
         } finally {
             FaultyStores.use(new ScriptedFaults());

@@ -102,7 +102,7 @@ class ExpiryCrashTest {
     }
 
     private List<Integer> listVersions() throws SQLException {
-        return sql.column("VERSION", "SHOW SNAPSHOTS FROM " + location("file")).stream()
+        return sql.column("version", "SHOW SNAPSHOTS FROM " + location("file")).stream()
                 .map(Integer::valueOf)
                 .toList();
     }

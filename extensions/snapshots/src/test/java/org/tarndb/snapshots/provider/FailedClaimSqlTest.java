@@ -256,7 +256,7 @@ class FailedClaimSqlTest {
 
     private void assertReadable() throws SQLException {
         for (String table : TABLES) {
-            for (String version : sql.column("VERSION", "SHOW SNAPSHOTS FROM '" + uri(table) + "'")) {
+            for (String version : sql.column("version", "SHOW SNAPSHOTS FROM '" + uri(table) + "'")) {
                 String rows = "SELECT id, x FROM snapshot('" + uri(table) + "', " + version + ")";
                 assertEquals(3, sql.query(rows).size(), rows);
             }

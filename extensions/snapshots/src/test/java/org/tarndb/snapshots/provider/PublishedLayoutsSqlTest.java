@@ -88,12 +88,12 @@ class PublishedLayoutsSqlTest {
         String publish = "PUBLISH TABLE orders TO " + at("o")
                 + " WITH (partition_by = 'region, day(at)', sort_by = 'total DESC NULLS LAST')";
         sql.query(publish);
-        String north = "REGION_identity_12=north/AT_day_16=";
+        String north = "region_identity_12=north/at_day_16=";
         List<String> first = List.of(
                 north + "1969-12-31",
                 north + "2026-01-02",
-                "REGION_identity_12=null/AT_day_16=null",
-                "REGION_identity_12=south/AT_day_16=2026-01-02");
+                "region_identity_12=null/at_day_16=null",
+                "region_identity_12=south/at_day_16=2026-01-02");
         assertEquals(first, partitions("o"));
         sql.run("UPDATE orders SET region = 'west' WHERE id = 4");
         sql.run("DELETE FROM orders WHERE id = 2");
@@ -116,7 +116,7 @@ class PublishedLayoutsSqlTest {
         sql.query("PUBLISH TABLE orders, customers TO " + at("both")
                 + " WITH (partition_by = 'region', \"partition_by.customers\" = 'truncate(1, name)', sort_by = 'id')");
         assertEquals(3, partitions("both/orders").size());
-        assertEquals(List.of("NAME_truncate_1_12=A", "NAME_truncate_1_12=B"), partitions("both/customers"));
+        assertEquals(List.of("name_truncate_1_12=A", "name_truncate_1_12=B"), partitions("both/customers"));
         sql.query("PUBLISH TABLE orders, customers TO " + at("both")
                 + " WITH (partition_by = 'region', \"partition_by.customers\" = '')");
         assertEquals(List.of(""), partitions("both/customers"));
@@ -135,7 +135,7 @@ class PublishedLayoutsSqlTest {
         sql.run("CREATE TABLE customers (id INT PRIMARY KEY)");
         String message = sql.fails(
                 "42703", "PUBLISH TABLE orders, customers TO " + at("both") + " WITH (partition_by = 'region')");
-        assertTrue(message.contains("CUSTOMERS") && message.contains("REGION"), message);
+        assertTrue(message.contains("customers") && message.contains("region"), message);
         sql.query("PUBLISH TABLE orders TO " + at("o"));
         // Layout options are valid only when publishing.
         sql.fails("22023", "SHOW SNAPSHOTS FROM " + at("o") + " WITH (partition_by = 'id')");
@@ -187,7 +187,7 @@ class PublishedLayoutsSqlTest {
                 List.of("0"),
                 sql.query("SELECT failures FROM information_schema.tarn_publications"),
                 "expiry also succeeded");
-        assertEquals(List.of("ID_bucket_2_8=0", "ID_bucket_2_8=1"), partitions("o"));
+        assertEquals(List.of("id_bucket_2_8=0", "id_bucket_2_8=1"), partitions("o"));
         sql.run("DROP PUBLICATION p");
     }
 
@@ -202,9 +202,9 @@ class PublishedLayoutsSqlTest {
         sql.run("DELETE FROM orders WHERE id = 3");
         sql.awaitPublished(4);
         assertEquals(List.of("1", "2", "4", "5"), sql.query("SELECT id FROM snapshot(" + at("o") + ") ORDER BY id"));
-        assertEquals(List.of("REGION_identity_12=north", "REGION_identity_12=south"), partitions("o"));
+        assertEquals(List.of("region_identity_12=north", "region_identity_12=south"), partitions("o"));
         sql.run("ALTER PUBLICATION p SET (partition_by = 'bucket(2, id)')");
-        sql.await("the layout", () -> partitions("o").equals(List.of("ID_bucket_2_8=0", "ID_bucket_2_8=1")));
+        sql.await("the layout", () -> partitions("o").equals(List.of("id_bucket_2_8=0", "id_bucket_2_8=1")));
         sql.run("DROP PUBLICATION p");
     }
 }

@@ -64,8 +64,8 @@ class PublishedTablesSqlTest {
         assertEquals(
                 List.of("1|one"),
                 sql.query("SELECT id, name FROM snapshot(" + at("t") + ", 1) WHERE price > 1 AND id < 3"));
-        assertEquals(List.of("1", "2"), sql.column("VERSION", "SHOW SNAPSHOTS FROM " + at("t")));
-        assertEquals(List.of("3", "2"), sql.column("ROWS", "SHOW SNAPSHOTS FROM " + at("t")));
+        assertEquals(List.of("1", "2"), sql.column("version", "SHOW SNAPSHOTS FROM " + at("t")));
+        assertEquals(List.of("3", "2"), sql.column("rows", "SHOW SNAPSHOTS FROM " + at("t")));
     }
 
     @Test
@@ -212,13 +212,13 @@ class PublishedTablesSqlTest {
         Files.move(data, hidden);
         try (SqlClient second = new SqlClient(url)) {
             second.run("INSERT INTO other VALUES (2)");
-            assertEquals(List.of("1"), second.column("VERSION", publish));
+            assertEquals(List.of("1"), second.column("version", publish));
             second.run("INSERT INTO t VALUES (3)", "SHUTDOWN");
         }
         try (SqlClient third = new SqlClient(url)) {
             assertThrows(SQLException.class, () -> third.run(publish), "a changed table needs its data files");
             Files.move(hidden, data);
-            assertEquals(List.of("2"), third.column("VERSION", publish));
+            assertEquals(List.of("2"), third.column("version", publish));
             assertEquals(List.of("1", "2", "3"), sql.query("SELECT * FROM snapshot(" + at("kept") + ") ORDER BY id"));
             third.run("SHUTDOWN");
         }

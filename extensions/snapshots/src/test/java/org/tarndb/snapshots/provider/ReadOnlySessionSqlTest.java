@@ -28,7 +28,7 @@ class ReadOnlySessionSqlTest {
             for (String change : changes) {
                 client.fails("25006", change);
             }
-            assertEquals(List.of("1"), client.column("VERSION", "SHOW SNAPSHOTS FROM " + location));
+            assertEquals(List.of("1"), client.column("version", "SHOW SNAPSHOTS FROM " + location));
             assertEquals(
                     3,
                     client.query("SELECT * FROM snapshot(" + location + ", 'x')")

@@ -101,7 +101,7 @@ class TagsBesideOthersSqlTest {
         private void fire() throws IOException {
             running = true;
             try {
-                event.happen();
+                event.fire();
             } catch (SQLException e) {
                 throw new IllegalStateException(e);
             } finally {
@@ -147,8 +147,8 @@ class TagsBesideOthersSqlTest {
 
     /** Returns the tags as "version=tag" pairs and asserts that every version is readable. */
     private String tags() throws SQLException {
-        List<String> versions = sql.column("VERSION", "SHOW SNAPSHOTS FROM " + location);
-        List<String> tags = sql.column("TAGS", "SHOW SNAPSHOTS FROM " + location);
+        List<String> versions = sql.column("version", "SHOW SNAPSHOTS FROM " + location);
+        List<String> tags = sql.column("tags", "SHOW SNAPSHOTS FROM " + location);
         List<String> tagged = new ArrayList<>();
         for (int i = 0; i < versions.size(); i++) {
             assertEquals(
@@ -327,7 +327,7 @@ class TagsBesideOthersSqlTest {
             List<String> errorStates = new ArrayList<>();
             Meeting interference = new Meeting(anyCall -> true, call, call + 1, () -> {
                 try {
-                    concurrentOperation("tag").happen();
+                    concurrentOperation("tag").fire();
                 } catch (SQLException e) {
                     errorStates.add(e.getSQLState());
                 }
@@ -368,7 +368,7 @@ class TagsBesideOthersSqlTest {
         change();
         String missing = sql.fails("42704", "DROP TAG x ON " + location);
         assertTrue(missing.contains("file://" + path), missing);
-        String plan = String.join(" ", sql.column("PLAN", "EXPLAIN SELECT * FROM snapshot(" + location + ")"));
+        String plan = String.join(" ", sql.column("plan", "EXPLAIN SELECT * FROM snapshot(" + location + ")"));
         assertTrue(plan.contains("file://" + path), plan);
     }
 
@@ -380,6 +380,6 @@ class TagsBesideOthersSqlTest {
                 "EXPIRE SNAPSHOTS FROM " + location
                         + " RETAIN 1 VERSIONS WITH (orphans_older_than = INTERVAL '1' MINUTE)");
         assertTrue(message.contains("orphans_older_than") && message.contains("INTERVAL '1' HOUR"), message);
-        assertEquals(3, sql.column("VERSION", "SHOW SNAPSHOTS FROM " + location).size());
+        assertEquals(3, sql.column("version", "SHOW SNAPSHOTS FROM " + location).size());
     }
 }

@@ -67,8 +67,8 @@ class TarnSnapshotsTest {
 
     @BeforeEach
     void define() {
-        database.define(table(1, "T"));
-        database.define(table(2, "U"));
+        database.define(table(1, "t"));
+        database.define(table(2, "u"));
         for (long id = 0; id < 100; id++) {
             database.put(1, id, "value " + id);
         }
@@ -78,12 +78,12 @@ class TarnSnapshotsTest {
     private static TableDef table(long id, String name) {
         return new TableDef(
                 id,
-                new TableName("PUBLIC", name),
+                new TableName("public", name),
                 List.of(
-                        new ColumnDef("ID", SqlType.BIGINT, false, null),
-                        new ColumnDef("NAME", SqlType.VARCHAR, true, null)),
+                        new ColumnDef("id", SqlType.BIGINT, false, null),
+                        new ColumnDef("name", SqlType.VARCHAR, true, null)),
                 List.of(0),
-                name + "_PKEY",
+                name + "_pkey",
                 List.of());
     }
 

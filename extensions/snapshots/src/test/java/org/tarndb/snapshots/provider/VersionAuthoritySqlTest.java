@@ -75,8 +75,8 @@ class VersionAuthoritySqlTest {
         String publish = "PUBLISH TABLE still TO " + location;
         String withStore = "PUBLISH TABLE still TO " + external;
         client.run(publish, publish);
-        assertEquals(List.of("2"), client.column("VERSION", withStore));
-        assertEquals(List.of("2"), client.column("VERSION", withStore), "adoption adds only one version");
+        assertEquals(List.of("2"), client.column("version", withStore));
+        assertEquals(List.of("2"), client.column("version", withStore), "adoption adds only one version");
         client.fails("55000", publish);
         assertEquals(List.of("1"), client.query("SELECT * FROM snapshot(" + location + ")"));
     }

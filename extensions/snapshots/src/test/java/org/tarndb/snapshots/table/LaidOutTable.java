@@ -61,11 +61,11 @@ final class LaidOutTable {
 
     /** Defines a table with the BIGINT primary key {@code id} and the columns {@code c1}, {@code c2} and so on. */
     void define(SqlType... types) {
-        List<ColumnDef> columns = new ArrayList<>(List.of(new ColumnDef("ID", SqlType.BIGINT, false, null)));
+        List<ColumnDef> columns = new ArrayList<>(List.of(new ColumnDef("id", SqlType.BIGINT, false, null)));
         for (SqlType type : types) {
-            columns.add(new ColumnDef("C" + columns.size(), type, true, null));
+            columns.add(new ColumnDef("c" + columns.size(), type, true, null));
         }
-        database.define(new TableDef(1, new TableName("PUBLIC", "T"), columns, List.of(0), "T_PKEY", List.of()));
+        database.define(new TableDef(1, new TableName("public", "t"), columns, List.of(0), "t_pkey", List.of()));
     }
 
     private MetadataLog log() {

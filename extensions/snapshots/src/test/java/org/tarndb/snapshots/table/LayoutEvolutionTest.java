@@ -77,15 +77,15 @@ class LayoutEvolutionTest {
     void supportsRenamingPartitionColumn() {
         LaidOutTable table = table();
         publish(table, "c1", "c2");
-        rename(table, 1, "AREA");
-        rename(table, 2, "NUMBER");
+        rename(table, 1, "area");
+        rename(table, 2, "number");
         assertEquals(
                 ErrorCode.UNDEFINED_COLUMN,
                 assertThrows(TarnException.class, () -> table.publish("c1", "c2"))
                         .code());
         table.database.put(1, 3L, "moved", 1L, null);
         assertEquals(Kind.INCREMENTAL, publish(table, "area", "number").kind());
-        rename(table, 3, "C1");
+        rename(table, 3, "c1");
         assertEquals(Kind.INCREMENTAL, publish(table, "area", "number").kind());
         assertEquals(Kind.FULL, publish(table, "c1", "number").kind());
     }
@@ -103,7 +103,7 @@ class LayoutEvolutionTest {
         table.database.define(TableAlterations.withoutColumn(table.database.table(1), 1));
         publish(table, "", "");
         table.database.define(TableAlterations.withColumn(
-                table.database.table(1), new ColumnDef("C1", SqlType.DATE, true, null), null));
+                table.database.table(1), new ColumnDef("c1", SqlType.DATE, true, null), null));
         table.database.put(1, 4L, 2L, 19_000L);
         assertEquals(Kind.FULL, publish(table, "month(c1)", "").kind());
     }
@@ -133,7 +133,7 @@ class LayoutEvolutionTest {
         rename(table, 2, table.iceberg().spec().fields().get(0).name());
         TarnException failure = assertThrows(TarnException.class, () -> table.publish("", ""));
         assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, failure.code());
-        rename(table, 2, "C2");
+        rename(table, 2, "c2");
         assertEquals(Kind.UNCHANGED, publish(table, "c1", "").kind());
     }
 }

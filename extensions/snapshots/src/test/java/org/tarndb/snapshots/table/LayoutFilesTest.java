@@ -122,8 +122,8 @@ class LayoutFilesTest {
         LaidOutTable table = new LaidOutTable(temporary, ENOUGH_MEMORY);
         table.database.define(new TableDef(
                 1,
-                new TableName("PUBLIC", "T"),
-                List.of(new ColumnDef("A", SqlType.INTEGER, true, null)),
+                new TableName("public", "t"),
+                List.of(new ColumnDef("a", SqlType.INTEGER, true, null)),
                 List.of(),
                 "",
                 List.of()));
@@ -220,8 +220,8 @@ class LayoutFilesTest {
                         .toList());
         SortOrder order = table.iceberg().sortOrder();
         assertTrue(order.sameOrder(SortOrder.builderFor(table.iceberg().schema())
-                .desc("C2", org.apache.iceberg.NullOrder.NULLS_LAST)
-                .asc("C1", org.apache.iceberg.NullOrder.NULLS_LAST)
+                .desc("c2", org.apache.iceberg.NullOrder.NULLS_LAST)
+                .asc("c1", org.apache.iceberg.NullOrder.NULLS_LAST)
                 .build()));
         table.iceberg()
                 .newScan()

@@ -61,7 +61,7 @@ class LayoutModelTest {
                 new Layout("bucket(4, id), truncate(2, c4)", null, LayoutModelTest::bucketAndPrefix, byId),
                 new Layout("day(C3)", "c4 desc, c2", row -> hours(row, 24), byTextDescending.thenComparing(byNumber)),
                 new Layout("hour(c3), c1", "c2 ASC NULLS LAST", LayoutModelTest::hourAndRegion, byNumber),
-                new Layout(null, "\"C2\", id", row -> 0, byNumber.thenComparing(byId)),
+                new Layout(null, "\"c2\", id", row -> 0, byNumber.thenComparing(byId)),
                 new Layout(
                         null,
                         "c2 DESC NULLS LAST",

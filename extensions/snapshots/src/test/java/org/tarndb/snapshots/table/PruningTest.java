@@ -54,10 +54,10 @@ class PruningTest {
         SampleDatabase database = new SampleDatabase();
         database.define(new TableDef(
                 1,
-                new TableName("PUBLIC", "T"),
-                List.of(new ColumnDef("ID", SqlType.BIGINT, false, null), new ColumnDef("V", type, true, null)),
+                new TableName("public", "t"),
+                List.of(new ColumnDef("id", SqlType.BIGINT, false, null), new ColumnDef("v", type, true, null)),
                 List.of(0),
-                "T_PKEY",
+                "t_pkey",
                 List.of()));
         List<@Nullable Object> values = values(type, random);
         for (int i = 0; i < values.size(); i++) {

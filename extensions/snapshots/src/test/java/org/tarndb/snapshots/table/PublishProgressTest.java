@@ -49,12 +49,12 @@ class PublishProgressTest {
     void define() {
         database.define(new TableDef(
                 1,
-                new TableName("PUBLIC", "T"),
+                new TableName("public", "t"),
                 List.of(
-                        new ColumnDef("ID", SqlType.BIGINT, false, null),
-                        new ColumnDef("NAME", SqlType.VARCHAR, true, null)),
+                        new ColumnDef("id", SqlType.BIGINT, false, null),
+                        new ColumnDef("name", SqlType.VARCHAR, true, null)),
                 List.of(0),
-                "T_PKEY",
+                "t_pkey",
                 List.of()));
         for (long id = 0; id < ROWS; id++) {
             database.put(1, id, "value " + id);

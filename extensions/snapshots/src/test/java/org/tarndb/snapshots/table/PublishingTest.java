@@ -121,9 +121,9 @@ class PublishingTest {
     private static TableDef table(long id, SqlType... types) {
         List<ColumnDef> columns = new ArrayList<>();
         for (SqlType type : types) {
-            columns.add(new ColumnDef("C" + columns.size(), type, !columns.isEmpty(), null));
+            columns.add(new ColumnDef("c" + columns.size(), type, !columns.isEmpty(), null));
         }
-        return new TableDef(id, new TableName("PUBLIC", "T" + id), columns, List.of(0), "T_PKEY" + id, List.of());
+        return new TableDef(id, new TableName("public", "t" + id), columns, List.of(0), "t_pkey" + id, List.of());
     }
 
     private void fill(long id, int count) {
@@ -298,8 +298,8 @@ class PublishingTest {
     void usesRowIdWithoutPrimaryKey() {
         database.define(new TableDef(
                 1,
-                new TableName("PUBLIC", "T"),
-                List.of(new ColumnDef("A", SqlType.INTEGER, true, null)),
+                new TableName("public", "t"),
+                List.of(new ColumnDef("a", SqlType.INTEGER, true, null)),
                 List.of(),
                 "",
                 List.of()));
@@ -324,8 +324,8 @@ class PublishingTest {
         SnapshotInfo first = reader(T).current().orElseThrow();
         List<String> before = expectedRows();
         TableDef table = TableAlterations.withChangedColumn(
-                database.table(1), 1, new ColumnDef("RENAMED", SqlType.VARCHAR, true, null));
-        table = TableAlterations.withColumn(table, new ColumnDef("C1", SqlType.SMALLINT, true, null), null);
+                database.table(1), 1, new ColumnDef("renamed", SqlType.VARCHAR, true, null));
+        table = TableAlterations.withColumn(table, new ColumnDef("c1", SqlType.SMALLINT, true, null), null);
         database.define(table);
         database.put(1, 3L, "x", 4L);
         PublishResult next = publish();
@@ -337,7 +337,7 @@ class PublishingTest {
         assertEquals(expectedRows(), publishedRows());
         SnapshotInfo last = reader(T).current().orElseThrow();
         assertEquals(
-                List.of("C0", "C1"),
+                List.of("c0", "c1"),
                 last.tableColumns().stream().map(FileColumn::name).toList());
         assertEquals(before, rows(reader(T), first), "the first snapshot has its own schema");
     }
@@ -367,7 +367,7 @@ class PublishingTest {
         fillT(500);
         publish();
         database.define(
-                TableAlterations.withColumn(database.table(1), new ColumnDef("C2", SqlType.INTEGER, true, "5"), 5L));
+                TableAlterations.withColumn(database.table(1), new ColumnDef("c2", SqlType.INTEGER, true, "5"), 5L));
         assertEquals(Kind.FULL, publish().kind());
         assertEquals(expectedRows(), publishedRows());
     }

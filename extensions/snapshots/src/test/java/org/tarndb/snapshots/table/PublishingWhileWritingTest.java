@@ -37,7 +37,7 @@ import org.tarndb.txn.publication.LastPublished;
  * writers.
  */
 class PublishingWhileWritingTest {
-    private static final TableName ACCOUNTS = new TableName("PUBLIC", "ACCOUNTS");
+    private static final TableName ACCOUNTS = new TableName("public", "accounts");
     private static final int ROWS = 600;
     private static final long BALANCE = 100;
 
@@ -59,10 +59,10 @@ class PublishingWhileWritingTest {
         TableSpec spec = new TableSpec(
                 ACCOUNTS,
                 List.of(
-                        new ColumnDef("ID", SqlType.BIGINT, false, null),
-                        new ColumnDef("BALANCE", SqlType.BIGINT, true, null)),
+                        new ColumnDef("id", SqlType.BIGINT, false, null),
+                        new ColumnDef("balance", SqlType.BIGINT, true, null)),
                 List.of(0),
-                "ACCOUNTS_PKEY",
+                "accounts_pkey",
                 List.of());
         commit(statement -> statement.schema().createTable(spec));
         commit(statement -> {

@@ -64,11 +64,11 @@ public final class SampleTables {
     /** Returns a table with a BIGINT primary key and one column per type. */
     public static TableDef ofAllTypes() {
         List<ColumnDef> columns = new ArrayList<>();
-        columns.add(new ColumnDef("ID", SqlType.BIGINT, false, null));
+        columns.add(new ColumnDef("id", SqlType.BIGINT, false, null));
         for (SqlType type : allTypes()) {
-            columns.add(new ColumnDef("C" + columns.size(), type, true, null));
+            columns.add(new ColumnDef("c" + columns.size(), type, true, null));
         }
-        return new TableDef(1, new TableName("PUBLIC", "T"), columns, List.of(0), "T_PKEY", List.of());
+        return new TableDef(1, new TableName("public", "t"), columns, List.of(0), "t_pkey", List.of());
     }
 
     /** Returns a random value in internal representation, sometimes NULL or an edge case. */
