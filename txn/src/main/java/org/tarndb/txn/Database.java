@@ -36,9 +36,9 @@ import org.tarndb.txn.indexbuild.RunningBuilds;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.memory.MemoryAccount;
-import org.tarndb.txn.publication.LastPublished;
-import org.tarndb.txn.publication.Publications;
-import org.tarndb.txn.publication.PublishedNotes;
+import org.tarndb.txn.publication.PublicationScheduler;
+import org.tarndb.txn.publication.PublicationStateFile;
+import org.tarndb.txn.publication.PublishedVersionCache;
 import org.tarndb.txn.quorum.Quorum;
 import org.tarndb.txn.recovery.BackupResult;
 import org.tarndb.txn.recovery.BackupWriter;
@@ -66,8 +66,8 @@ public final class Database implements AutoCloseable {
     private final CommitPipeline pipeline;
     private final TransactionContext context;
     private final IndexBuilds builds;
-    private final Publications publications;
-    private final LastPublished published;
+    private final PublicationScheduler publications;
+    private final PublishedVersionCache published;
     /** Of a database in memory one that lasts as long as it does. */
     private final UUID id;
 
@@ -119,11 +119,11 @@ public final class Database implements AutoCloseable {
         RunningBuilds running = new RunningBuilds();
         this.id = files == null ? env.entropy().nextUuid() : files.databaseId();
         this.published = files == null
-                ? LastPublished.inMemory()
-                : LastPublished.open(new PublishedNotes(env.files(), files.directory()), version.csn());
+                ? PublishedVersionCache.inMemory()
+                : PublishedVersionCache.open(new PublicationStateFile(env.files(), files.directory()), version.csn());
         memory.setCache(published);
         this.publications =
-                new Publications(name, env, this::confirmedVersion, Snapshots::provider, this::publishRequest);
+                new PublicationScheduler(name, env, this::confirmedVersion, Snapshots::provider, this::publishRequest);
         this.pipeline = new CommitPipeline(start.origin, journal, quorumOptions, confirmed -> {
             history.onConfirmed(confirmed);
             running.onConfirmed(confirmed);
@@ -401,7 +401,7 @@ public final class Database implements AutoCloseable {
     }
 
     /** The tables that are published again and again, and how that goes. */
-    public Publications publications() {
+    public PublicationScheduler publications() {
         return publications;
     }
 

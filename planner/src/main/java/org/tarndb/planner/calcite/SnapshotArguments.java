@@ -14,7 +14,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.Values;
 import org.tarndb.txn.snapshot.SnapshotLocation;
-import org.tarndb.txn.snapshot.VersionChoice;
+import org.tarndb.txn.snapshot.VersionSelector;
 
 /**
  * The argument parser for the table function {@code snapshot('uri' [, version | timestamp | 'tag'])}. The arguments
@@ -52,7 +52,7 @@ final class SnapshotArguments {
         }
         SnapshotLocation location = SnapshotLocationParser.of(uri.value(), List.of());
         return arguments.size() == 1
-                ? SnapshotSource.of(location, new VersionChoice.Latest())
+                ? SnapshotSource.of(location, new VersionSelector.Latest())
                 : version(location, arguments.get(1));
     }
 
@@ -66,10 +66,10 @@ final class SnapshotArguments {
     private static SnapshotSource version(SnapshotLocation location, Expression version) {
         requireLiteral(version);
         if (version instanceof Literal.StringLiteral tag) {
-            return SnapshotSource.of(location, new VersionChoice.Tag(tag.value()));
+            return SnapshotSource.of(location, new VersionSelector.Tag(tag.value()));
         }
         if (version instanceof Literal.ExactNumber number) {
-            return SnapshotSource.of(location, new VersionChoice.Number(number(number)));
+            return SnapshotSource.of(location, new VersionSelector.Number(number(number)));
         }
         if (version instanceof Literal.DateTimeLiteral time) {
             return timestamp(location, time);
@@ -89,7 +89,7 @@ final class SnapshotArguments {
     private static SnapshotSource timestamp(SnapshotLocation location, Literal.DateTimeLiteral literal) {
         org.tarndb.planner.expr.Literal time = LiteralToSql.bind(literal);
         if (time.value() instanceof OffsetDateTime timestamp) {
-            return SnapshotSource.of(location, new VersionChoice.At(timestamp.toInstant()));
+            return SnapshotSource.of(location, new VersionSelector.At(timestamp.toInstant()));
         }
         if (time.type().kind() == TypeKind.TIMESTAMP && time.value() instanceof Long micros) {
             return SnapshotSource.at(location, Values.toLocalDateTime(micros));

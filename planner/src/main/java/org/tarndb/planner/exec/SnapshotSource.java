@@ -5,7 +5,7 @@ import java.time.ZoneId;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.txn.snapshot.SnapshotLocation;
-import org.tarndb.txn.snapshot.VersionChoice;
+import org.tarndb.txn.snapshot.VersionSelector;
 
 /**
  * The location and version of a table snapshot that a statement reads.
@@ -15,9 +15,9 @@ import org.tarndb.txn.snapshot.VersionChoice;
  */
 public record SnapshotSource(
         SnapshotLocation location,
-        @Nullable VersionChoice version,
+        @Nullable VersionSelector version,
         @Nullable LocalDateTime local) {
-    public static SnapshotSource of(SnapshotLocation location, VersionChoice version) {
+    public static SnapshotSource of(SnapshotLocation location, VersionSelector version) {
         return new SnapshotSource(location, version, null);
     }
 
@@ -26,7 +26,7 @@ public record SnapshotSource(
     }
 
     /** Returns the version to read in a session with the specified time zone. */
-    public VersionChoice choice(ZoneId zone) {
-        return local != null ? new VersionChoice.At(local.atZone(zone).toInstant()) : Objects.requireNonNull(version);
+    public VersionSelector choice(ZoneId zone) {
+        return local != null ? new VersionSelector.At(local.atZone(zone).toInstant()) : Objects.requireNonNull(version);
     }
 }

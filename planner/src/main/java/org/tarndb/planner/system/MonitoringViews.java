@@ -287,7 +287,7 @@ final class MonitoringViews {
 
     private static @Nullable Object[] publicationRow(PublicationStatus status, Catalog catalog, ZoneId zone) {
         PublicationDef publication = status.definition();
-        PublicationStatus.Last last = status.last();
+        PublicationStatus.LastRun last = status.last();
         TarnException error = status.error();
         return new @Nullable Object[] {
             publication.name(),

@@ -24,7 +24,7 @@ import org.tarndb.txn.snapshot.SnapshotInfo;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.SnapshotProvider;
 import org.tarndb.txn.snapshot.SnapshotTable;
-import org.tarndb.txn.snapshot.VersionChoice;
+import org.tarndb.txn.snapshot.VersionSelector;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.VersionReadView;
 
@@ -49,10 +49,10 @@ public final class MemorySnapshots implements SnapshotProvider {
 
     @Override
     public List<PublishedTable> publish(PublishRequest request) {
-        access(request.to()).requireNotOlder(request.version().csn());
+        access(request.location()).requireNotOlder(request.version().csn());
         List<PublishedTable> published = new ArrayList<>();
         for (TableDef def : request.tables()) {
-            String uri = request.to().uri();
+            String uri = request.location().uri();
             if (request.tables().size() > 1) {
                 uri += "/" + def.name().name().toLowerCase(Locale.ROOT);
             }
@@ -76,7 +76,7 @@ public final class MemorySnapshots implements SnapshotProvider {
         long total = VersionReadView.of(version).table(def).count();
         while (cursor.next()) {
             request.listener()
-                    .progressed(
+                    .onProgress(
                             new PublishProgress(def.id(), PublishPhase.WRITING, rows.size(), total, 10L * rows.size()));
             table.onRow.run();
             request.call().cancellation().throwIfCancelled();
@@ -95,12 +95,12 @@ public final class MemorySnapshots implements SnapshotProvider {
     @Override
     public List<SnapshotInfo> list(SnapshotCall call, SnapshotLocation location) {
         MemoryTable table = access(location);
-        table.find(new VersionChoice.Latest());
+        table.find(new VersionSelector.Latest());
         return table.versions.stream().map(MemoryTable.Version::info).toList();
     }
 
     @Override
-    public SnapshotTable open(SnapshotCall call, SnapshotLocation location, VersionChoice version) {
+    public SnapshotTable open(SnapshotCall call, SnapshotLocation location, VersionSelector version) {
         MemoryTable table = access(location);
         call.cancellation().throwIfCancelled();
         table.cancellation = call.cancellation();
@@ -109,7 +109,7 @@ public final class MemorySnapshots implements SnapshotProvider {
     }
 
     @Override
-    public void tag(SnapshotCall call, SnapshotLocation location, String tag, VersionChoice version) {
+    public void tag(SnapshotCall call, SnapshotLocation location, String tag, VersionSelector version) {
         MemoryTable table = access(location);
         MemoryTable.Version tagged = table.find(version);
         untag(call, location, tag, true);
@@ -134,7 +134,7 @@ public final class MemorySnapshots implements SnapshotProvider {
     public ExpiredSnapshots expire(
             SnapshotCall call, SnapshotLocation location, RetentionPolicy policy, @Nullable Duration orphansOlderThan) {
         MemoryTable table = access(location);
-        table.find(new VersionChoice.Latest());
+        table.find(new VersionSelector.Latest());
         table.policy = policy;
         table.orphansOlderThan = orphansOlderThan;
         int before = table.versions.size();
@@ -145,12 +145,12 @@ public final class MemorySnapshots implements SnapshotProvider {
     }
 
     @Override
-    public void settle(SnapshotCall call, SnapshotLocation to, List<TableDef> tables) {
+    public void finalizePending(SnapshotCall call, SnapshotLocation to, List<TableDef> tables) {
         access(to);
     }
 
     @Override
-    public void forget(SnapshotCall call, SnapshotLocation to, List<TableDef> tables) {
+    public void unregister(SnapshotCall call, SnapshotLocation to, List<TableDef> tables) {
         MemoryTable table = access(to);
         tables.forEach(def -> table.forgotten.add(def.name().name()));
     }

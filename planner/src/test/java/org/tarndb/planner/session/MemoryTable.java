@@ -18,7 +18,7 @@ import org.tarndb.txn.snapshot.SnapshotColumn;
 import org.tarndb.txn.snapshot.SnapshotInfo;
 import org.tarndb.txn.snapshot.SnapshotScan;
 import org.tarndb.txn.snapshot.SnapshotTable;
-import org.tarndb.txn.snapshot.VersionChoice;
+import org.tarndb.txn.snapshot.VersionSelector;
 
 /** One table of {@link MemorySnapshots}: its versions, recorded calls and injected behavior. Not thread-safe. */
 final class MemoryTable {
@@ -29,7 +29,7 @@ final class MemoryTable {
     record Request(List<Integer> columns, List<ColumnRange> ranges) {}
 
     final List<Version> versions = new ArrayList<>();
-    final List<VersionChoice> opened = new ArrayList<>();
+    final List<VersionSelector> opened = new ArrayList<>();
     final List<Request> requests = new ArrayList<>();
     Map<String, String> options = Map.of();
 
@@ -113,14 +113,14 @@ final class MemoryTable {
         versions.set(versions.indexOf(version), new Version(changed, version.columns, version.rows));
     }
 
-    Version find(VersionChoice choice) {
+    Version find(VersionSelector choice) {
         for (int i = versions.size() - 1; i >= 0; i--) {
             SnapshotInfo info = versions.get(i).info;
-            boolean matches = choice instanceof VersionChoice.Latest
-                    || (choice instanceof VersionChoice.Number number && number.version() == info.version())
-                    || (choice instanceof VersionChoice.At position
+            boolean matches = choice instanceof VersionSelector.Latest
+                    || (choice instanceof VersionSelector.Number number && number.version() == info.version())
+                    || (choice instanceof VersionSelector.At position
                             && !info.published().isAfter(position.time()))
-                    || (choice instanceof VersionChoice.Tag tag && info.tags().contains(tag.name()));
+                    || (choice instanceof VersionSelector.Tag tag && info.tags().contains(tag.name()));
             if (matches) {
                 return versions.get(i);
             }
@@ -128,7 +128,7 @@ final class MemoryTable {
         throw MemorySnapshots.notFound(uri + ", " + choice);
     }
 
-    SnapshotTable open(VersionChoice choice) {
+    SnapshotTable open(VersionSelector choice) {
         return new Opened(find(choice));
     }
 

@@ -26,7 +26,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.snapshot.ColumnRange;
 import org.tarndb.txn.snapshot.SnapshotColumn;
-import org.tarndb.txn.snapshot.VersionChoice;
+import org.tarndb.txn.snapshot.VersionSelector;
 
 /** Tests {@code SELECT ... FROM snapshot(...)}. */
 class SnapshotTableTest {
@@ -306,7 +306,7 @@ class SnapshotTableTest {
         assertEquals("[[4]]", idsOf("TIMESTAMP '2024-01-01 01:00:00+00:00'"));
         assertEquals("[[1], [2], [3]]", idsOf("TIMESTAMP '2024-01-01 00:59:59.999999+00:00'"));
         assertEquals("[[5]]", idsOf("TIMESTAMP WITH TIME ZONE '2024-01-01 04:00:00+01:00'"));
-        assertEquals(new VersionChoice.Tag("monday"), table.opened.get(table.opened.size() - 7));
+        assertEquals(new VersionSelector.Tag("monday"), table.opened.get(table.opened.size() - 7));
     }
 
     /** Runs the same SQL in two time zones, so that a wrongly cached plan would be detected. */

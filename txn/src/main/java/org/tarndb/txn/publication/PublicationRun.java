@@ -28,7 +28,7 @@ final class PublicationRun {
     }
 
     /** The database version that was published and the statistics of the run. */
-    record Result(DatabaseVersion version, PublicationStatus.Last last) {}
+    record Result(DatabaseVersion version, PublicationStatus.LastRun last) {}
 
     /**
      * Publishes the latest confirmed version and expires versions outside the retention policy.
@@ -40,7 +40,7 @@ final class PublicationRun {
         SnapshotLocation location = SnapshotLocation.of(publication);
         Instant time = call.env().clock().now();
         Publisher.Published published =
-                publisher.publishNewest(publication.name(), catalog -> tables(publication, catalog), location, call);
+                publisher.publishLatest(publication.name(), catalog -> tables(publication, catalog), location, call);
         long files = 0;
         long rows = 0;
         long bytes = 0;
@@ -51,7 +51,7 @@ final class PublicationRun {
             expire(publication, table, call, orphansOlderThan);
         }
         DatabaseVersion version = published.version();
-        return new Result(version, new PublicationStatus.Last(time, version.csn(), files, rows, bytes));
+        return new Result(version, new PublicationStatus.LastRun(time, version.csn(), files, rows, bytes));
     }
 
     private void expire(
@@ -66,8 +66,8 @@ final class PublicationRun {
     }
 
     /** Deletes the manifest store rows of a dropped publication. */
-    void forget(PublicationDef publication, List<TableDef> tables, SnapshotCall call) {
-        provider.forget(call, SnapshotLocation.of(publication), tables);
+    void unregister(PublicationDef publication, List<TableDef> tables, SnapshotCall call) {
+        provider.unregister(call, SnapshotLocation.of(publication), tables);
     }
 
     private static List<TableDef> tables(PublicationDef publication, Catalog catalog) {
@@ -86,7 +86,8 @@ final class PublicationRun {
      * Returns whether the published tables are identical in both versions. Comparing references is sufficient because
      * versions share unmodified state.
      */
-    static boolean areSame(PublicationDef publication, @Nullable DatabaseVersion previous, DatabaseVersion current) {
+    static boolean isUnchanged(
+            PublicationDef publication, @Nullable DatabaseVersion previous, DatabaseVersion current) {
         if (previous == null) {
             return false;
         }

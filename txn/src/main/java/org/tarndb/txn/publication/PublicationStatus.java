@@ -17,7 +17,7 @@ import org.tarndb.storage.error.TarnException;
 public record PublicationStatus(
         PublicationDef definition,
         State state,
-        @Nullable Last last,
+        @Nullable LastRun last,
         int failures,
         @Nullable TarnException error,
         long warnings,
@@ -42,5 +42,5 @@ public record PublicationStatus(
      * @param rows the total number of rows in the published tables
      * @param bytes the number of bytes written
      */
-    public record Last(Instant time, long csn, long files, long rows, long bytes) {}
+    public record LastRun(Instant time, long csn, long files, long rows, long bytes) {}
 }

@@ -53,7 +53,7 @@ final class PublicationWorker {
     @GuardedBy("this")
     private Cancellation running = new Cancellation();
 
-    private final StatusBoard tracker;
+    private final StatusTracker tracker;
 
     /** The last published version. This field and the following ones are confined to the worker thread. */
     private @Nullable DatabaseVersion published;
@@ -81,7 +81,7 @@ final class PublicationWorker {
         this.definition = definition;
         this.tables = tables;
         this.nextCollectionNanos = env.clock().nanoTime();
-        this.tracker = new StatusBoard(env.clock(), definition);
+        this.tracker = new StatusTracker(env.clock(), definition);
     }
 
     /** Starts the thread, which calls {@code onExit} just before it exits. */
@@ -108,7 +108,7 @@ final class PublicationWorker {
             definition = newDefinition;
             interrupt("publication \"" + newDefinition.name() + "\" was altered");
             if (retryNow) {
-                tracker.forgiven();
+                tracker.resetFailures();
             }
         }
     }
@@ -125,7 +125,7 @@ final class PublicationWorker {
     /** Cancels the current run. The worker then deletes the publication's manifest store rows and exits. */
     synchronized void drop() {
         dropped = true;
-        tracker.dropped(); // visible immediately, even while the current run winds down
+        tracker.markDropped(); // visible immediately, even while the current run winds down
         interrupt("publication \"" + definition.name() + "\" was dropped");
     }
 
@@ -142,14 +142,14 @@ final class PublicationWorker {
     }
 
     /** A consistent copy of the guarded fields, valid until {@code changed} is set. */
-    private record Orders(
+    private record Task(
             PublicationDef definition,
             List<TableDef> tables,
             boolean dropped,
             Signal changed,
             Cancellation cancellation) {}
 
-    private synchronized @Nullable Orders task() {
+    private synchronized @Nullable Task task() {
         if (stopped) {
             return null;
         }
@@ -157,12 +157,12 @@ final class PublicationWorker {
             changed = new Signal();
             running = new Cancellation();
         }
-        return new Orders(definition, tables, dropped, changed, running);
+        return new Task(definition, tables, dropped, changed, running);
     }
 
     private void run() {
         boolean unregistered = false;
-        for (Orders task; !unregistered && (task = task()) != null; ) {
+        for (Task task; !unregistered && (task = task()) != null; ) {
             if (task.dropped()) {
                 unregistered = unregister(task);
             } else if (awaitDue(task)) {
@@ -172,41 +172,41 @@ final class PublicationWorker {
     }
 
     /** Deletes the manifest store rows. Backs off and returns false if the attempt must be retried. */
-    private boolean unregister(Orders task) {
-        tracker.show(task.definition(), State.DROPPING, Waits.NO_DEADLINE);
+    private boolean unregister(Task task) {
+        tracker.update(task.definition(), State.DROPPING, Waits.NO_DEADLINE);
         try {
-            new PublicationRun(provider.get(), publisher).forget(task.definition(), task.tables(), call(task));
+            new PublicationRun(provider.get(), publisher).unregister(task.definition(), task.tables(), call(task));
             return true;
         } catch (TarnException e) {
             if (e.code() == ErrorCode.FEATURE_NOT_SUPPORTED) {
                 return true; // the table format's module is missing, so a retry cannot succeed
             }
-            tracker.failed(e);
+            tracker.recordFailure(e);
         } catch (RuntimeException e) {
-            tracker.failed(
+            tracker.recordFailure(
                     new TarnException(ErrorCode.INTERNAL_ERROR, "could not delete manifest store rows: " + e, e));
         }
         long next = env.clock().nanoTime() + Backoff.nanos(tracker.failures(), env.entropy());
-        tracker.show(task.definition(), State.DROPPING, next);
+        tracker.update(task.definition(), State.DROPPING, next);
         env.waits().awaitUninterruptibly(task.changed(), next);
         return false;
     }
 
-    private SnapshotCall call(Orders task) {
-        return new SnapshotCall(env, tracker::warned, task.cancellation());
+    private SnapshotCall call(Task task) {
+        return new SnapshotCall(env, tracker::recordWarning, task.cancellation());
     }
 
     /** Waits until the next run is due. Returns false if the publication was altered, dropped or stopped first. */
-    private boolean awaitDue(Orders task) {
+    private boolean awaitDue(Task task) {
         PublicationDef publication = task.definition();
         if (publication.paused()) {
-            tracker.show(publication, State.PAUSED, Waits.NO_DEADLINE);
+            tracker.update(publication, State.PAUSED, Waits.NO_DEADLINE);
             env.waits().awaitUninterruptibly(task.changed());
             return false;
         }
         int failures = tracker.failures();
         long due = dueNanos(publication, failures);
-        tracker.show(publication, failures > 0 ? State.RETRYING : State.WAITING, due);
+        tracker.update(publication, failures > 0 ? State.RETRYING : State.WAITING, due);
         if (due - env.clock().nanoTime() > 0 && env.waits().awaitUninterruptibly(task.changed(), due)) {
             return false;
         }
@@ -222,13 +222,13 @@ final class PublicationWorker {
                 : env.clock().nanoTime();
     }
 
-    private void publish(Orders task) {
+    private void publish(Task task) {
         PublicationDef publication = task.definition();
         long nowNanos = env.clock().nanoTime();
         boolean isPublished = publication.options().equals(publishedOptions)
-                && PublicationRun.areSame(publication, published, confirmed.get());
+                && PublicationRun.isUnchanged(publication, published, confirmed.get());
         if (!isPublished) {
-            tracker.show(publication, State.PUBLISHING, Waits.NO_DEADLINE);
+            tracker.update(publication, State.PUBLISHING, Waits.NO_DEADLINE);
             if (!publishLatest(task)) {
                 return;
             }
@@ -239,22 +239,22 @@ final class PublicationWorker {
     }
 
     /** Runs the publication. Returns false if the run failed or was canceled. */
-    private boolean publishLatest(Orders task) {
+    private boolean publishLatest(Task task) {
         long nowNanos = env.clock().nanoTime();
         boolean collectOrphans = nowNanos - nextCollectionNanos >= 0;
         try {
             PublicationRun.Result result = new PublicationRun(provider.get(), publisher)
                     .run(task.definition(), call(task), collectOrphans ? SnapshotProvider.ORPHAN_AGE : null);
             published = result.version();
-            tracker.succeeded(result.last());
+            tracker.recordSuccess(result.last());
             nextCollectionNanos = collectOrphans ? nowNanos + COLLECTION_INTERVAL_NANOS : nextCollectionNanos;
             return true;
         } catch (TarnException e) {
             if (!task.cancellation().isCancelled()) {
-                tracker.failed(e);
+                tracker.recordFailure(e);
             }
         } catch (RuntimeException e) {
-            tracker.failed(new TarnException(ErrorCode.INTERNAL_ERROR, "publishing failed: " + e, e));
+            tracker.recordFailure(new TarnException(ErrorCode.INTERNAL_ERROR, "publishing failed: " + e, e));
         }
         return false;
     }

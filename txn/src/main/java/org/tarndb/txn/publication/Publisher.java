@@ -23,14 +23,14 @@ public final class Publisher {
     private final Supplier<DatabaseVersion> confirmed;
     private final Supplier<SnapshotProvider> provider;
     private final RequestMaker requests;
-    private final PublicationRuns runs;
+    private final RunHistory runs;
 
     Publisher(
             Env env, Supplier<DatabaseVersion> confirmed, Supplier<SnapshotProvider> provider, RequestMaker requests) {
         this.confirmed = confirmed;
         this.provider = provider;
         this.requests = requests;
-        this.runs = new PublicationRuns(env.clock());
+        this.runs = new RunHistory(env.clock());
     }
 
     /** The published database version and the result for each table. */
@@ -43,7 +43,7 @@ public final class Publisher {
      * @param publication the publication name, or null for a PUBLISH statement
      * @param tables resolves the tables in the catalog of the version being published
      */
-    public Published publishNewest(
+    public Published publishLatest(
             @Nullable String publication,
             Function<Catalog, List<TableDef>> tables,
             SnapshotLocation to,
@@ -72,16 +72,16 @@ public final class Publisher {
     private Published track(RunProgress run, SnapshotCall call, Supplier<Published> work) {
         try {
             Published published = work.get();
-            run.done();
+            run.complete();
             return published;
         } catch (TarnException e) {
-            run.failed(e, call.cancellation().isCancelled());
+            run.fail(e, call.cancellation().isCancelled());
             throw e;
         } catch (RuntimeException | Error e) {
-            run.failed(new TarnException(ErrorCode.INTERNAL_ERROR, "publishing failed: " + e, e), false);
+            run.fail(new TarnException(ErrorCode.INTERNAL_ERROR, "publishing failed: " + e, e), false);
             throw e;
         } finally {
-            runs.ended();
+            runs.trim();
         }
     }
 

@@ -22,9 +22,9 @@ final class RunProgress implements PublishListener {
     private final Clock clock;
     private final Instant started;
     private final Map<Long, TableRun> tables = new LinkedHashMap<>();
-    private volatile @Nullable Ending completion;
+    private volatile @Nullable Completion completion;
 
-    private record Ending(
+    private record Completion(
             Instant at, PublishPhase phase, @Nullable TarnException failure) {}
 
     RunProgress(long id, @Nullable String publication, SnapshotLocation location, List<TableDef> tables, Clock clock) {
@@ -37,19 +37,19 @@ final class RunProgress implements PublishListener {
     }
 
     @Override
-    public void progressed(PublishProgress progress) {
+    public void onProgress(PublishProgress progress) {
         TableRun table = tables.get(progress.tableId());
         if (table != null) {
-            table.progressed(progress, clock.nanoTime());
+            table.update(progress, clock.nanoTime());
         }
     }
 
-    void done() {
-        completion = new Ending(clock.now(), PublishPhase.DONE, null);
+    void complete() {
+        completion = new Completion(clock.now(), PublishPhase.DONE, null);
     }
 
-    void failed(TarnException reason, boolean wasCanceled) {
-        completion = new Ending(clock.now(), wasCanceled ? PublishPhase.CANCELED : PublishPhase.FAILED, reason);
+    void fail(TarnException reason, boolean wasCanceled) {
+        completion = new Completion(clock.now(), wasCanceled ? PublishPhase.CANCELED : PublishPhase.FAILED, reason);
     }
 
     boolean isEnded() {
@@ -58,11 +58,11 @@ final class RunProgress implements PublishListener {
 
     /** Returns one status per table, in statement order. */
     List<RunStatus> statuses() {
-        Ending end = completion;
+        Completion end = completion;
         return tables.values().stream().map(table -> status(table, end)).toList();
     }
 
-    private RunStatus status(TableRun table, @Nullable Ending end) {
+    private RunStatus status(TableRun table, @Nullable Completion end) {
         PublishProgress progress = table.last();
         long speed = end == null ? table.rowsPerSecond() : averageRate(progress.rowsDone(), end.at);
         return new RunStatus(

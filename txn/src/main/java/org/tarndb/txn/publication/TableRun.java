@@ -36,7 +36,7 @@ final class TableRun {
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // there is only one writer at a time
-    void progressed(PublishProgress progress, long nowNanos) {
+    void update(PublishProgress progress, long nowNanos) {
         PublishPhase before = last.phase();
         if (progress.phase() != before) {
             meter.reset();

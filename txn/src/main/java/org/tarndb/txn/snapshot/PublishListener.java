@@ -9,5 +9,5 @@ public interface PublishListener {
     PublishListener NONE = progress -> {};
 
     /** Reports progress at the start of each phase and about every thousand rows. */
-    void progressed(PublishProgress progress);
+    void onProgress(PublishProgress progress);
 }

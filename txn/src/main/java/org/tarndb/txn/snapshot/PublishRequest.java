@@ -13,9 +13,9 @@ import org.tarndb.storage.version.DatabaseVersion;
  * @param temporaryDirectory holds files before they are uploaded; created if missing
  * @param version the confirmed version to publish
  * @param tables one or more tables of that version
- * @param to the table's location, or a parent under which each table uses its lower-case name
- * @param newestCsn supplies the tip's CSN, which is used to detect active writers and yield the CPU to them
- * @param published the cache of previous snapshots, updated on success
+ * @param location the table's location, or a parent under which each table uses its lower-case name
+ * @param tipCsn supplies the tip's CSN, which is used to detect active writers and yield the CPU to them
+ * @param cache the cache of previous snapshots, updated on success
  */
 public record PublishRequest(
         SnapshotCall call,
@@ -23,10 +23,10 @@ public record PublishRequest(
         Path temporaryDirectory,
         DatabaseVersion version,
         List<TableDef> tables,
-        SnapshotLocation to,
+        SnapshotLocation location,
         PublishListener listener,
-        LongSupplier newestCsn,
-        PublishedVersions published) {
+        LongSupplier tipCsn,
+        PublishedVersions cache) {
     public PublishRequest {
         tables = List.copyOf(tables);
     }

@@ -11,11 +11,11 @@ import org.tarndb.storage.version.TableVersion;
 public interface PublishedVersions {
     /** The version of a table that a snapshot has; null where memory was needed, or it is another's or an earlier one. */
     @Nullable
-    TableVersion held(String location, long snapshotId);
+    TableVersion cachedRows(String location, long snapshotId);
 
     /** Whether it is known that a snapshot has the rows that a table has in this version. */
     boolean isUnchanged(String location, long snapshotId, long tableId, DatabaseVersion version);
 
     /** A snapshot has the rows that a table has in this version: it was published, or found to be the same. */
-    void published(String location, long snapshotId, long tableId, DatabaseVersion version);
+    void put(String location, long snapshotId, long tableId, DatabaseVersion version);
 }

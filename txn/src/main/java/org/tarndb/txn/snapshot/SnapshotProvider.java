@@ -48,14 +48,14 @@ public interface SnapshotProvider {
      *
      * @throws org.tarndb.storage.error.TarnException SNAPSHOT_NOT_FOUND or SNAPSHOT_CORRUPTED
      */
-    SnapshotTable open(SnapshotCall call, SnapshotLocation location, VersionChoice version);
+    SnapshotTable open(SnapshotCall call, SnapshotLocation location, VersionSelector version);
 
     /**
      * Creates or moves a tag. A tagged version does not expire.
      *
      * @throws org.tarndb.storage.error.TarnException SNAPSHOT_NOT_FOUND if the version does not exist
      */
-    void tag(SnapshotCall call, SnapshotLocation location, String tag, VersionChoice version);
+    void tag(SnapshotCall call, SnapshotLocation location, String tag, VersionSelector version);
 
     /**
      * Drops a tag.
@@ -81,10 +81,10 @@ public interface SnapshotProvider {
      * Finalizes versions that are claimed in a manifest store but not yet at their final path, so that readers can find
      * them without that store. Does nothing if the location has no manifest store.
      */
-    void settle(SnapshotCall call, SnapshotLocation to, List<TableDef> tables);
+    void finalizePending(SnapshotCall call, SnapshotLocation to, List<TableDef> tables);
 
     /** Closes the store clients cached for an environment. Called when a database is closed. */
     default void release(Env env) {}
 
-    void forget(SnapshotCall call, SnapshotLocation to, List<TableDef> tables);
+    void unregister(SnapshotCall call, SnapshotLocation to, List<TableDef> tables);
 }

@@ -57,7 +57,7 @@ final class DatasetIdentity {
             throw new TarnException(
                             ErrorCode.PUBLICATION_OUTDATED,
                             "a newer version of table \"" + export.table().name() + "\" is already published at "
-                                    + export.place())
+                                    + export.target())
                     .withDetail("The published CSN is " + csnOf(published) + ", and this version has CSN "
                             + export.version().csn() + ".")
                     .withHint("If this database is an older copy, publish to another location.");
@@ -69,7 +69,7 @@ final class DatasetIdentity {
         if (!found.equals(expected)) {
             throw new TarnException(
                             ErrorCode.OBJECT_NOT_IN_STATE,
-                            "location " + export.place() + " contains a table other than \""
+                            "location " + export.target() + " contains a table other than \""
                                     + export.table().name() + "\"")
                     .withDetail("Property " + name + " is " + found + ", not " + expected + ".")
                     .withHint("Publish to another location.");

@@ -15,7 +15,7 @@ import org.lance.Transaction;
 import org.lance.operation.Overwrite;
 import org.tarndb.snapshots.format.TableExport;
 import org.tarndb.snapshots.manifest.ManifestLocation;
-import org.tarndb.snapshots.schema.FileRows;
+import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.Tree;
@@ -39,7 +39,7 @@ final class LanceExport {
     private final TableExport export;
     private final DatasetLocation place;
     private final ManifestLogNamespace namespace;
-    private final FileRows fileRows;
+    private final RowConverter fileRows;
     private final Tree<byte[]> rows;
     private final DatasetIdentity identity;
     private final Schema schema;
@@ -51,10 +51,10 @@ final class LanceExport {
         this.export = export;
         this.allocator = allocator;
         this.limits = limits;
-        this.place = DatasetLocation.of(export.place());
+        this.place = DatasetLocation.of(export.target());
         this.namespace = new ManifestLogNamespace(
-                export.place(), export.manifests(), export.call().env());
-        this.fileRows = new FileRows(export.table());
+                export.target(), export.manifests(), export.call().env());
+        this.fileRows = new RowConverter(export.table());
         this.rows = requireVersion(export).rows();
         this.identity = new DatasetIdentity(export, fileRows.schema());
         this.schema = ArrowSchemas.of(fileRows.schema().columns(), identity.metadata());
@@ -67,7 +67,7 @@ final class LanceExport {
             throw new TarnException(
                             ErrorCode.UNDEFINED_TABLE,
                             "table \"" + export.table().name() + "\" does not exist")
-                    .withDetail("The table was dropped before it could be published to " + export.place() + ".");
+                    .withDetail("The table was dropped before it could be published to " + export.target() + ".");
         }
         return version;
     }
@@ -87,7 +87,7 @@ final class LanceExport {
         if (published == null) {
             throw new TarnException(
                             ErrorCode.PUBLICATION_CONFLICT,
-                            "could not publish to " + export.place() + " because of concurrent writers")
+                            "could not publish to " + export.target() + " because of concurrent writers")
                     .withDetail("All " + MAX_ATTEMPTS + " attempts conflicted.");
         }
         return published;
@@ -95,7 +95,7 @@ final class LanceExport {
 
     /** Attempts the commit. Returns null if another writer committed first. */
     private @Nullable PublishedTable attempt() {
-        if (export.manifests().getLatestManifestLocation(export.place()).isEmpty()) {
+        if (export.manifests().getLatestManifestLocation(export.target()).isEmpty()) {
             return commit(new CommitBuilder(place.uri(), allocator), 0);
         }
         try (Dataset base = Dataset.open()
@@ -141,7 +141,7 @@ final class LanceExport {
             failure.addSuppressed(lanceError);
             throw failure;
         }
-        Optional<ManifestLocation> latest = export.manifests().getLatestManifestLocation(export.place());
+        Optional<ManifestLocation> latest = export.manifests().getLatestManifestLocation(export.target());
         if (latest.isPresent() && latest.get().version() > baseVersion) {
             return null;
         }
@@ -152,7 +152,7 @@ final class LanceExport {
     static TarnException failed(TableExport export, Exception lanceError) {
         return new TarnException(
                 ErrorCode.OBJECT_STORE_FAILED,
-                "could not publish table \"" + export.table().name() + "\" to " + export.place() + ": "
+                "could not publish table \"" + export.table().name() + "\" to " + export.target() + ": "
                         + lanceError.getMessage(),
                 lanceError);
     }
@@ -175,12 +175,12 @@ final class LanceExport {
 
     private void reportProgress(PublishPhase phase, long rowsDone) {
         export.listener()
-                .progressed(new PublishProgress(export.table().id(), phase, rowsDone, rows.size(), files.sizeBytes()));
+                .onProgress(new PublishProgress(export.table().id(), phase, rowsDone, rows.size(), files.sizeBytes()));
     }
 
     private PublishedTable result(long version, long filesWritten, long bytesWritten) {
-        String prefix = export.place().prefix();
-        String uri = export.place()
+        String prefix = export.target().prefix();
+        String uri = export.target()
                 .objects()
                 .uriOf(prefix.substring(0, prefix.length() - 1))
                 .toString();

@@ -11,7 +11,7 @@ import org.apache.arrow.vector.ipc.ArrowReader;
 import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.schema.FileColumn;
-import org.tarndb.snapshots.schema.FileRows;
+import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
@@ -39,7 +39,7 @@ final class RowBatches extends ArrowReader {
     }
 
     private final Schema schema;
-    private final FileRows fileRows;
+    private final RowConverter fileRows;
     private final Cursor<byte[]> cursor;
     private final Limits limits;
     private final Progress progress;
@@ -51,7 +51,7 @@ final class RowBatches extends ArrowReader {
     RowBatches(
             BufferAllocator allocator,
             Schema schema,
-            FileRows fileRows,
+            RowConverter fileRows,
             Tree<byte[]> rows,
             Limits limits,
             Progress progress,
@@ -107,7 +107,7 @@ final class RowBatches extends ArrowReader {
             cancellation.throwIfCancelled();
             byte[] row = cursor.value();
             bytesRead += row.length;
-            @Nullable Object[] values = fileRows.of(cursor.key(), row);
+            @Nullable Object[] values = fileRows.convert(cursor.key(), row);
             for (int i = 0; i < values.length; i++) {
                 Object value = values[i];
                 if (value != null) {

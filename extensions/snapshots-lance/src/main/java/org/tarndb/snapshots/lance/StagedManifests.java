@@ -11,7 +11,7 @@ import org.tarndb.snapshots.manifest.ManifestLocation;
 import org.tarndb.snapshots.manifest.ManifestLog;
 import org.tarndb.snapshots.manifest.ManifestNaming;
 import org.tarndb.snapshots.manifest.ManifestTable;
-import org.tarndb.snapshots.manifest.OutcomeVerification;
+import org.tarndb.snapshots.manifest.OutcomeVerifier;
 import org.tarndb.snapshots.manifest.PutResult;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
@@ -25,7 +25,7 @@ import org.tarndb.storage.error.TarnException;
 final class StagedManifests {
     private final ManifestTable table;
     private final ManifestLog log;
-    private final OutcomeVerification verification;
+    private final OutcomeVerifier verification;
     /** The number of commits that are running or have an unknown outcome. */
     private final AtomicInteger unresolvedCommits = new AtomicInteger();
     /** The last version returned to Lance. Its next commit is based on this version or a later one. */
@@ -36,7 +36,7 @@ final class StagedManifests {
     StagedManifests(ManifestTable table, ManifestLog log, Env env) {
         this.table = table;
         this.log = log;
-        this.verification = new OutcomeVerification(log, env);
+        this.verification = new OutcomeVerifier(log, env);
     }
 
     Optional<ManifestLocation> latest() {
@@ -129,7 +129,7 @@ final class StagedManifests {
 
     private PutResult decide(ManifestDraft draft, PutResult.Undecided undecided) {
         try {
-            return verification.decide(List.of(draft), undecided);
+            return verification.verify(List.of(draft), undecided);
         } catch (TarnException e) {
             unknownOutcome = e;
             throw e;

@@ -107,7 +107,7 @@ class LanceFormatTest {
     }
 
     private List<String> expected(long tableId) {
-        return DatasetRows.expected(database.decoded(tableId), database.table(tableId));
+        return DatasetRows.expected(database.decodedRows(tableId), database.table(tableId));
     }
 
     private void assertRows(long tableId) throws IOException {
@@ -403,10 +403,10 @@ class LanceFormatTest {
         publish(1);
         database.put(1, 6L, "six");
         List<String> published = expected(1);
-        faults.loseAnswer(Operation.ROW_ADD, "@2", 1);
+        faults.loseResponse(Operation.ROW_ADD, "@2", 1);
         faults.fail(Operation.ROW_GET, "@2", ScriptedFaults.ALWAYS);
         assertEquals(ErrorCode.PUBLICATION_OUTCOME_UNKNOWN, code(() -> publish(1)));
-        faults.heal();
+        faults.clear();
         database.put(1, 7L, "seven");
         assertEquals(3, publish(1).version());
         assertRows(1);
@@ -424,7 +424,7 @@ class LanceFormatTest {
         List<String> before = files("data");
         faults.fail(Operation.ROW_LATEST, "", ScriptedFaults.ALWAYS);
         assertEquals(ErrorCode.MANIFEST_STORE_FAILED, code(() -> publish(1)));
-        faults.heal();
+        faults.clear();
         assertEquals(before, files("data"));
         assertTrue(publish(1).version() == 2);
     }

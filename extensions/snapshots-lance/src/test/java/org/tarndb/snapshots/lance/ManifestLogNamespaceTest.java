@@ -262,7 +262,7 @@ class ManifestLogNamespaceTest {
                 .filter(name -> name.contains(".manifest-"))
                 .toList();
         assertEquals(1, staged.size(), "only Tarn's staged copy remains: " + staged);
-        crashing.faults.heal();
+        crashing.faults.clear();
         assertEquals(
                 2,
                 crashing.log
@@ -275,7 +275,7 @@ class ManifestLogNamespaceTest {
     void lostResponseIsNotTreatedAsConflict() throws IOException {
         Client client = client();
         client.writer.create(0);
-        client.faults.loseAnswer(Operation.ROW_ADD, "@2", 1);
+        client.faults.loseResponse(Operation.ROW_ADD, "@2", 1);
         assertEquals(2, client.writer.append(1));
         assertEquals(List.of(0L, 1L), plainNumbers());
         assertEquals(expectedFiles(2), versionFiles());
@@ -287,11 +287,11 @@ class ManifestLogNamespaceTest {
         ExternalManifestStore rows = rows(StoreKind.DIRECTORY);
         Client client = new Client(rows);
         client.writer.create(0);
-        client.faults.loseAnswer(Operation.ROW_ADD, "@2", 1);
+        client.faults.loseResponse(Operation.ROW_ADD, "@2", 1);
         client.faults.fail(Operation.ROW_GET, "@2", ScriptedFaults.ALWAYS);
         try (Dataset base = client.writer.open()) {
             assertThrows(RuntimeException.class, () -> client.writer.append(base, 3, 1));
-            client.faults.heal();
+            client.faults.clear();
             assertThrows(RuntimeException.class, () -> client.writer.append(base, 1, 1));
         }
         assertEquals("PUBLICATION_OUTCOME_UNKNOWN", failure(client));

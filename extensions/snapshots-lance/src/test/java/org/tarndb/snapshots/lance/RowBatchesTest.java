@@ -12,7 +12,7 @@ import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.memory.RootAllocator;
 import org.apache.arrow.vector.types.pojo.Schema;
 import org.junit.jupiter.api.Test;
-import org.tarndb.snapshots.schema.FileRows;
+import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.snapshots.testkit.SampleDatabase;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -43,7 +43,7 @@ class RowBatchesTest {
 
     private static List<Integer> sizes(BufferAllocator allocator, RowBatches.Limits limits) throws IOException {
         SampleDatabase database = database();
-        FileRows rows = new FileRows(database.table(1));
+        RowConverter rows = new RowConverter(database.table(1));
         Schema schema = ArrowSchemas.of(rows.schema().columns(), Map.of());
         List<Integer> sizes = new ArrayList<>();
         try (RowBatches batches =

@@ -3,7 +3,7 @@ package org.tarndb.snapshots.s3;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.snapshots.objectstore.BreakOff;
+import org.tarndb.snapshots.objectstore.StoreCancellation;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.Cancellation;
 import software.amazon.awssdk.core.exception.SdkClientException;
@@ -29,22 +29,22 @@ final class CancellableCalls {
      *
      * @throws org.tarndb.storage.error.TarnException if the operation is canceled
      */
-    <T> T run(BreakOff breakOff, Action<T> action) throws IOException {
+    <T> T run(StoreCancellation breakOff, Action<T> action) throws IOException {
         return run(breakOff, breakOff.work(), action);
     }
 
     /** Runs a cleanup operation, which may continue after the main work has been canceled. */
-    <T> T cleanUp(BreakOff breakOff, Action<T> action) throws IOException {
+    <T> T cleanUp(StoreCancellation breakOff, Action<T> action) throws IOException {
         return run(breakOff, breakOff.cleanup(), action);
     }
 
     /** Runs a cleanup operation on behalf of the current thread's call. */
     <T> T cleanUp(Action<T> action) throws IOException {
         Call call = running.get();
-        return cleanUp(call == null ? BreakOff.NEVER : call.breakOff, action);
+        return cleanUp(call == null ? StoreCancellation.NEVER : call.breakOff, action);
     }
 
-    private <T> T run(BreakOff breakOff, Cancellation cancellation, Action<T> action) throws IOException {
+    private <T> T run(StoreCancellation breakOff, Cancellation cancellation, Action<T> action) throws IOException {
         cancellation.throwIfCancelled();
         Call outer = running.get();
         Call call = new Call(breakOff);
@@ -82,13 +82,13 @@ final class CancellableCalls {
     }
 
     private static final class Call {
-        private final BreakOff breakOff;
+        private final StoreCancellation breakOff;
         private final Signal canceled = new Signal();
 
         @GuardedBy("this")
         private @Nullable ExecutableHttpRequest request;
 
-        Call(BreakOff breakOff) {
+        Call(StoreCancellation breakOff) {
             this.breakOff = breakOff;
         }
 

@@ -1,7 +1,7 @@
 package org.tarndb.snapshots.s3;
 
 import java.net.URI;
-import org.tarndb.snapshots.objectstore.Keys;
+import org.tarndb.snapshots.objectstore.ObjectKeys;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -32,7 +32,7 @@ record S3Location(URI uri, String bucket, String prefix) {
 
     private static void checkPrefix(String prefix) {
         try {
-            Keys.check(prefix);
+            ObjectKeys.check(prefix);
         } catch (IllegalArgumentException e) {
             throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "invalid S3 path \"" + prefix + "\"", e);
         }
@@ -40,6 +40,6 @@ record S3Location(URI uri, String bucket, String prefix) {
 
     /** Returns the key relative to the bucket. */
     String fullKey(String key) {
-        return prefix + Keys.check(key);
+        return prefix + ObjectKeys.check(key);
     }
 }

@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.snapshots.objectstore.BreakOff;
 import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.snapshots.objectstore.ObjectNotFoundException;
 import org.tarndb.snapshots.objectstore.ObjectReader;
 import org.tarndb.snapshots.objectstore.ObjectStore;
+import org.tarndb.snapshots.objectstore.StoreCancellation;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem.OpenMode;
@@ -228,7 +228,7 @@ final class S3ObjectStore implements ObjectStore {
     }
 
     @Override
-    public ObjectStore brokenOffBy(BreakOff breakOff) {
+    public ObjectStore withCancellation(StoreCancellation breakOff) {
         return new CancellableStore(this, clients.calls(), breakOff);
     }
 
@@ -266,7 +266,8 @@ final class S3ObjectStore implements ObjectStore {
     }
 
     /** A view of an S3 store whose calls can be canceled. Thread-safe. */
-    record CancellableStore(S3ObjectStore store, CancellableCalls calls, BreakOff breakOff) implements ObjectStore {
+    record CancellableStore(S3ObjectStore store, CancellableCalls calls, StoreCancellation breakOff)
+            implements ObjectStore {
         @Override
         public URI location() {
             return store.location();
@@ -316,8 +317,8 @@ final class S3ObjectStore implements ObjectStore {
         }
 
         @Override
-        public ObjectStore brokenOffBy(BreakOff other) {
-            return store.brokenOffBy(other);
+        public ObjectStore withCancellation(StoreCancellation other) {
+            return store.withCancellation(other);
         }
 
         /** Does nothing, because the view does not own the store. */

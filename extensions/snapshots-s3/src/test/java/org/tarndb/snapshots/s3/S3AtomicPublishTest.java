@@ -11,9 +11,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.tarndb.snapshots.testkit.Crashed;
 import org.tarndb.snapshots.testkit.FaultyStores;
 import org.tarndb.snapshots.testkit.ScriptedFaults;
+import org.tarndb.snapshots.testkit.SimulatedCrash;
 import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.snapshots.testkit.StoreCall;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
@@ -59,7 +59,7 @@ class S3AtomicPublishTest {
             if (fault == Fault.CRASH) {
                 faults.crashAt(0, false);
             } else {
-                faults.loseAnswerAt(0);
+                faults.loseResponseAt(0);
             }
         }
 
@@ -122,7 +122,7 @@ class S3AtomicPublishTest {
         try (SqlClient other = new SqlClient(sql.url())) {
             other.run("PUBLISH TABLE t, u TO 'faulty-" + sql.uri("") + "'" + sql.with("test:" + sql.store()));
             return true;
-        } catch (Crashed e) {
+        } catch (SimulatedCrash e) {
             return false;
         } catch (SQLException e) {
             assertTrue(List.of("58030", "08007").contains(String.valueOf(e.getSQLState())), e.toString());

@@ -15,7 +15,7 @@ import org.tarndb.txn.snapshot.SnapshotCall;
  * @param publicationId an ID shared by the tables that are published together
  * @param publicationTables the number of those tables
  * @param version the confirmed version to publish
- * @param place the destination
+ * @param target the destination
  * @param manifests the log that commits versions at the destination
  */
 public record TableExport(
@@ -25,6 +25,6 @@ public record TableExport(
         int publicationTables,
         DatabaseVersion version,
         TableDef table,
-        ManifestTable place,
+        ManifestTable target,
         ManifestLog manifests,
         PublishListener listener) {}

@@ -60,7 +60,7 @@ final class EmbeddedChecksum {
     }
 
     /** Returns whether the file has a checksum that does not match its contents. */
-    boolean isBroken(byte[] file) {
+    boolean isCorrupted(byte[] file) {
         int digits = start + prefix.length;
         if (file.length < digits + DIGITS) {
             return false;

@@ -98,7 +98,8 @@ public final class IcebergFiles {
     /** Converts a bound to Iceberg's representation, or returns null if the type has no bounds. */
     private static @Nullable Object bound(FileColumn column, Object value, boolean upper, int length) {
         return switch (column.fileType()) {
-            case BOOLEAN, DECIMAL, INTEGER, DATE, BIGINT, TIMESTAMP, TIME, INSTANT -> IcebergValues.of(column, value);
+            case BOOLEAN, DECIMAL, INTEGER, DATE, BIGINT, TIMESTAMP, TIME, INSTANT ->
+                IcebergValues.toIcebergValue(column, value);
             case FLOAT -> (float) widenZero((Double) value, upper);
             case DOUBLE -> widenZero((Double) value, upper);
             case STRING ->

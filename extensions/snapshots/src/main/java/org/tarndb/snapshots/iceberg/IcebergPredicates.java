@@ -34,7 +34,7 @@ public final class IcebergPredicates {
      * @param columns the columns of the snapshot being read
      * @param current the current schema, to which Iceberg binds expressions even for older snapshots
      */
-    public static Expression all(List<ColumnPredicate> predicates, List<FileColumn> columns, Schema current) {
+    public static Expression toExpression(List<ColumnPredicate> predicates, List<FileColumn> columns, Schema current) {
         Expression all = Expressions.alwaysTrue();
         for (ColumnPredicate predicate : predicates) {
             for (FileColumn column : columns) {

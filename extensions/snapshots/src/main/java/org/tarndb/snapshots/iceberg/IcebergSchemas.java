@@ -86,7 +86,7 @@ public final class IcebergSchemas {
         String comment = field.doc() == null ? "" : field.doc();
         Role role = comment.equals(OFFSET_DOC) ? Role.OFFSET : comment.equals(ROW_ID_DOC) ? Role.ROW_ID : Role.VALUE;
         SqlType plain = plainType(field);
-        SqlType type = SqlTypeText.parse(comment).orElse(plain);
+        SqlType type = SqlTypeText.parseSqlType(comment).orElse(plain);
         FileColumn column =
                 new FileColumn(field.fieldId(), field.name(), role, type, FileType.of(type), field.isRequired());
         // Ignore a comment that contradicts the field type: another program may have edited it.

@@ -14,7 +14,7 @@ public final class IcebergValues {
     private IcebergValues() {}
 
     /** Converts a value to the representation that Iceberg uses in transforms and bounds. */
-    public static @Nullable Object of(FileColumn column, @Nullable Object value) {
+    public static @Nullable Object toIcebergValue(FileColumn column, @Nullable Object value) {
         if (value == null) {
             return null;
         }

@@ -21,12 +21,12 @@ public final class ManifestThreads {
      * Returns the executor for reading manifests. Iceberg polls its worker pool every 10 ms, which would dominate a
      * small run, so a few manifests are read in the calling thread.
      */
-    public static ExecutorService forWork(List<ManifestFile> manifests) {
-        return manifests.size() <= MAX_DIRECT_MANIFESTS ? new CallersThread() : ThreadPools.getWorkerPool();
+    public static ExecutorService executorFor(List<ManifestFile> manifests) {
+        return manifests.size() <= MAX_DIRECT_MANIFESTS ? new DirectExecutor() : ThreadPools.getWorkerPool();
     }
 
     /** An executor that runs tasks in the calling thread and needs no shutdown. */
-    private static final class CallersThread extends AbstractExecutorService {
+    private static final class DirectExecutor extends AbstractExecutorService {
         @Override
         public void execute(Runnable task) {
             task.run();

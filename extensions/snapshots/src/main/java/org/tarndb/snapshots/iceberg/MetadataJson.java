@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
-import org.tarndb.snapshots.objectstore.LocationMention;
+import org.tarndb.snapshots.objectstore.StoreErrors;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -26,13 +26,13 @@ final class MetadataJson {
      * @throws TarnException SNAPSHOT_CORRUPTED if either step fails
      */
     static TableMetadata read(String location, byte[] json) {
-        if (CHECKSUM.isBroken(json)) {
-            throw LocationMention.corrupted(location, "checksum mismatch", null);
+        if (CHECKSUM.isCorrupted(json)) {
+            throw StoreErrors.corrupted(location, "checksum mismatch", null);
         }
         try {
             return TableMetadataParser.fromJson(location, new String(json, UTF_8));
         } catch (RuntimeException e) { // the parser throws various exception types
-            throw LocationMention.corrupted(location, "invalid Iceberg metadata: " + e.getMessage(), e);
+            throw StoreErrors.corrupted(location, "invalid Iceberg metadata: " + e.getMessage(), e);
         }
     }
 }

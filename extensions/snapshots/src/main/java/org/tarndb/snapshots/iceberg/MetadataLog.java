@@ -16,7 +16,7 @@ public interface MetadataLog {
     /** The outcome of a claim. */
     sealed interface Outcome {
         /** The version is committed, durable and visible to all readers. */
-        record Won() implements Outcome {}
+        record Committed() implements Outcome {}
 
         /** Another writer committed the version. The claim has no effect. */
         record Conflict() implements Outcome {}
@@ -85,5 +85,5 @@ public interface MetadataLog {
     int maxTables();
 
     /** Returns the kind of store that arbitrates commits. */
-    VersionAuthority authority();
+    CommitAuthority authority();
 }

@@ -17,11 +17,11 @@ import org.apache.iceberg.io.InputFile;
 import org.apache.iceberg.io.OutputFile;
 import org.apache.iceberg.io.PositionOutputStream;
 import org.apache.iceberg.io.SeekableInputStream;
-import org.tarndb.snapshots.objectstore.LocationMention;
 import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.snapshots.objectstore.ObjectNotFoundException;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.snapshots.objectstore.PutBatch;
+import org.tarndb.snapshots.objectstore.StoreErrors;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -40,8 +40,8 @@ public final class ObjectStoreFileIO implements FileIO {
 
     private final transient ObjectStore store;
     private final transient PutBatch batch;
-    private final transient Locations locations;
-    private final transient ConcurrentLinkedQueue<String> written = new ConcurrentLinkedQueue<>();
+    private final transient IcebergLocations locations;
+    private final transient ConcurrentLinkedQueue<String> writtenKeys = new ConcurrentLinkedQueue<>();
     private final transient Cache<String, byte[]> contents = Caffeine.newBuilder()
             .executor(Runnable::run)
             .maximumWeight(CACHE_BYTES)
@@ -51,7 +51,7 @@ public final class ObjectStoreFileIO implements FileIO {
     public ObjectStoreFileIO(ObjectStore store) {
         this.store = store;
         this.batch = store.batch();
-        this.locations = new Locations(store);
+        this.locations = new IcebergLocations(store);
     }
 
     /** Returns the absolute location of a key, as written in Iceberg metadata. */
@@ -64,14 +64,14 @@ public final class ObjectStoreFileIO implements FileIO {
     }
 
     /** Returns the keys that this instance has written and not deleted. */
-    public List<String> written() {
-        return List.copyOf(written);
+    public List<String> writtenKeys() {
+        return List.copyOf(writtenKeys);
     }
 
-    /** Uploads a data file. It is visible on return and durable after {@link #settle}. */
+    /** Uploads a data file. It is visible on return and durable after {@link #sync}. */
     public void putFile(String location, Path file) throws IOException {
         String key = key(location);
-        written.add(key);
+        writtenKeys.add(key);
         batch.putFile(key, file);
     }
 
@@ -80,11 +80,11 @@ public final class ObjectStoreFileIO implements FileIO {
      *
      * @throws TarnException OBJECT_STORE_FAILED
      */
-    void settle() {
+    void sync() {
         try {
-            batch.settle();
+            batch.sync();
         } catch (IOException e) {
-            throw LocationMention.failed("sync written files", store.location(), e);
+            throw StoreErrors.ioFailure("sync written files", store.location(), e);
         }
     }
 
@@ -109,9 +109,9 @@ public final class ObjectStoreFileIO implements FileIO {
         try {
             String key = key(location);
             store.delete(key);
-            written.remove(key);
+            writtenKeys.remove(key);
         } catch (IOException e) {
-            String message = "could not delete" + LocationMention.unlessIn(e.getMessage(), " ", location);
+            String message = "could not delete" + StoreErrors.locationSuffix(e.getMessage(), " ", location);
             throw new UncheckedIOException(message + ": " + e.getMessage(), e);
         }
     }
@@ -152,7 +152,7 @@ public final class ObjectStoreFileIO implements FileIO {
             try {
                 return store.head(key(location));
             } catch (IOException e) {
-                throw LocationMention.failed("stat file", location, e);
+                throw StoreErrors.ioFailure("stat file", location, e);
             }
         }
 
@@ -161,12 +161,12 @@ public final class ObjectStoreFileIO implements FileIO {
         public SeekableInputStream newStream() {
             byte[] content = content();
             if (recordedLength != UNKNOWN && content.length != recordedLength) {
-                throw LocationMention.corrupted(
+                throw StoreErrors.corrupted(
                         location, "expected " + recordedLength + " bytes, found " + content.length, null);
             }
-            String corruption = AvroBytes.damageOf(content);
+            String corruption = AvroBuffer.findCorruption(content);
             if (corruption != null) {
-                throw LocationMention.corrupted(location, corruption, null);
+                throw StoreErrors.corrupted(location, corruption, null);
             }
             return new InMemoryInputFile(location, content).newStream();
         }
@@ -184,7 +184,7 @@ public final class ObjectStoreFileIO implements FileIO {
             } catch (ObjectNotFoundException e) {
                 throw new NotFoundException(e, "object \"%s\" does not exist", location);
             } catch (IOException e) {
-                throw LocationMention.failed("read file", location, e);
+                throw StoreErrors.ioFailure("read file", location, e);
             }
         }
 
@@ -229,7 +229,7 @@ public final class ObjectStoreFileIO implements FileIO {
 
     private final class OutputStream extends PositionOutputStream {
         private final String location;
-        private final AvroBytes bytes = new AvroBytes();
+        private final AvroBuffer bytes = new AvroBuffer();
         private boolean closed;
 
         OutputStream(String location) {
@@ -238,7 +238,7 @@ public final class ObjectStoreFileIO implements FileIO {
 
         @Override
         public long getPos() {
-            return bytes.sealedSize();
+            return bytes.checksummedSize();
         }
 
         @Override
@@ -256,12 +256,12 @@ public final class ObjectStoreFileIO implements FileIO {
             if (!closed) {
                 closed = true;
                 String key = key(location);
-                written.add(key);
-                byte[] content = bytes.sealed();
+                writtenKeys.add(key);
+                byte[] content = bytes.toChecksummedBytes();
                 try {
                     batch.put(key, content);
                 } catch (IOException e) {
-                    throw LocationMention.failed("write file", location, e);
+                    throw StoreErrors.ioFailure("write file", location, e);
                 }
                 cacheIfSmall(key, content);
             }

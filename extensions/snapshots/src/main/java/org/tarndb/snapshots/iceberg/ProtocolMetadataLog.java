@@ -11,7 +11,7 @@ import org.tarndb.snapshots.manifest.ManifestLog;
 import org.tarndb.snapshots.manifest.ManifestNaming;
 import org.tarndb.snapshots.manifest.ManifestTable;
 import org.tarndb.snapshots.manifest.ObjectStoreOnlyLog;
-import org.tarndb.snapshots.manifest.OutcomeVerification;
+import org.tarndb.snapshots.manifest.OutcomeVerifier;
 import org.tarndb.snapshots.manifest.ProtocolListener;
 import org.tarndb.snapshots.manifest.PutResult;
 import org.tarndb.snapshots.objectstore.ObjectStore;
@@ -25,9 +25,9 @@ public final class ProtocolMetadataLog implements MetadataLog {
     private final ObjectStore objects;
     private final ObjectStore commitStore;
     private final ManifestLog log;
-    private final VersionAuthority authority;
-    private final Locations locations;
-    private final OutcomeVerification verification;
+    private final CommitAuthority authority;
+    private final IcebergLocations locations;
+    private final OutcomeVerifier verification;
 
     /**
      * Creates an adapter for a manifest log.
@@ -35,13 +35,13 @@ public final class ProtocolMetadataLog implements MetadataLog {
      * @param commitStore a view of {@code objects} for {@link #commit}, which may get a grace period after cancellation
      */
     public ProtocolMetadataLog(
-            ObjectStore objects, ObjectStore commitStore, ManifestLog log, VersionAuthority authority, Env env) {
+            ObjectStore objects, ObjectStore commitStore, ManifestLog log, CommitAuthority authority, Env env) {
         this.objects = objects;
         this.commitStore = commitStore;
         this.log = log;
         this.authority = authority;
-        this.locations = new Locations(objects);
-        this.verification = new OutcomeVerification(log, env);
+        this.locations = new IcebergLocations(objects);
+        this.verification = new OutcomeVerifier(log, env);
     }
 
     /** Creates a log whose commits are arbitrated by a manifest store. The caller must close both stores. */
@@ -51,14 +51,14 @@ public final class ProtocolMetadataLog implements MetadataLog {
                 objects,
                 objects,
                 new ExternalManifestLog(manifests, env.entropy(), listener),
-                VersionAuthority.MANIFEST_STORE,
+                CommitAuthority.MANIFEST_STORE,
                 env);
     }
 
     /** Creates a log that commits with the object store's put-if-absent operation. */
     public static ProtocolMetadataLog of(ObjectStore objects, Env env, ProtocolListener listener) {
         return new ProtocolMetadataLog(
-                objects, objects, new ObjectStoreOnlyLog(listener), VersionAuthority.OBJECT_STORE, env);
+                objects, objects, new ObjectStoreOnlyLog(listener), CommitAuthority.OBJECT_STORE, env);
     }
 
     private ManifestTable manifests(String table) {
@@ -115,7 +115,7 @@ public final class ProtocolMetadataLog implements MetadataLog {
         if (result instanceof PutResult.Undecided undecided) {
             return verify(drafts, undecided);
         }
-        return result instanceof PutResult.Committed ? new Outcome.Won() : new Outcome.Conflict();
+        return result instanceof PutResult.Committed ? new Outcome.Committed() : new Outcome.Conflict();
     }
 
     /** Returns whether the error proves that nothing was claimed. Only corruption can be reported after the claim. */
@@ -126,8 +126,8 @@ public final class ProtocolMetadataLog implements MetadataLog {
     /** Resolves an undecided attempt. If verification fails, the outcome remains unknown. */
     private Outcome verify(List<ManifestDraft> drafts, PutResult.Undecided undecided) {
         try {
-            return verification.decide(drafts, undecided) instanceof PutResult.Committed
-                    ? new Outcome.Won()
+            return verification.verify(drafts, undecided) instanceof PutResult.Committed
+                    ? new Outcome.Committed()
                     : new Outcome.Conflict();
         } catch (TarnException e) {
             return new Outcome.Unknown(e);
@@ -146,7 +146,7 @@ public final class ProtocolMetadataLog implements MetadataLog {
     }
 
     @Override
-    public VersionAuthority authority() {
+    public CommitAuthority authority() {
         return authority;
     }
 }

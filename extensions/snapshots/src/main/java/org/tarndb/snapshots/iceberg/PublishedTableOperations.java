@@ -45,7 +45,7 @@ public final class PublishedTableOperations implements TableOperations {
     }
 
     /** Queries the log for the latest version number. Returns 0 if the table does not exist. */
-    long newestVersion() {
+    long latestVersion() {
         return log.latest(table).map(Version::version).orElse(0L);
     }
 
@@ -107,7 +107,7 @@ public final class PublishedTableOperations implements TableOperations {
 
     /** Rejects a copied table. It references the original's files, which expiry would then delete. */
     private void requireOriginalLocation(TableMetadata found) {
-        if (!Locations.normalized(found.location()).equals(Locations.normalized(location()))) {
+        if (!IcebergLocations.normalize(found.location()).equals(IcebergLocations.normalize(location()))) {
             throw new TarnException(
                             ErrorCode.OBJECT_NOT_IN_STATE,
                             "table at \"" + location() + "\" was moved or copied from \"" + found.location() + "\"")
@@ -149,8 +149,8 @@ public final class PublishedTableOperations implements TableOperations {
 
     Claim claim(@Nullable Version base, TableMetadata changed) {
         requireWritable();
-        TableMetadata next = log.authority().record(changed);
-        io.settle();
+        TableMetadata next = log.authority().recordIn(changed);
+        io.sync();
         return new Claim(table, base, MetadataJson.write(next));
     }
 
@@ -162,14 +162,14 @@ public final class PublishedTableOperations implements TableOperations {
     public void requireWritable() {
         TableMetadata current = current();
         if (current != null) {
-            log.authority().require(current);
+            log.authority().checkCanCommit(current);
         }
     }
 
     /** Returns whether the current version was committed through the same kind of store that this log uses. */
-    public boolean isDecidedAsBefore() {
+    public boolean hasSameAuthority() {
         TableMetadata current = current();
-        return current != null && log.authority().hasDecided(current);
+        return current != null && log.authority().matches(current);
     }
 
     @Override

@@ -16,7 +16,7 @@ import org.apache.iceberg.SnapshotSummary;
 import org.apache.iceberg.exceptions.RuntimeIOException;
 import org.apache.iceberg.io.FileIO;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.snapshots.objectstore.LocationMention;
+import org.tarndb.snapshots.objectstore.StoreErrors;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -45,7 +45,7 @@ public final class SnapshotManifests {
         try {
             return snapshot.allManifests(io);
         } catch (RuntimeIOException | AvroRuntimeException e) {
-            throw LocationMention.corrupted(snapshot.manifestListLocation(), String.valueOf(e.getMessage()), e);
+            throw StoreErrors.corrupted(snapshot.manifestListLocation(), String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -61,7 +61,7 @@ public final class SnapshotManifests {
                 : ManifestFiles.readDeleteManifest(manifest, io, specs)) {
             files.forEach(file -> found.add(file.location()));
         } catch (IOException | RuntimeIOException | AvroRuntimeException e) {
-            throw LocationMention.corrupted(manifest.path(), String.valueOf(e.getMessage()), e);
+            throw StoreErrors.corrupted(manifest.path(), String.valueOf(e.getMessage()), e);
         }
         return found;
     }
@@ -74,7 +74,7 @@ public final class SnapshotManifests {
                 .mapToLong(manifest -> count(manifest.addedFilesCount()) + count(manifest.existingFilesCount()))
                 .sum();
         if (expected != null && !expected.equals(String.valueOf(found))) {
-            throw LocationMention.corrupted(
+            throw StoreErrors.corrupted(
                     snapshot.manifestListLocation(),
                     "found " + found + " files, but " + property + " is " + expected,
                     null);

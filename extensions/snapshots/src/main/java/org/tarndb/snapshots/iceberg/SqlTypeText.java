@@ -8,27 +8,27 @@ import org.tarndb.storage.type.TypeKind;
 
 /** SQL types as text, and back: published tables keep them in the comments of columns. */
 final class SqlTypeText {
-    private static final Pattern TYPE =
+    private static final Pattern SQL_TYPE =
             Pattern.compile("([A-Z ]+?)(?:\\(([0-9]{1,10})(?:, ([0-9]{1,10}))?\\))?( WITH TIME ZONE)?");
 
     private SqlTypeText() {}
 
     /** Parses the output of {@link SqlType#toString}. Returns empty for any other text. */
-    static Optional<SqlType> parse(String text) {
-        Matcher matcher = TYPE.matcher(text);
+    static Optional<SqlType> parseSqlType(String text) {
+        Matcher matcher = SQL_TYPE.matcher(text);
         if (!matcher.matches()) {
             return Optional.empty();
         }
         String name = matcher.group(4) == null ? matcher.group(1) : matcher.group(1) + matcher.group(4);
         for (TypeKind kind : TypeKind.values()) {
             if (kind != TypeKind.NULL && kind.sqlName().equals(name)) {
-                return type(kind, matcher.group(2), matcher.group(3));
+                return sqlType(kind, matcher.group(2), matcher.group(3));
             }
         }
         return Optional.empty();
     }
 
-    private static Optional<SqlType> type(TypeKind kind, String precision, String scale) {
+    private static Optional<SqlType> sqlType(TypeKind kind, String precision, String scale) {
         try {
             return Optional.of(new SqlType(
                     kind,

@@ -47,8 +47,8 @@ public final class StagedTable {
     }
 
     /** Returns whether another writer has already committed {@link #nextVersion}. */
-    public boolean isOvertaken() {
-        return operations.newestVersion() >= nextVersion();
+    public boolean isStale() {
+        return operations.latestVersion() >= nextVersion();
     }
 
     /** Returns the staged metadata, or null for a table that has not been created. */

@@ -55,18 +55,18 @@ public final class FileLayout {
     }
 
     /** Returns whether a published table currently uses this layout. */
-    public boolean isThatOf(TableMetadata published) {
-        return isThatOf(published.spec())
-                && isThatOf(published.sortOrder())
+    public boolean matches(TableMetadata published) {
+        return matches(published.spec())
+                && matches(published.sortOrder())
                 && partitions.stream().allMatch(partition -> hasTypeIn(published.schema(), partition));
     }
 
-    private boolean isThatOf(PartitionSpec spec) {
+    private boolean matches(PartitionSpec spec) {
         return spec.fields().size() == partitions.size()
                 && partitions.stream().allMatch(partition -> partition.isIn(spec.fields()));
     }
 
-    private boolean isThatOf(SortOrder order) {
+    private boolean matches(SortOrder order) {
         if (order.fields().size() != sorts.size()) {
             return false;
         }
@@ -110,7 +110,7 @@ public final class FileLayout {
     /** Updates the table's partition spec and sort order to this layout, if they differ. */
     public void applyTo(Table table) {
         PartitionSpec spec = table.spec();
-        if (!isThatOf(spec)) {
+        if (!matches(spec)) {
             UpdatePartitionSpec update = table.updateSpec();
             spec.fields().stream()
                     .filter(field -> partitions.stream().noneMatch(partition -> partition.isSame(field)))
@@ -120,7 +120,7 @@ public final class FileLayout {
                     .forEach(partition -> update.addField(partition.name(), partition.term()));
             update.commit();
         }
-        if (!isThatOf(table.sortOrder())) {
+        if (!matches(table.sortOrder())) {
             ReplaceSortOrder update = table.replaceSortOrder();
             sorts.forEach(sort -> sort.addTo(update));
             update.commit();

@@ -39,7 +39,7 @@ public final class LayoutKeys {
             writePartition(partitionTypes.get(i), partition.get(i, Object.class));
         }
         for (SortColumn sort : sorts) {
-            writeSort(sort, values[sort.place()]);
+            writeSort(sort, values[sort.position()]);
         }
         writer.putRaw(rowKey);
         return writer.toBytes();

@@ -15,7 +15,7 @@ final class LayoutParser {
     static List<PartitionTerm> partitionTerms(@Nullable String text) {
         List<PartitionTerm> terms = new ArrayList<>();
         if (text != null && !text.isBlank()) {
-            LayoutTokens tokens = new LayoutTokens(LayoutOptions.PARTITION_BY, text);
+            Tokenizer tokens = new Tokenizer(LayoutOptions.PARTITION_BY, text);
             do {
                 terms.add(partitionTerm(tokens));
             } while (hasNext(tokens));
@@ -23,7 +23,7 @@ final class LayoutParser {
         return terms;
     }
 
-    private static boolean hasNext(LayoutTokens tokens) {
+    private static boolean hasNext(Tokenizer tokens) {
         if (tokens.atEnd()) {
             return false;
         }
@@ -31,8 +31,8 @@ final class LayoutParser {
         return true;
     }
 
-    private static PartitionTerm partitionTerm(LayoutTokens tokens) {
-        String function = tokens.takeFunction();
+    private static PartitionTerm partitionTerm(Tokenizer tokens) {
+        String function = tokens.acceptFunction();
         if (function == null) {
             return new PartitionTerm("identity", tokens.requireName());
         }
@@ -55,7 +55,7 @@ final class LayoutParser {
     static List<SortTerm> sortTerms(@Nullable String text) {
         List<SortTerm> terms = new ArrayList<>();
         if (text != null && !text.isBlank()) {
-            LayoutTokens tokens = new LayoutTokens(LayoutOptions.SORT_BY, text);
+            Tokenizer tokens = new Tokenizer(LayoutOptions.SORT_BY, text);
             do {
                 terms.add(sortTerm(tokens));
             } while (hasNext(tokens));
@@ -64,15 +64,15 @@ final class LayoutParser {
     }
 
     /** Parses a sort term. As in ORDER BY, NULL sorts above all values by default. */
-    private static SortTerm sortTerm(LayoutTokens tokens) {
+    private static SortTerm sortTerm(Tokenizer tokens) {
         String column = tokens.requireName();
-        boolean descending = tokens.take("DESC");
+        boolean descending = tokens.accept("DESC");
         if (!descending) {
-            tokens.take("ASC");
+            tokens.accept("ASC");
         }
         boolean nullsFirst = descending;
-        if (tokens.take("NULLS")) {
-            nullsFirst = tokens.take("FIRST");
+        if (tokens.accept("NULLS")) {
+            nullsFirst = tokens.accept("FIRST");
             if (!nullsFirst) {
                 tokens.require("LAST");
             }

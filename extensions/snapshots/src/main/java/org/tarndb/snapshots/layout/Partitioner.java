@@ -16,7 +16,7 @@ public final class Partitioner {
     private final FileRow row;
     private final PartitionKey key;
     /** Indexed by partition field; null if the field needs no underflow check. */
-    private final @Nullable TruncatedNumber[] truncated;
+    private final @Nullable TruncateCheck[] truncated;
 
     public Partitioner(PartitionSpec spec, FileSchema schema) {
         Schema iceberg = IcebergSchemas.of(schema);
@@ -24,8 +24,8 @@ public final class Partitioner {
         this.row = new FileRow(schema.columns().toArray(new FileColumn[0]));
         this.key = new PartitionKey(spec, iceberg);
         this.truncated = spec.fields().stream()
-                .map(field -> TruncatedNumber.of(field, schema))
-                .toArray(TruncatedNumber[]::new);
+                .map(field -> TruncateCheck.of(field, schema))
+                .toArray(TruncateCheck[]::new);
     }
 
     public PartitionSpec spec() {
@@ -42,7 +42,7 @@ public final class Partitioner {
         row.values = values;
         key.partition(row);
         for (int i = 0; i < truncated.length; i++) {
-            TruncatedNumber number = truncated[i];
+            TruncateCheck number = truncated[i];
             if (number != null) {
                 number.check(values, key.get(i, Object.class));
             }
@@ -66,7 +66,7 @@ public final class Partitioner {
         @Override
         @SuppressWarnings("NullAway") // StructLike is unannotated but permits null
         public <T> T get(int position, Class<T> type) {
-            return type.cast(IcebergValues.of(columns[position], values[position]));
+            return type.cast(IcebergValues.toIcebergValue(columns[position], values[position]));
         }
 
         @Override

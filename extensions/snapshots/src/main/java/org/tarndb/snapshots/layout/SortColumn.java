@@ -10,9 +10,9 @@ import org.tarndb.storage.codec.KeyPart;
 /**
  * A column of a sort order.
  *
- * @param place the column's position in the file schema
+ * @param position the column's position in the file schema
  */
-record SortColumn(FileColumn column, int place, boolean descending, boolean nullsFirst) {
+record SortColumn(FileColumn column, int position, boolean descending, boolean nullsFirst) {
     KeyPart part() {
         return new KeyPart(column.sqlType(), true, descending, nullsFirst);
     }

@@ -38,13 +38,13 @@ public final class CommitLoop {
     private final ManifestLog log;
     private final Env env;
     private final Limits limits;
-    private final OutcomeVerification verification;
+    private final OutcomeVerifier verification;
 
     public CommitLoop(ManifestLog log, Env env, Limits limits) {
         this.log = log;
         this.env = env;
         this.limits = limits;
-        this.verification = new OutcomeVerification(log, env);
+        this.verification = new OutcomeVerifier(log, env);
     }
 
     /**
@@ -58,14 +58,14 @@ public final class CommitLoop {
      */
     public List<ManifestLocation> commit(List<ManifestTable> tables, Rebase rebase, Cancellation cancellation) {
         long startNanos = env.clock().nanoTime();
-        BackOff backOff = new BackOff(env);
+        SlottedBackoff backOff = new SlottedBackoff(env);
         PutResult.Conflict conflict = null;
         for (int attempt = 1; isAllowed(attempt, startNanos); attempt++) {
             List<Optional<Manifest>> latest = latest(tables, conflict);
             List<ManifestDraft> drafts = drafts(tables, latest, rebase.manifests(latest));
             PutResult result = log.put(drafts, cancellation);
             if (result instanceof PutResult.Undecided undecided) {
-                result = verification.decide(drafts, undecided);
+                result = verification.verify(drafts, undecided);
             }
             if (result instanceof PutResult.Committed committed) {
                 return committed.locations();

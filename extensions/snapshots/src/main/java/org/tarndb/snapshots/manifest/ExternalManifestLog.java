@@ -32,7 +32,7 @@ public final class ExternalManifestLog implements ManifestLog {
     /** Creates a log. The caller remains responsible for closing the store. */
     public ExternalManifestLog(ExternalManifestStore store, Entropy entropy, ProtocolListener listener) {
         this.rows = new ManifestRows(store);
-        Finisher finisher = new Finisher(rows, listener);
+        ManifestFinalizer finisher = new ManifestFinalizer(rows, listener);
         this.resolver = new ManifestResolver(rows, finisher, listener);
         this.writer = new ManifestWriter(rows, resolver, finisher, entropy);
     }
@@ -63,8 +63,8 @@ public final class ExternalManifestLog implements ManifestLog {
     }
 
     @Override
-    public void forget(ManifestTable table, long version) {
-        ManifestObjects.requireOld(version, versions(table));
+    public void deleteVersion(ManifestTable table, long version) {
+        ManifestObjects.requireNotLatest(version, versions(table));
         Optional<ManifestRow> row = rows.get(table, version);
         ManifestObjects.deleteFinal(table, version);
         if (row.isPresent()) {
@@ -79,7 +79,7 @@ public final class ExternalManifestLog implements ManifestLog {
     }
 
     @Override
-    public void release(ManifestTable table) {
+    public void unregister(ManifestTable table) {
         resolver.latest(table);
         for (ManifestRow row : rows.list(table)) { // ascending, so the latest row is deleted last
             resolver.version(table, row.version());

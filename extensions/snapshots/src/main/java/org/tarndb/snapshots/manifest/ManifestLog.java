@@ -45,7 +45,7 @@ public interface ManifestLog {
      *
      * @throws IllegalArgumentException if it is the latest version
      */
-    void forget(ManifestTable table, long version);
+    void deleteVersion(ManifestTable table, long version);
 
     /**
      * Deletes all manifests and then all rows of a table so that its location can be reused. After a failure the table
@@ -58,7 +58,7 @@ public interface ManifestLog {
      * continue from those manifests. Rows added concurrently may remain. Idempotent, and never exposes an older version
      * as the latest.
      */
-    void release(ManifestTable table);
+    void unregister(ManifestTable table);
 
     /** Returns the table-relative paths referenced by rows. Orphan collection must preserve them. */
     List<String> recordedPaths(ManifestTable table);

@@ -11,9 +11,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.snapshots.objectstore.LocationMention;
 import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.snapshots.objectstore.ObjectNotFoundException;
+import org.tarndb.snapshots.objectstore.StoreErrors;
 import org.tarndb.storage.error.TarnException;
 
 /** Object store operations on table-relative paths. I/O failures are reported as OBJECT_STORE_FAILED. */
@@ -151,7 +151,7 @@ final class ManifestObjects {
     }
 
     /** Rejects deletion of the latest version. {@code versions} must be in ascending order. */
-    static void requireOld(long version, List<Long> versions) {
+    static void requireNotLatest(long version, List<Long> versions) {
         boolean old =
                 ManifestNaming.isDetached(version) || versions.isEmpty() || version < versions.get(versions.size() - 1);
         if (!old) {
@@ -174,7 +174,7 @@ final class ManifestObjects {
         try {
             return action.run();
         } catch (IOException e) {
-            throw LocationMention.failed(operation + " \"" + path + "\"", table, e);
+            throw StoreErrors.ioFailure(operation + " \"" + path + "\"", table, e);
         }
     }
 }

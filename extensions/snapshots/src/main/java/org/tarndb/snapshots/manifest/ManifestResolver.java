@@ -15,10 +15,10 @@ final class ManifestResolver {
     private static final int MAX_ATTEMPTS = 5;
 
     private final ManifestRows rows;
-    private final Finisher finisher;
+    private final ManifestFinalizer finisher;
     private final ProtocolListener listener;
 
-    ManifestResolver(ManifestRows rows, Finisher finisher, ProtocolListener listener) {
+    ManifestResolver(ManifestRows rows, ManifestFinalizer finisher, ProtocolListener listener) {
         this.rows = rows;
         this.finisher = finisher;
         this.listener = listener;
@@ -35,7 +35,7 @@ final class ManifestResolver {
                 return location;
             } // the row was deleted concurrently by a drop or an expiry
         }
-        throw ProtocolErrors.unsettled(table, rows.latestVersion(table));
+        throw ProtocolErrors.unstableRow(table, rows.latestVersion(table));
     }
 
     Optional<ManifestLocation> version(ManifestTable table, long version) {
@@ -69,7 +69,7 @@ final class ManifestResolver {
             }
             row = current.get();
         }
-        throw ProtocolErrors.unsettled(table, row.version());
+        throw ProtocolErrors.unstableRow(table, row.version());
     }
 
     private static boolean isPending(ManifestTable table, ManifestRow row) {
@@ -101,7 +101,7 @@ final class ManifestResolver {
             if (rows.get(table, row.version()).isEmpty()) {
                 return Optional.empty();
             }
-            String path = isPending(table, row) ? Finisher.finalPath(table, row) : row.path();
+            String path = isPending(table, row) ? ManifestFinalizer.finalPath(table, row) : row.path();
             throw ProtocolErrors.notFound(table, row.version(), path);
         }
         ManifestLocation location = found.get();

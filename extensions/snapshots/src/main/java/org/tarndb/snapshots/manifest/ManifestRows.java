@@ -29,7 +29,7 @@ final class ManifestRows {
 
     private static ManifestRow requireSameFormat(ManifestTable table, ManifestRow row) {
         if (!row.path().startsWith(table.naming().directory())) {
-            throw ProtocolErrors.otherKind(table, row);
+            throw ProtocolErrors.wrongFormat(table, row);
         }
         return row;
     }

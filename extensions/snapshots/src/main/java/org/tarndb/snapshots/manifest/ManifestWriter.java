@@ -20,10 +20,10 @@ import org.tarndb.storage.error.TarnException;
 final class ManifestWriter {
     private final ManifestRows rows;
     private final ManifestResolver resolver;
-    private final Finisher finisher;
+    private final ManifestFinalizer finisher;
     private final Entropy entropy;
 
-    ManifestWriter(ManifestRows rows, ManifestResolver resolver, Finisher finisher, Entropy entropy) {
+    ManifestWriter(ManifestRows rows, ManifestResolver resolver, ManifestFinalizer finisher, Entropy entropy) {
         this.rows = rows;
         this.resolver = resolver;
         this.finisher = finisher;
@@ -54,7 +54,7 @@ final class ManifestWriter {
             }
         }
         if (drafts.size() > rows.maxTables()) {
-            throw ProtocolErrors.tooManyTogether(drafts.size(), rows.maxTables());
+            throw ProtocolErrors.tooManyTables(drafts.size(), rows.maxTables());
         }
     }
 
@@ -147,7 +147,7 @@ final class ManifestWriter {
     private PutResult handleLostResponse(List<StagedDraft> staged, TarnException cause) {
         try {
             for (StagedDraft entry : staged) {
-                if (entry.fate(row(entry)) == StagedDraft.Fate.LOST) {
+                if (entry.ownership(row(entry)) == StagedDraft.Ownership.OTHER_WRITER) {
                     return abortWithConflict(staged, entry);
                 }
             }
@@ -161,11 +161,11 @@ final class ManifestWriter {
         try {
             boolean undecided = false;
             for (StagedDraft entry : staged) {
-                StagedDraft.Fate ownership = entry.fate(row(entry));
-                if (ownership == StagedDraft.Fate.LOST) {
+                StagedDraft.Ownership ownership = entry.ownership(row(entry));
+                if (ownership == StagedDraft.Ownership.OTHER_WRITER) {
                     return abortWithConflict(staged, entry);
                 }
-                undecided |= ownership == StagedDraft.Fate.OPEN;
+                undecided |= ownership == StagedDraft.Ownership.POSSIBLY_OWN;
             }
             return undecided ? new PutResult.Undecided(ambiguousRejection(staged)) : handleFailedPrecondition(staged);
         } catch (TarnException e) {

@@ -45,7 +45,7 @@ public final class ObjectStoreOnlyLog implements ManifestLog {
     @Override
     public PutResult put(List<ManifestDraft> drafts, Cancellation cancellation) {
         if (drafts.size() != 1) {
-            throw ProtocolErrors.tooManyTogether(drafts.size(), maxTables());
+            throw ProtocolErrors.tooManyTables(drafts.size(), maxTables());
         }
         ManifestDraft draft = drafts.get(0);
         cancellation.throwIfCancelled();
@@ -133,8 +133,8 @@ public final class ObjectStoreOnlyLog implements ManifestLog {
     }
 
     @Override
-    public void forget(ManifestTable table, long version) {
-        ManifestObjects.requireOld(version, versions(table));
+    public void deleteVersion(ManifestTable table, long version) {
+        ManifestObjects.requireNotLatest(version, versions(table));
         ManifestObjects.deleteFinal(table, version);
     }
 
@@ -145,7 +145,7 @@ public final class ObjectStoreOnlyLog implements ManifestLog {
 
     /** Does nothing, because this log has no rows. */
     @Override
-    public void release(ManifestTable table) {}
+    public void unregister(ManifestTable table) {}
 
     @Override
     public List<String> recordedPaths(ManifestTable table) {

@@ -21,7 +21,7 @@ import org.tarndb.storage.error.TarnException;
  * References are read after the objects are listed so that concurrent commits are taken into account.
  */
 public final class OrphanCollector {
-    public static final Duration SHORTEST_AGE = Duration.ofHours(1);
+    public static final Duration MIN_AGE = Duration.ofHours(1);
 
     private final ManifestLog log;
     private final Clock clock;
@@ -78,7 +78,7 @@ public final class OrphanCollector {
     }
 
     private List<String> oldPaths(ManifestTable table, String prefix, Duration minimumAge) {
-        if (minimumAge.compareTo(SHORTEST_AGE) < 0) {
+        if (minimumAge.compareTo(MIN_AGE) < 0) {
             throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "minimum orphan age must be at least one hour")
                     .withDetail("Newer objects may belong to a publication in progress.");
         }

@@ -44,12 +44,12 @@ final class ProtocolErrors {
                 .withHint("Use a strongly consistent store that has not been restored from a backup.");
     }
 
-    static TarnException unsettled(ManifestTable table, long version) {
+    static TarnException unstableRow(ManifestTable table, long version) {
         return new TarnException(ErrorCode.MANIFEST_STORE_INCONSISTENT, "manifest store is inconsistent")
                 .withDetail("The row for " + name(table, version) + " changes on every read.");
     }
 
-    static TarnException otherKind(ManifestTable table, ManifestRow row) {
+    static TarnException wrongFormat(ManifestTable table, ManifestRow row) {
         return new TarnException(
                         ErrorCode.OBJECT_NOT_IN_STATE, "location \"" + table + "\" contains a table in another format")
                 .withDetail("Manifest \"" + row.path() + "\" of version " + Long.toUnsignedString(row.version())
@@ -57,7 +57,7 @@ final class ProtocolErrors {
                 .withHint("Use another location.");
     }
 
-    static TarnException tooManyTogether(int tables, int max) {
+    static TarnException tooManyTables(int tables, int max) {
         return new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot publish " + tables + " tables atomically")
                 .withDetail("The manifest store supports at most " + max + ".")
                 .withHint("Publish fewer tables together, or use another manifest store.");

@@ -13,7 +13,7 @@ public sealed interface PutResult {
 
     /**
      * The attempt may have taken effect or may still do so. Nothing was deleted. Resolve it with
-     * {@link OutcomeVerification}.
+     * {@link OutcomeVerifier}.
      */
     record Undecided(TarnException cause) implements PutResult {}
 }

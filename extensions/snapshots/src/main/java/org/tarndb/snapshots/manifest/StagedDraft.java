@@ -6,13 +6,13 @@ import java.util.UUID;
 /** A draft that has been written to a staging path. */
 record StagedDraft(ManifestDraft draft, String path) {
     /** The owner of the draft's version, according to the manifest store. */
-    enum Fate {
+    enum Ownership {
         /** The version has no row. */
         ABSENT,
         /** The row belongs, or may belong, to this draft. */
-        OPEN,
+        POSSIBLY_OWN,
         /** The row belongs to another writer. */
-        LOST
+        OTHER_WRITER
     }
 
     static StagedDraft of(ManifestDraft draft, UUID unique) {
@@ -31,18 +31,18 @@ record StagedDraft(ManifestDraft draft, String path) {
         return draft.claim(path);
     }
 
-    Fate fate(Optional<ManifestRow> found) {
+    Ownership ownership(Optional<ManifestRow> found) {
         if (found.isEmpty()) {
-            return Fate.ABSENT;
+            return Ownership.ABSENT;
         }
         ManifestRow row = found.get();
         if (row.path().equals(path)) {
-            return Fate.OPEN;
+            return Ownership.POSSIBLY_OWN;
         }
         boolean published = table().naming().schemeOf(row.path()).isPresent();
         // All writers share the final path, so only the hash identifies the owner.
         boolean mayBeOurs = published && (row.sha256() == null || row.sha256().equals(draft.sha256()));
-        return mayBeOurs ? Fate.OPEN : Fate.LOST;
+        return mayBeOurs ? Ownership.POSSIBLY_OWN : Ownership.OTHER_WRITER;
     }
 
     /** Returns whether the draft directly follows the row, as {@link ManifestClaim} defines it. */

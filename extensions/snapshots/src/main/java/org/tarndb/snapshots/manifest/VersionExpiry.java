@@ -39,7 +39,7 @@ public final class VersionExpiry {
         List<Long> deleted = new ArrayList<>();
         for (long version : versions.subList(0, Math.max(0, versions.size() - retainLast))) {
             if (!tagged.contains(version) && isOlder(table, version, cutoff)) {
-                log.forget(table, version);
+                log.deleteVersion(table, version);
                 deleted.add(version);
             }
         }

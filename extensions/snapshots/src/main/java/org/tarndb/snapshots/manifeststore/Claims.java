@@ -17,10 +17,10 @@ final class Claims implements SqlWork<Boolean> {
     private static final Comparator<ManifestRow> ORDER =
             Comparator.comparing(ManifestRow::base).thenComparing(ManifestRow::version, Long::compareUnsigned);
 
-    private final ManifestTable table;
+    private final ManifestSql table;
     private final List<ManifestClaim> claims;
 
-    Claims(ManifestTable table, List<ManifestClaim> claims) {
+    Claims(ManifestSql table, List<ManifestClaim> claims) {
         this.table = table;
         this.claims = claims.stream()
                 .sorted(Comparator.comparing(ManifestClaim::row, ORDER))

@@ -12,7 +12,7 @@ final class Connections {
     private Connections() {}
 
     /** Closes a connection. A failure is only logged because it cannot affect committed work. */
-    static void close(Connection connection) {
+    static void closeQuietly(Connection connection) {
         try {
             connection.close();
         } catch (SQLException e) {

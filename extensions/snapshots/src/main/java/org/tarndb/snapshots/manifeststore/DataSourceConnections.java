@@ -7,13 +7,13 @@ import javax.sql.DataSource;
 /** Connections from a user-supplied data source, which is responsible for any pooling. */
 record DataSourceConnections(DataSource dataSource) implements ConnectionSource {
     @Override
-    public Connection take() throws SQLException {
+    public Connection acquire() throws SQLException {
         return dataSource.getConnection();
     }
 
     @Override
-    public void giveBack(Connection connection, boolean usable) {
-        Connections.close(connection);
+    public void release(Connection connection, boolean usable) {
+        Connections.closeQuietly(connection);
     }
 
     /** Does nothing, because the user owns the data source. */

@@ -34,7 +34,7 @@ final class DirectoryLock {
      *
      * @throws NotWrittenException if the lock cannot be acquired, or if the action throws it
      */
-    <T> T holding(Action<T> action) throws IOException {
+    <T> T withLock(Action<T> action) throws IOException {
         try (FileLease lease = acquire()) {
             return action.run();
         } catch (TarnException e) {

@@ -84,7 +84,7 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
 
     @Override
     public boolean putIfNotExists(List<ManifestClaim> claims) throws IOException {
-        return lock.holding(() -> {
+        return lock.withLock(() -> {
             applyIntent();
             for (ManifestClaim claim : claims) {
                 if (!holds(claim)) {
@@ -146,7 +146,7 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
 
     @Override
     public boolean putIfExists(ManifestRow row, String expectedPath) throws IOException {
-        return lock.holding(() -> {
+        return lock.withLock(() -> {
             applyIntent();
             Optional<ManifestRow> before = read(row.base(), row.version());
             if (before.isEmpty() || !before.get().path().equals(expectedPath)) {
@@ -159,7 +159,7 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
 
     @Override
     public void delete(String base, long version, String path) throws IOException {
-        lock.holding(() -> {
+        lock.withLock(() -> {
             applyIntent();
             Optional<ManifestRow> row = read(base, version);
             if (row.isPresent() && row.get().path().equals(path)) {
@@ -172,7 +172,7 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
     /** Deletes the rows in ascending order so that an older version never appears to be the latest. */
     @Override
     public void delete(String base) throws IOException {
-        lock.holding(() -> {
+        lock.withLock(() -> {
             applyIntent();
             List<Long> versions = new ArrayList<>(versions(base));
             versions.sort(Comparator.naturalOrder());

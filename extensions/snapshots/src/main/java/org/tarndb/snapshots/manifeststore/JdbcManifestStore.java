@@ -26,9 +26,9 @@ import org.tarndb.snapshots.manifest.ManifestRow;
 public final class JdbcManifestStore implements ExternalManifestStore {
     private final ConnectionSource connections;
     private final JdbcTransactions transactions;
-    private final ManifestTable table;
+    private final ManifestSql table;
 
-    private JdbcManifestStore(ConnectionSource connections, JdbcTransactions transactions, ManifestTable table) {
+    private JdbcManifestStore(ConnectionSource connections, JdbcTransactions transactions, ManifestSql table) {
         this.connections = connections;
         this.transactions = transactions;
         this.table = table;
@@ -40,7 +40,7 @@ public final class JdbcManifestStore implements ExternalManifestStore {
      * @throws IOException if the database is unreachable, is unsafely configured, or has an incompatible table
      */
     public static JdbcManifestStore open(DataSource dataSource, JdbcManifestStoreOptions options) throws IOException {
-        return open(new DataSourceConnections(dataSource), options, SecretRedaction.ofUnknown());
+        return open(new DataSourceConnections(dataSource), options, SecretRedactor.patternsOnly());
     }
 
     /**
@@ -55,10 +55,10 @@ public final class JdbcManifestStore implements ExternalManifestStore {
         Properties effective = new Properties();
         properties.stringPropertyNames().forEach(name -> effective.setProperty(name, properties.getProperty(name)));
         SqlDialect.ofUrl(url).setDefaults(effective);
-        SecretRedaction redaction = SecretRedaction.of(url, effective);
+        SecretRedactor redaction = SecretRedactor.of(url, effective);
         ConnectionSource connections;
         try {
-            connections = new KeptConnections(url, effective, options.env().clock());
+            connections = new DriverConnections(url, effective, options.env().clock());
         } catch (SQLException e) {
             throw new IOException("no JDBC driver found for manifest store " + redaction.redact(url), e);
         }
@@ -71,13 +71,13 @@ public final class JdbcManifestStore implements ExternalManifestStore {
     }
 
     private static JdbcManifestStore open(
-            ConnectionSource connections, JdbcManifestStoreOptions options, SecretRedaction redaction)
+            ConnectionSource connections, JdbcManifestStoreOptions options, SecretRedactor redaction)
             throws IOException {
         JdbcTransactions setup = new JdbcTransactions(connections, SqlDialect.STANDARD, options, redaction);
         SqlDialect dialect = setup.read(
                 "identify the database",
                 connection -> SqlDialect.of(connection.getMetaData().getDatabaseProductName()));
-        ManifestTable table = new ManifestTable(options.table(), dialect, options.statementTimeoutSeconds());
+        ManifestSql table = new ManifestSql(options.table(), dialect, options.statementTimeoutSeconds());
         new ManifestTableSetup(table, dialect, setup, options).run();
         return new JdbcManifestStore(
                 connections, new JdbcTransactions(connections, dialect, options, redaction), table);
@@ -91,7 +91,7 @@ public final class JdbcManifestStore implements ExternalManifestStore {
 
     @Override
     public Optional<ManifestRow> getLatestVersion(String base) throws IOException {
-        ManifestTable.checkFits(base);
+        ManifestSql.checkFits(base);
         return first(
                 transactions.read("read the latest version of " + base, connection -> table.latest(connection, base)));
     }
@@ -100,7 +100,7 @@ public final class JdbcManifestStore implements ExternalManifestStore {
     public boolean putIfNotExists(List<ManifestClaim> claims) throws IOException {
         Claims work = new Claims(table, claims);
         for (ManifestClaim claim : claims) {
-            ManifestTable.checkFits(claim.row());
+            ManifestSql.checkFits(claim.row());
         }
         ManifestRow first = claims.get(0).row();
         String others = claims.size() == 1 ? "" : " and " + (claims.size() - 1) + " more rows";
@@ -109,7 +109,7 @@ public final class JdbcManifestStore implements ExternalManifestStore {
 
     @Override
     public boolean putIfExists(ManifestRow row, String expectedPath) throws IOException {
-        ManifestTable.checkFits(row);
+        ManifestSql.checkFits(row);
         return transactions.write(
                 "replace " + describe(row.base(), row.version()),
                 connection -> table.update(connection, row, expectedPath));

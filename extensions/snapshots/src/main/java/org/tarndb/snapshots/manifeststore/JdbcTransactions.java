@@ -19,13 +19,13 @@ final class JdbcTransactions {
     private final ConnectionSource connections;
     private final SqlDialect dialect;
     private final JdbcManifestStoreOptions options;
-    private final SecretRedaction redaction;
+    private final SecretRedactor redaction;
 
     JdbcTransactions(
             ConnectionSource connections,
             SqlDialect dialect,
             JdbcManifestStoreOptions options,
-            SecretRedaction redaction) {
+            SecretRedactor redaction) {
         this.connections = connections;
         this.dialect = dialect;
         this.options = options;
@@ -42,7 +42,7 @@ final class JdbcTransactions {
             try {
                 return readOnce(work);
             } catch (SQLException e) {
-                if (attempt == options.attempts() || !SqlFailure.isPassing(e)) {
+                if (attempt == options.attempts() || !SqlFailure.isTransient(e)) {
                     throw failed(operation, "", e);
                 }
                 pauseAfter(attempt);
@@ -67,7 +67,7 @@ final class JdbcTransactions {
             if (outcome.commitSent() && !SqlFailure.isRolledBack(failure)) {
                 throw failed(operation, " (outcome unknown)", failure);
             }
-            if (attempt == options.attempts() || !SqlFailure.isPassing(failure)) {
+            if (attempt == options.attempts() || !SqlFailure.isTransient(failure)) {
                 throw failed(operation, " (nothing was changed)", failure);
             }
             pauseAfter(attempt);
@@ -75,7 +75,7 @@ final class JdbcTransactions {
     }
 
     private <T> T readOnce(SqlWork<T> work) throws SQLException {
-        Connection connection = connections.take();
+        Connection connection = connections.acquire();
         boolean usable = false;
         try {
             // Auto-commit lets each statement see all earlier commits at any isolation level.
@@ -84,14 +84,14 @@ final class JdbcTransactions {
             usable = true;
             return result;
         } finally {
-            connections.giveBack(connection, usable);
+            connections.release(connection, usable);
         }
     }
 
     private Outcome writeOnce(SqlWork<Boolean> work) {
         Connection connection;
         try {
-            connection = connections.take();
+            connection = connections.acquire();
         } catch (SQLException e) {
             return new Outcome(false, false, e);
         }
@@ -101,7 +101,7 @@ final class JdbcTransactions {
             usable = outcome.committed() || rollBackForReuse(connection, outcome.failure());
             return outcome;
         } finally {
-            connections.giveBack(connection, usable);
+            connections.release(connection, usable);
         }
     }
 

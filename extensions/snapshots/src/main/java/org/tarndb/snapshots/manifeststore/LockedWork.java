@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A transaction body that first locks its bases, in sorted order to avoid deadlocks. Can be rerun. */
 final class LockedWork implements SqlWork<Boolean> {
-    private final ManifestTable table;
+    private final ManifestSql table;
     private final SortedSet<String> bases;
     private final SqlWork<Boolean> work;
     private @Nullable String missingBase;
 
-    LockedWork(ManifestTable table, SortedSet<String> bases, SqlWork<Boolean> work) {
+    LockedWork(ManifestSql table, SortedSet<String> bases, SqlWork<Boolean> work) {
         this.table = table;
         this.bases = bases;
         this.work = work;

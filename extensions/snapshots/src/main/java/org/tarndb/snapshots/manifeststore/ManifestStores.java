@@ -73,7 +73,7 @@ public final class ManifestStores {
     }
 
     /** Returns whether the store is remote, so that keeping it open does not lock out other processes. */
-    public static boolean isServer(String name) {
+    public static boolean isRemote(String name) {
         return switch (kind(name)) {
             case DIRECTORY -> false;
             case JDBC -> SERVER.matcher(name).matches();

@@ -8,13 +8,13 @@ import java.util.Optional;
 
 /** The startup step that validates the database configuration and creates the SQL tables. */
 final class ManifestTableSetup {
-    private final ManifestTable table;
+    private final ManifestSql table;
     private final SqlDialect dialect;
     private final JdbcTransactions transactions;
     private final JdbcManifestStoreOptions options;
 
     ManifestTableSetup(
-            ManifestTable table, SqlDialect dialect, JdbcTransactions transactions, JdbcManifestStoreOptions options) {
+            ManifestSql table, SqlDialect dialect, JdbcTransactions transactions, JdbcManifestStoreOptions options) {
         this.table = table;
         this.dialect = dialect;
         this.transactions = transactions;
@@ -32,7 +32,7 @@ final class ManifestTableSetup {
         if (connection.getTransactionIsolation() < Connection.TRANSACTION_READ_COMMITTED) {
             return Optional.of("isolation level must be at least READ COMMITTED");
         }
-        String problem = dialect.refusal(connection);
+        String problem = dialect.findUnsafeSetting(connection);
         if (problem == null) {
             createIfAbsent(connection);
         }

@@ -30,7 +30,7 @@ enum SqlDialect {
 
         @Override
         @Nullable
-        String refusal(Connection connection) throws SQLException {
+        String findUnsafeSetting(Connection connection) throws SQLException {
             try (Statement statement = connection.createStatement();
                     ResultSet result = statement.executeQuery(
                             "SELECT pg_is_in_recovery(), current_setting('synchronous_commit')")) {
@@ -75,7 +75,7 @@ enum SqlDialect {
 
     /** Returns the reason why the server cannot guarantee consistency or durability, or null if it can. */
     @Nullable
-    String refusal(Connection connection) throws SQLException {
+    String findUnsafeSetting(Connection connection) throws SQLException {
         return null;
     }
 

@@ -34,7 +34,7 @@ final class SqlFailure {
     }
 
     /** Returns whether a retry of an uncommitted transaction may succeed. */
-    static boolean isPassing(SQLException e) {
+    static boolean isTransient(SQLException e) {
         return isRolledBack(e)
                 || isConnectionLost(e)
                 || BUSY.contains(state(e))

@@ -23,7 +23,7 @@ final class LocalFailures {
      * Returns whether the operating system rejected a call without any effect (EACCES, EROFS, ENOSPC or EDQUOT). The
      * JDK has no exception types for the last three, so their English messages are matched. Returns false if in doubt.
      */
-    static boolean isRefusal(TarnException e) {
+    static boolean isDefiniteFailure(TarnException e) {
         if (!(e.getCause() instanceof FileSystemException failure)) {
             return false;
         }

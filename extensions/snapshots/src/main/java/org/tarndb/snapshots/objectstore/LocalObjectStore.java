@@ -106,7 +106,7 @@ public final class LocalObjectStore implements ObjectStore {
         }
 
         @Override
-        public void settle() throws IOException {
+        public void sync() throws IOException {
             LocalFailures.asIoException(() -> {
                 Set<Path> directories = new LinkedHashSet<>();
                 for (Path path; (path = unforced.poll()) != null; ) {
@@ -152,7 +152,7 @@ public final class LocalObjectStore implements ObjectStore {
         try {
             return files.link(temporary, path);
         } catch (TarnException e) {
-            if (LocalFailures.isRefusal(e)) {
+            if (LocalFailures.isDefiniteFailure(e)) {
                 throw new NotWrittenException(String.valueOf(e.getMessage()), e);
             }
             throw e;
@@ -176,7 +176,8 @@ public final class LocalObjectStore implements ObjectStore {
     private Path writeTemporary(Path path, FileCopies.Content content, Consumer<FileHandle> beforeClose)
             throws NotWrittenException {
         Thread.yield(); // let waiting threads run after the CPU-bound encoding
-        Path temporary = path.resolveSibling(Keys.TEMPORARY + env.entropy().nextUuid());
+        Path temporary =
+                path.resolveSibling(ObjectKeys.TEMPORARY + env.entropy().nextUuid());
         try {
             files.createDirectories(parent(path));
             try (FileHandle file = files.open(temporary, OpenMode.CREATE)) {
@@ -243,7 +244,7 @@ public final class LocalObjectStore implements ObjectStore {
     public List<ObjectInfo> list(String prefix) throws IOException {
         String directory = prefix.substring(0, prefix.lastIndexOf('/') + 1);
         if (!directory.isEmpty()) {
-            Keys.check(directory.substring(0, directory.length() - 1));
+            ObjectKeys.check(directory.substring(0, directory.length() - 1));
         }
         List<ObjectInfo> found = new ArrayList<>();
         return LocalFailures.asIoException(() -> {
@@ -260,7 +261,7 @@ public final class LocalObjectStore implements ObjectStore {
                 continue;
             }
             String key = directory + name;
-            if (name.startsWith(Keys.TEMPORARY)) {
+            if (name.startsWith(ObjectKeys.TEMPORARY)) {
                 removeIfAbandoned(path, status.get());
             } else if (status.get().directory()) {
                 if (key.startsWith(prefix) || prefix.startsWith(key + "/")) {
@@ -304,7 +305,7 @@ public final class LocalObjectStore implements ObjectStore {
     public void close() {}
 
     private Path pathOf(String key) {
-        return root.resolve(Keys.check(key));
+        return root.resolve(ObjectKeys.check(key));
     }
 
     private Path parent(Path path) {

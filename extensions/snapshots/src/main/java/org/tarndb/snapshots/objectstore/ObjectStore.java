@@ -20,7 +20,7 @@ import java.util.Optional;
  * </ul>
  *
  * <p>Implementations must be thread-safe. Calls ignore interrupts and may block until they time out; see
- * {@link #brokenOffBy}.
+ * {@link #withCancellation}.
  */
 public interface ObjectStore extends AutoCloseable {
     /** Returns the absolute location, with a trailing slash. */
@@ -29,7 +29,7 @@ public interface ObjectStore extends AutoCloseable {
     /** Returns the absolute URI of an object. */
     default URI uriOf(String key) {
         // URI.resolve would turn file:///x into file:/x.
-        return URI.create(location() + Keys.encode(key));
+        return URI.create(location() + ObjectKeys.encode(key));
     }
 
     /** Creates or replaces an object. It is durable on return. */
@@ -40,7 +40,7 @@ public interface ObjectStore extends AutoCloseable {
 
     /** Starts a batch of puts that are made durable together. */
     default PutBatch batch() {
-        return PutBatch.oneByOne(this);
+        return PutBatch.unbatched(this);
     }
 
     /**
@@ -78,7 +78,7 @@ public interface ObjectStore extends AutoCloseable {
      * Returns a view whose calls fail promptly with the cancellation reason when canceled. A canceled put or delete may
      * still take effect. Stores with short calls may return themselves. The view must not be closed.
      */
-    default ObjectStore brokenOffBy(BreakOff cancellation) {
+    default ObjectStore withCancellation(StoreCancellation cancellation) {
         return this;
     }
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 /**
  * A group of puts that are synced together, which is much cheaper than syncing each one.
  *
- * <p>Each object is visible when its put returns and durable when {@link #settle} returns. A crash in between may leave
+ * <p>Each object is visible when its put returns and durable when {@link #sync} returns. A crash in between may leave
  * partial objects, so nothing may reference them until then. Thread-safe.
  */
 public interface PutBatch {
@@ -17,10 +17,10 @@ public interface PutBatch {
     void putFile(String key, Path file) throws IOException;
 
     /** Makes all earlier puts durable. If this fails, the caller must abandon the objects. */
-    void settle() throws IOException;
+    void sync() throws IOException;
 
     /** Returns a batch in which every put is immediately durable. */
-    static PutBatch oneByOne(ObjectStore store) {
+    static PutBatch unbatched(ObjectStore store) {
         return new PutBatch() {
             @Override
             public void put(String key, byte[] content) throws IOException {
@@ -33,7 +33,7 @@ public interface PutBatch {
             }
 
             @Override
-            public void settle() {}
+            public void sync() {}
         };
     }
 }

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class DictionaryChoice {
     /** The number of leading rows sampled to choose encodings. */
-    static final int ROWS = 4096;
+    static final int SAMPLE_ROWS = 4096;
 
-    private static final double MAX_DISTINCT = 0.95;
+    private static final double MAX_DISTINCT_RATIO = 0.95;
 
     private DictionaryChoice() {}
 
@@ -22,7 +22,7 @@ final class DictionaryChoice {
      * Returns whether the sampled values repeat enough for dictionary encoding. Parquet would reach the same decision,
      * but only after building the dictionary, which dominates the cost of writing.
      */
-    static boolean isWorthIt(List<@Nullable Object[]> rows, int column) {
+    static boolean shouldUseDictionary(List<@Nullable Object[]> rows, int column) {
         Set<Object> distinct = new HashSet<>();
         int values = 0;
         for (@Nullable Object[] row : rows) {
@@ -32,6 +32,6 @@ final class DictionaryChoice {
                 distinct.add(value instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : value);
             }
         }
-        return distinct.size() <= MAX_DISTINCT * values;
+        return distinct.size() <= MAX_DISTINCT_RATIO * values;
     }
 }

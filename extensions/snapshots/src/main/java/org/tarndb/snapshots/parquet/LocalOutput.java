@@ -46,7 +46,7 @@ final class LocalOutput implements OutputFile {
     }
 
     /** Writes the checksum of the bytes from {@code tailStart} onward. The stream must be closed. */
-    void seal(long tailStart) {
+    void writeChecksum(long tailStart) {
         try (FileHandle file = files.open(path, OpenMode.READ_WRITE)) {
             TailChecksum.write(file, tailStart);
         }

@@ -96,7 +96,7 @@ final class ParquetSchemas {
     }
 
     /** Returns whether a field has the column's type or a type that can be widened to it. */
-    static boolean isOf(PrimitiveType field, FileColumn column) {
+    static boolean isCompatible(PrimitiveType field, FileColumn column) {
         PrimitiveTypeName type = field.getPrimitiveTypeName();
         boolean isType = switch (column.fileType()) {
             case BIGINT -> type == PrimitiveTypeName.INT32 || type == PrimitiveTypeName.INT64;

@@ -27,12 +27,12 @@ import org.tarndb.storage.error.TarnException;
  * was written read as NULL. One row group is held in memory at a time. Not thread-safe.
  */
 public final class ParquetTableReader implements AutoCloseable {
-    private final OpenedFile file;
+    private final ParquetFile file;
     private final int width;
     private final List<FileColumn> readColumns;
     private final ColumnPredicate[] predicates;
     private final MessageType fileColumns;
-    private final RowSlots slots;
+    private final RowMaterializer slots;
     private @Nullable RecordReader<@Nullable Object[]> records;
     /** The file position of the row group's first row. */
     private long groupStart;
@@ -46,12 +46,12 @@ public final class ParquetTableReader implements AutoCloseable {
     private boolean atEnd;
 
     private ParquetTableReader(
-            OpenedFile file,
+            ParquetFile file,
             int width,
             List<FileColumn> readColumns,
             List<ColumnPredicate> predicates,
             MessageType fileColumns,
-            RowSlots slots) {
+            RowMaterializer slots) {
         this.file = file;
         this.width = width;
         this.readColumns = readColumns;
@@ -83,12 +83,12 @@ public final class ParquetTableReader implements AutoCloseable {
         }
         Map<Integer, FileColumn> byId = new HashMap<>();
         readColumns.forEach(column -> byId.put(column.fieldId(), column));
-        OpenedFile file = OpenedFile.open(name, reader, byId, predicates);
+        ParquetFile file = ParquetFile.open(name, reader, byId, predicates);
         return of(file, projection.size(), readColumns, predicates);
     }
 
     private static ParquetTableReader of(
-            OpenedFile file, int width, List<FileColumn> readColumns, List<ColumnPredicate> predicates) {
+            ParquetFile file, int width, List<FileColumn> readColumns, List<ColumnPredicate> predicates) {
         List<Type> present = new ArrayList<>();
         List<FileColumn> presentColumns = new ArrayList<>();
         int[] slotIndexes = new int[readColumns.size()];
@@ -100,8 +100,8 @@ public final class ParquetTableReader implements AutoCloseable {
                 presentColumns.add(readColumns.get(i));
             }
         }
-        MessageType fileColumns = file.part(present.toArray(Type[]::new));
-        RowSlots slots = new RowSlots(
+        MessageType fileColumns = file.projection(present.toArray(Type[]::new));
+        RowMaterializer slots = new RowMaterializer(
                 readColumns.size(), fileColumns, presentColumns, Arrays.copyOf(slotIndexes, present.size()));
         return new ParquetTableReader(file, width, readColumns, predicates, fileColumns, slots);
     }
@@ -115,7 +115,7 @@ public final class ParquetTableReader implements AutoCloseable {
     public void check(long rows, Set<Integer> fieldIds) {
         file.check(rows);
         if (!file.fields().keySet().containsAll(fieldIds)) {
-            throw file.damaged(
+            throw file.corrupted(
                     "expected fields " + fieldIds + ", found " + file.fields().keySet());
         }
     }
@@ -130,7 +130,7 @@ public final class ParquetTableReader implements AutoCloseable {
             }
             return false;
         } catch (IOException | RuntimeException | NoClassDefFoundError e) {
-            throw file.failed(e);
+            throw file.translate(e);
         }
     }
 

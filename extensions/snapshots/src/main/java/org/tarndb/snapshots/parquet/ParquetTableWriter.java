@@ -64,7 +64,7 @@ public final class ParquetTableWriter implements AutoCloseable {
             FileSystem files, Path path, List<FileColumn> columns, ParquetOptions options, Runnable yieldPoint) {
         LocalOutput output = new LocalOutput(files, path);
         return new ParquetTableWriter(
-                path, output, columns, new Builder(output, columns, options).configured(options, yieldPoint));
+                path, output, columns, new Builder(output, columns, options).configure(options, yieldPoint));
     }
 
     /**
@@ -80,7 +80,7 @@ public final class ParquetTableWriter implements AutoCloseable {
         if (delegate == null) {
             sampleRows.add(row);
             sampleBytes += bytesOf(row);
-            if (sampleRows.size() >= DictionaryChoice.ROWS || sampleBytes >= builder.pageBytes) {
+            if (sampleRows.size() >= DictionaryChoice.SAMPLE_ROWS || sampleBytes >= builder.pageBytes) {
                 begin();
             }
             return;
@@ -146,7 +146,7 @@ public final class ParquetTableWriter implements AutoCloseable {
         } catch (IOException e) {
             throw failed(path, e);
         }
-        output.seal(TailChecksum.startIn(delegate.getFooter()));
+        output.writeChecksum(TailChecksum.tailOffset(delegate.getFooter()));
         Map<String, Long> sizes = new HashMap<>();
         List<Long> offsets = new ArrayList<>();
         for (BlockMetaData group : delegate.getFooter().getBlocks()) {
@@ -200,12 +200,13 @@ public final class ParquetTableWriter implements AutoCloseable {
             for (int i = 0; i < columns.size(); i++) {
                 FileColumn column = columns.get(i);
                 withDictionaryEncoding(
-                        column.name(), !constants.contains(column.name()) && DictionaryChoice.isWorthIt(sampleRows, i));
+                        column.name(),
+                        !constants.contains(column.name()) && DictionaryChoice.shouldUseDictionary(sampleRows, i));
             }
             return this;
         }
 
-        Builder configured(ParquetOptions options, Runnable yieldPoint) {
+        Builder configure(ParquetOptions options, Runnable yieldPoint) {
             options.constants().forEach(column -> withStatisticsEnabled(column, false));
             return withConf(new PlainParquetConfiguration())
                     .withCodecFactory(new ZstdCodec(path, yieldPoint))

@@ -21,7 +21,7 @@ import org.tarndb.storage.error.TarnException;
 final class TailChecksum {
     static final String KEY = "tarn.tail-crc32c";
     /** The value written until the checksum is computed. */
-    static final String UNKNOWN = "0".repeat(24);
+    static final String PLACEHOLDER = "0".repeat(24);
 
     private static final int START_DIGITS = 16;
     private static final int CRC_DIGITS = 8;
@@ -31,7 +31,7 @@ final class TailChecksum {
     private TailChecksum() {}
 
     /** Returns the offset of the first page index, or 0 for an empty file, which has none. */
-    static long startIn(ParquetMetadata footer) {
+    static long tailOffset(ParquetMetadata footer) {
         return footer.getBlocks().stream()
                 .flatMap(group -> group.getColumns().stream())
                 .flatMap(chunk -> Stream.of(chunk.getColumnIndexReference(), chunk.getOffsetIndexReference()))
@@ -59,7 +59,7 @@ final class TailChecksum {
 
     /** Returns the offset of the checksum value, or -1 if it is absent. */
     private static int findValue(byte[] tail) {
-        for (int offset = tail.length - BEFORE_VALUE.length - UNKNOWN.length(); offset >= 0; offset--) {
+        for (int offset = tail.length - BEFORE_VALUE.length - PLACEHOLDER.length(); offset >= 0; offset--) {
             int matched = 0;
             while (matched < BEFORE_VALUE.length && tail[offset + matched] == BEFORE_VALUE[matched]) {
                 matched++;
@@ -84,7 +84,7 @@ final class TailChecksum {
      *
      * @throws NumberFormatException if the offset is corrupted
      */
-    static long startOf(byte[] lastBytes, long defaultOffset) {
+    static long recordedTailOffset(byte[] lastBytes, long defaultOffset) {
         int valueOffset = findValue(lastBytes);
         return valueOffset < 0
                 ? defaultOffset
@@ -96,7 +96,7 @@ final class TailChecksum {
     }
 
     /** Returns whether the tail has a checksum that does not match its contents. */
-    static boolean isBroken(byte[] tail) {
+    static boolean isCorrupted(byte[] tail) {
         int valueOffset = findValue(tail);
         return valueOffset >= 0
                 && !digits(tail, valueOffset + START_DIGITS, CRC_DIGITS)

@@ -20,7 +20,7 @@ import org.tarndb.storage.type.Values;
  * narrower type. Not thread-safe.
  */
 final class ValueConverter extends PrimitiveConverter {
-    private final RowSlots slots;
+    private final RowMaterializer slots;
     private final int slot;
     private final FileColumn column;
     /** The decimal scale used in this file. */
@@ -28,7 +28,7 @@ final class ValueConverter extends PrimitiveConverter {
 
     private @Nullable Object[] dictionary = {};
 
-    ValueConverter(RowSlots slots, int slot, FileColumn column, PrimitiveType field) {
+    ValueConverter(RowMaterializer slots, int slot, FileColumn column, PrimitiveType field) {
         this.slots = slots;
         this.slot = slot;
         this.column = column;

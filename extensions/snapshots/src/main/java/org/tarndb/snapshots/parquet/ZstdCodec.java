@@ -75,7 +75,7 @@ final class ZstdCodec implements CompressionCodecFactory {
         private final Page page = new Page();
         private byte[] compressed = {};
         private @Nullable ZstdCompressCtx context;
-        private @Nullable Parts parts;
+        private @Nullable ChunkedCompressor parts;
 
         Compressor(Runnable yieldPoint) {
             this.yieldPoint = yieldPoint;
@@ -107,10 +107,10 @@ final class ZstdCodec implements CompressionCodecFactory {
             return known;
         }
 
-        private Parts parts() {
-            Parts known = parts;
+        private ChunkedCompressor parts() {
+            ChunkedCompressor known = parts;
             if (known == null) {
-                known = new Parts();
+                known = new ChunkedCompressor();
                 parts = known;
             }
             return known;
@@ -132,7 +132,7 @@ final class ZstdCodec implements CompressionCodecFactory {
     }
 
     /** A streaming compressor for large pages that lets the thread yield between steps. */
-    private static final class Parts {
+    private static final class ChunkedCompressor {
         private final ByteBuffer from = ByteBuffer.allocateDirect(PART_BYTES);
         private final ByteBuffer to = ByteBuffer.allocateDirect(PART_BYTES);
         private int length;

@@ -17,29 +17,29 @@ import org.tarndb.txn.snapshot.SnapshotCall;
  */
 final class FormatPublisher {
     private final TableFormat format;
-    private final OpenStores stores;
+    private final StoreCache stores;
     private final PublishRequest request;
 
-    FormatPublisher(TableFormat format, OpenStores stores, PublishRequest request) {
+    FormatPublisher(TableFormat format, StoreCache stores, PublishRequest request) {
         this.format = format;
         this.stores = stores;
         this.request = request;
     }
 
     /** Publishes each table of the request to the corresponding location. */
-    List<PublishedTable> publish(List<Place> locations) {
+    List<PublishedTable> publish(List<TableLocation> locations) {
         SnapshotCall call = request.call();
         // The format may use its own threads, but warnings must be delivered in the calling thread.
         Queue<String> warnings = new ConcurrentLinkedQueue<>();
         SnapshotCall collecting = new SnapshotCall(call.env(), warnings::add, call.cancellation());
-        try (OpenPlace handle = OpenPlace.toWrite(collecting, locations.get(0), stores)) {
+        try (TableHandle handle = TableHandle.openForWrite(collecting, locations.get(0), stores)) {
             return publish(locations, collecting, handle);
         } finally {
             warnings.forEach(call.warnings());
         }
     }
 
-    private List<PublishedTable> publish(List<Place> locations, SnapshotCall call, OpenPlace handle) {
+    private List<PublishedTable> publish(List<TableLocation> locations, SnapshotCall call, TableHandle handle) {
         UUID id = call.env().entropy().nextUuid();
         List<PublishedTable> published = new ArrayList<>();
         for (int i = 0; i < locations.size(); i++) {

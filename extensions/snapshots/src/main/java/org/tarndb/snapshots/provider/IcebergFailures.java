@@ -6,8 +6,8 @@ import org.apache.avro.AvroRuntimeException;
 import org.apache.iceberg.exceptions.CommitFailedException;
 import org.apache.iceberg.exceptions.CommitStateUnknownException;
 import org.apache.iceberg.exceptions.RuntimeIOException;
-import org.tarndb.snapshots.iceberg.Damage;
-import org.tarndb.snapshots.objectstore.LocationMention;
+import org.tarndb.snapshots.iceberg.IcebergErrors;
+import org.tarndb.snapshots.objectstore.StoreErrors;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -16,16 +16,16 @@ final class IcebergFailures {
     private IcebergFailures() {}
 
     /** Runs an operation and translates its Iceberg exceptions. {@code location} is used in error messages. */
-    static <T> T translated(Object location, Supplier<T> work) {
+    static <T> T translate(Object location, Supplier<T> work) {
         try {
             return work.get();
         } catch (RuntimeException e) {
-            throw translated(location, e);
+            throw translate(location, e);
         }
     }
 
     /** Returns the equivalent Tarn error, or the exception itself if there is none. */
-    static RuntimeException translated(Object location, RuntimeException e) {
+    static RuntimeException translate(Object location, RuntimeException e) {
         if (e instanceof CommitStateUnknownException && e.getCause() instanceof TarnException unknown) {
             return unknown;
         }
@@ -36,10 +36,10 @@ final class IcebergFailures {
                             e)
                     .withHint("Retry the statement.");
         }
-        String missing = Damage.missingObject(e);
+        String missing = IcebergErrors.missingObject(e);
         return missing == null
                 ? translateIo(location, e)
-                : LocationMention.corrupted(missing, e)
+                : StoreErrors.corrupted(missing, e)
                         .withDetail("The object was lost, or the version that references it expired concurrently.");
     }
 
@@ -49,13 +49,13 @@ final class IcebergFailures {
      */
     private static RuntimeException translateIo(Object location, RuntimeException e) {
         if (e instanceof RuntimeIOException || e instanceof AvroRuntimeException) {
-            return LocationMention.corrupted(
+            return StoreErrors.corrupted(
                     "manifest" + locationSuffix(location, e) + " is corrupted: " + e.getMessage(), e);
         }
-        return e instanceof UncheckedIOException ? LocationMention.failed("access object store", location, e) : e;
+        return e instanceof UncheckedIOException ? StoreErrors.ioFailure("access object store", location, e) : e;
     }
 
     private static String locationSuffix(Object location, RuntimeException e) {
-        return LocationMention.unlessIn(e.getMessage(), " at ", location);
+        return StoreErrors.locationSuffix(e.getMessage(), " at ", location);
     }
 }

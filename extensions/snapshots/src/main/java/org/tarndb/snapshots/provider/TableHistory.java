@@ -18,7 +18,7 @@ import org.tarndb.snapshots.table.TableSnapshotReader;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.snapshot.SnapshotInfo;
-import org.tarndb.txn.snapshot.VersionChoice;
+import org.tarndb.txn.snapshot.VersionSelector;
 
 /**
  * The published versions of a table according to its latest metadata. It excludes metadata versions that only change
@@ -30,12 +30,12 @@ final class TableHistory {
 
     private static final long NO_VERSION = -1;
 
-    private final OpenPlace table;
+    private final TableHandle table;
     private final PublishedTableOperations operations;
     private final TableMetadata metadata;
     private final List<Entry> entries;
 
-    private TableHistory(OpenPlace table, PublishedTableOperations operations, TableMetadata metadata) {
+    private TableHistory(TableHandle table, PublishedTableOperations operations, TableMetadata metadata) {
         this.table = table;
         this.operations = operations;
         this.metadata = metadata;
@@ -48,7 +48,7 @@ final class TableHistory {
     }
 
     /** Loads the history. Throws SNAPSHOT_NOT_FOUND if the location has no table. */
-    static TableHistory read(OpenPlace table) {
+    static TableHistory read(TableHandle table) {
         PublishedTableOperations operations = table.operations();
         TableMetadata metadata = operations.current();
         if (metadata == null) {
@@ -88,7 +88,7 @@ final class TableHistory {
     }
 
     /** Returns the selected version. Throws SNAPSHOT_NOT_FOUND if it does not exist. */
-    Entry choose(VersionChoice choice) {
+    Entry choose(VersionSelector choice) {
         return find(choice)
                 .orElseThrow(() -> new TarnException(
                                 ErrorCode.SNAPSHOT_NOT_FOUND, "table at \"" + table.uri() + "\" has no " + text(choice))
@@ -96,11 +96,11 @@ final class TableHistory {
                         .withHint("Use SHOW SNAPSHOTS to list the versions."));
     }
 
-    private String describeAvailable(VersionChoice choice) {
+    private String describeAvailable(VersionSelector choice) {
         if (entries.isEmpty()) {
             return "The table has no versions.";
         }
-        if (choice instanceof VersionChoice.Number number) {
+        if (choice instanceof VersionSelector.Number number) {
             return "Tagging and expiry leave gaps in the version numbers. The nearest " + nearest(number.version())
                     + ".";
         }
@@ -121,7 +121,7 @@ final class TableHistory {
                 : "versions are " + nearest.get(0) + " and " + nearest.get(1);
     }
 
-    private Optional<Entry> find(VersionChoice choice) {
+    private Optional<Entry> find(VersionSelector choice) {
         Entry found = null;
         for (Entry entry : entries) {
             if (matches(entry, choice)) {
@@ -131,14 +131,14 @@ final class TableHistory {
         return Optional.ofNullable(found);
     }
 
-    private boolean matches(Entry entry, VersionChoice choice) {
-        if (choice instanceof VersionChoice.Number number) {
+    private boolean matches(Entry entry, VersionSelector choice) {
+        if (choice instanceof VersionSelector.Number number) {
             return entry.version() == number.version();
         }
-        if (choice instanceof VersionChoice.At at) {
+        if (choice instanceof VersionSelector.At at) {
             return !publishedAt(entry).isAfter(at.time());
         }
-        if (choice instanceof VersionChoice.Tag tag) {
+        if (choice instanceof VersionSelector.Tag tag) {
             SnapshotRef ref = metadata.refs().get(tag.name());
             return ref != null
                     && ref.isTag()
@@ -147,14 +147,14 @@ final class TableHistory {
         return true;
     }
 
-    private static String text(VersionChoice choice) {
-        if (choice instanceof VersionChoice.Number number) {
+    private static String text(VersionSelector choice) {
+        if (choice instanceof VersionSelector.Number number) {
             return "version " + number.version();
         }
-        if (choice instanceof VersionChoice.At at) {
+        if (choice instanceof VersionSelector.At at) {
             return "version published at or before " + at.time();
         }
-        return choice instanceof VersionChoice.Tag tag ? "tag \"" + tag.name() + "\"" : "version";
+        return choice instanceof VersionSelector.Tag tag ? "tag \"" + tag.name() + "\"" : "version";
     }
 
     private static Instant publishedAt(Entry entry) {

@@ -44,7 +44,7 @@ record TableOptions(SnapshotLocation location, Map<String, String> options) {
     }
 
     /** Rejects options qualified with a name that is not among the lower-case table names. */
-    void requireOf(List<String> tables) {
+    void requireKnownTables(List<String> tables) {
         Set<String> known = new HashSet<>(NAMES);
         tables.forEach(table -> NAMES.forEach(name -> known.add(name + "." + table)));
         for (String name : options.keySet()) {

@@ -6,7 +6,7 @@ import org.apache.iceberg.exceptions.CommitFailedException;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.snapshot.VersionChoice;
+import org.tarndb.txn.snapshot.VersionSelector;
 
 /**
  * An editor for a table's tags. Changes are durable on return, and {@link CommitFailedException} means that a
@@ -14,10 +14,10 @@ import org.tarndb.txn.snapshot.VersionChoice;
  * metadata.
  */
 final class TableTags {
-    private final OpenPlace table;
+    private final TableHandle table;
     private final TableHistory history;
 
-    TableTags(OpenPlace table, TableHistory history) {
+    TableTags(TableHandle table, TableHistory history) {
         this.table = table;
         this.history = history;
     }
@@ -27,7 +27,7 @@ final class TableTags {
      *
      * @throws TarnException SNAPSHOT_NOT_FOUND; INVALID_PARAMETER_VALUE if a branch has that name
      */
-    void set(String tag, VersionChoice version) {
+    void set(String tag, VersionSelector version) {
         SnapshotRef before = ref(tag);
         if (before != null && before.isBranch()) {
             // Iceberg tags and branches share one namespace.

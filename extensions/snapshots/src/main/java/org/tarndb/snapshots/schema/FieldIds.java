@@ -28,7 +28,7 @@ final class FieldIds {
         return ofValue(columnId, FileType.INSTANT, false) + OFFSET;
     }
 
-    static boolean areOfOneColumn(int id, int other) {
+    static boolean belongToSameColumn(int id, int other) {
         return id >= FIRST && other >= FIRST && (id - FIRST) / IDS_PER_COLUMN == (other - FIRST) / IDS_PER_COLUMN;
     }
 

@@ -27,7 +27,7 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
 
     /** Derives the file schema from a table definition. */
     public static FileSchema of(TableDef table) {
-        return new Maker(table).make();
+        return new Builder(table).make();
     }
 
     public List<Integer> fieldIds() {
@@ -56,9 +56,9 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
     }
 
     /** Returns whether one of the fields stores the same table column in a different representation. */
-    public boolean hasOtherForm(int ordinal, List<Integer> fieldIds) {
+    public boolean hasOtherRepresentation(int ordinal, List<Integer> fieldIds) {
         int id = valueFieldId(ordinal);
-        return fieldIds.stream().anyMatch(other -> other != id && FieldIds.areOfOneColumn(id, other));
+        return fieldIds.stream().anyMatch(other -> other != id && FieldIds.belongToSameColumn(id, other));
     }
 
     /** Returns the columns of the row key, in key order. */
@@ -66,12 +66,12 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
         return keyFieldIds.stream().map(id -> columns.get(indexOf(id))).toList();
     }
 
-    private static final class Maker {
+    private static final class Builder {
         private final TableDef table;
         private final List<FileColumn> columns = new ArrayList<>();
         private final Set<String> usedNames = new HashSet<>();
 
-        Maker(TableDef table) {
+        Builder(TableDef table) {
             this.table = table;
             table.columns().forEach(column -> usedNames.add(column.name()));
         }

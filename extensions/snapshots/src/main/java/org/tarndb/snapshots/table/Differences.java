@@ -30,7 +30,7 @@ final class Differences {
     Differences(Tree<byte[]> before, Tree<byte[]> after, Runnable check) {
         this.before = before;
         this.after = after;
-        this.cached = collect(new Walk(Tree.diff(before, after)), check);
+        this.cached = collect(new DiffIterator(Tree.diff(before, after)), check);
     }
 
     private static @Nullable List<Difference> collect(Iterator<Difference> all, Runnable check) {
@@ -53,7 +53,7 @@ final class Differences {
     Iterator<Difference> in(KeyRange range) {
         List<Difference> sorted = cached;
         return sorted == null
-                ? new Walk(Tree.diff(before, after, range))
+                ? new DiffIterator(Tree.diff(before, after, range))
                 : slice(sorted, range).iterator();
     }
 
@@ -82,11 +82,11 @@ final class Differences {
     }
 
     /** An iterator over a tree diff that skips no-op updates. */
-    private static final class Walk implements Iterator<Difference> {
+    private static final class DiffIterator implements Iterator<Difference> {
         private final DiffCursor<byte[]> cursor;
         private @Nullable Difference next;
 
-        Walk(DiffCursor<byte[]> cursor) {
+        DiffIterator(DiffCursor<byte[]> cursor) {
             this.cursor = cursor;
         }
 

@@ -15,14 +15,14 @@ final class FileKeys {
     private FileKeys() {}
 
     /** Returns a range that covers a file's row keys, derived from the bounds of the first key column. */
-    static KeyRange range(DataFile file, FileSchema schema, KeyCodec codec) {
+    static KeyRange keyRange(DataFile file, FileSchema schema, KeyCodec codec) {
         FileColumn first = schema.keyColumns().get(0);
-        byte[] low = prefix(first, file.lowerBounds(), codec);
-        byte[] high = prefix(first, file.upperBounds(), codec);
+        byte[] low = boundPrefix(first, file.lowerBounds(), codec);
+        byte[] high = boundPrefix(first, file.upperBounds(), codec);
         return new KeyRange(low, true, high == null ? null : KeyRange.successorOfPrefix(high), false);
     }
 
-    private static byte @Nullable [] prefix(
+    private static byte @Nullable [] boundPrefix(
             FileColumn column, @Nullable Map<Integer, ByteBuffer> bounds, KeyCodec codec) {
         Object bound = IcebergFiles.bound(column, bounds);
         return bound == null ? null : codec.encodePrefix(new @Nullable Object[] {bound}, 1);

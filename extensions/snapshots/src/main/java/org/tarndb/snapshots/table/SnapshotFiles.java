@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.iceberg.ManifestThreads;
 import org.tarndb.snapshots.iceberg.ObjectStoreFileIO;
 import org.tarndb.snapshots.iceberg.SnapshotManifests;
-import org.tarndb.snapshots.objectstore.LocationMention;
 import org.tarndb.snapshots.objectstore.ObjectReader;
 import org.tarndb.snapshots.objectstore.ObjectStore;
-import org.tarndb.snapshots.parquet.NumberColumnReader;
+import org.tarndb.snapshots.objectstore.StoreErrors;
+import org.tarndb.snapshots.parquet.IntegerColumnReader;
 import org.tarndb.snapshots.parquet.ParquetTableReader;
 import org.tarndb.snapshots.schema.ColumnPredicate;
 import org.tarndb.snapshots.schema.FileColumn;
@@ -48,20 +48,20 @@ final class SnapshotFiles {
         List<LiveFile> files = new ArrayList<>();
         try (CloseableIterable<FileScanTask> tasks = table.newScan()
                 .useSnapshot(snapshotId)
-                .planWith(ManifestThreads.forWork(manifests))
+                .planWith(ManifestThreads.executorFor(manifests))
                 .includeColumnStats()
                 .filter(filter)
                 .planFiles()) {
             tasks.forEach(task -> files.add(new LiveFile(task.file(), task.deletes())));
         } catch (IOException e) {
-            throw LocationMention.failed("read manifests", table.location(), e);
+            throw StoreErrors.ioFailure("read manifests", table.location(), e);
         }
         return files;
     }
 
     /** Returns the executor for scanning the previous snapshot's manifests during a commit. */
-    ExecutorService threads(@Nullable Snapshot previous) {
-        return ManifestThreads.forWork(previous == null ? List.of() : previous.allManifests(io));
+    ExecutorService executor(@Nullable Snapshot previous) {
+        return ManifestThreads.executorFor(previous == null ? List.of() : previous.allManifests(io));
     }
 
     String key(String location) {
@@ -69,7 +69,7 @@ final class SnapshotFiles {
     }
 
     /** Reads the deleted positions of a data file. */
-    BitSet deleted(LiveFile file) {
+    BitSet deletedPositions(LiveFile file) {
         BitSet positions = new BitSet();
         for (DeleteFile deletes : file.deletes()) {
             if (deletes.content() != FileContent.POSITION_DELETES) {
@@ -94,14 +94,14 @@ final class SnapshotFiles {
                 if (appliesToFile && row[1] instanceof Long position && position >= 0 && position < file.rows()) {
                     positions.set(Math.toIntExact(position));
                 } else if (appliesToFile || row[0] == null || deletes.referencedDataFile() != null) {
-                    throw LocationMention.corrupted(
+                    throw StoreErrors.corrupted(
                             deletes.location(), "invalid position " + row[1] + " in " + row[0], null);
                 }
                 count++;
             }
         }
         if (count != deletes.recordCount()) {
-            throw LocationMention.corrupted(
+            throw StoreErrors.corrupted(
                     deletes.location(), "expected " + deletes.recordCount() + " rows, found " + count, null);
         }
     }
@@ -130,14 +130,14 @@ final class SnapshotFiles {
     }
 
     /** Opens an integer column for fast searching. Returns empty if its encoding does not allow that. */
-    Optional<NumberColumnReader> openNumbers(DataFile file, FileColumn column, ColumnPredicate.Range range) {
-        Optional<NumberColumnReader> reader =
-                NumberColumnReader.open(file.location(), reader(file.location()), column, range);
+    Optional<IntegerColumnReader> openIntegers(DataFile file, FileColumn column, ColumnPredicate.Range range) {
+        Optional<IntegerColumnReader> reader =
+                IntegerColumnReader.open(file.location(), reader(file.location()), column, range);
         reader.ifPresent(numbers -> check(numbers, file.recordCount()));
         return reader;
     }
 
-    private static void check(NumberColumnReader numbers, long rows) {
+    private static void check(IntegerColumnReader numbers, long rows) {
         try {
             numbers.check(rows);
         } catch (TarnException e) {
@@ -150,7 +150,7 @@ final class SnapshotFiles {
         try {
             return store.open(io.key(location));
         } catch (IOException e) {
-            throw LocationMention.failed("open data file", location, e);
+            throw StoreErrors.ioFailure("open data file", location, e);
         }
     }
 }

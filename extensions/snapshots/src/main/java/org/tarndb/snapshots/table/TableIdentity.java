@@ -138,7 +138,7 @@ final class TableIdentity {
         for (int ordinal = 0; ordinal < table.columns().size(); ordinal++) {
             int field = schema.valueFieldId(ordinal);
             if (!published.contains(field)
-                    && (table.missingValue(ordinal) != null || schema.hasOtherForm(ordinal, published))) {
+                    && (table.missingValue(ordinal) != null || schema.hasOtherRepresentation(ordinal, published))) {
                 return true;
             }
         }

@@ -23,7 +23,7 @@ final class TableProgress {
     private long rows;
     private long total = PublishProgress.UNKNOWN;
 
-    TableProgress(long tableId, Publishing context, LongSupplier bytesWritten) {
+    TableProgress(long tableId, PublishContext context, LongSupplier bytesWritten) {
         this.tableId = tableId;
         this.listener = context.listener();
         this.cancellation = context.cancellation();
@@ -46,7 +46,7 @@ final class TableProgress {
     }
 
     /** Counts one processed row. */
-    void row() {
+    void countRow() {
         check();
         if (++rows % ROWS_BETWEEN_REPORTS == 0) {
             report();
@@ -54,7 +54,7 @@ final class TableProgress {
     }
 
     /** Sets the number of processed rows. */
-    void reach(long done) {
+    void setRowsDone(long done) {
         rows = done;
         report();
     }
@@ -68,6 +68,6 @@ final class TableProgress {
     }
 
     private void report() {
-        listener.progressed(new PublishProgress(tableId, phase, rows, total, bytesWritten.getAsLong()));
+        listener.onProgress(new PublishProgress(tableId, phase, rows, total, bytesWritten.getAsLong()));
     }
 }

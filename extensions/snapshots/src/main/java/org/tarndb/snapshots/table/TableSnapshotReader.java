@@ -76,19 +76,19 @@ public final class TableSnapshotReader {
     }
 
     /** Returns the retained snapshots, oldest first. */
-    public List<SnapshotInfo> snapshots() {
+    public List<IcebergSnapshot> snapshots() {
         return StreamSupport.stream(metadata.snapshots().spliterator(), false)
                 .map(this::info)
                 .toList();
     }
 
     /** Returns the current snapshot, if there is one. */
-    public Optional<SnapshotInfo> current() {
+    public Optional<IcebergSnapshot> current() {
         return Optional.ofNullable(metadata.currentSnapshot()).map(this::info);
     }
 
-    private SnapshotInfo info(Snapshot snapshot) {
-        return new SnapshotInfo(
+    private IcebergSnapshot info(Snapshot snapshot) {
+        return new IcebergSnapshot(
                 snapshot.snapshotId(),
                 Instant.ofEpochMilli(snapshot.timestampMillis()),
                 TableIdentity.csnOf(snapshot),
@@ -109,19 +109,19 @@ public final class TableSnapshotReader {
      * @param columns the columns to return, in output order
      * @throws TarnException SNAPSHOT_NOT_FOUND if the snapshot is not in {@link #snapshots}
      */
-    public SnapshotScan scan(SnapshotInfo snapshot, List<FileColumn> columns, List<ColumnPredicate> predicates) {
+    public IcebergScan scan(IcebergSnapshot snapshot, List<FileColumn> columns, List<ColumnPredicate> predicates) {
         if (metadata.snapshot(snapshot.snapshotId()) == null) {
             throw new TarnException(
                     ErrorCode.SNAPSHOT_NOT_FOUND,
                     "table at \"" + table.location() + "\" has no snapshot " + snapshot.snapshotId());
         }
-        Expression filter = IcebergPredicates.all(predicates, snapshot.columns(), table.schema());
+        Expression filter = IcebergPredicates.toExpression(predicates, snapshot.columns(), table.schema());
         List<LiveFile> all = files.list(table, snapshot.snapshotId(), filter);
-        return new SnapshotScan(files, all, snapshot.columns(), new ArrayList<>(columns), predicates);
+        return new IcebergScan(files, all, snapshot.columns(), new ArrayList<>(columns), predicates);
     }
 
     /** Returns the object keys of a snapshot's data files and delete files. */
-    public List<String> objectKeys(SnapshotInfo snapshot) {
+    public List<String> objectKeys(IcebergSnapshot snapshot) {
         List<String> keys = new ArrayList<>();
         for (LiveFile file : files.list(table, snapshot.snapshotId(), Expressions.alwaysTrue())) {
             keys.add(files.key(file.location()));
@@ -131,13 +131,13 @@ public final class TableSnapshotReader {
     }
 
     /** Returns the number of data files in a snapshot. */
-    public int fileCount(SnapshotInfo snapshot) {
+    public int fileCount(IcebergSnapshot snapshot) {
         return files.list(table, snapshot.snapshotId(), Expressions.alwaysTrue())
                 .size();
     }
 
     /** Returns the number of position deletes in a snapshot. */
-    public long deletedRows(SnapshotInfo snapshot) {
+    public long deletedRows(IcebergSnapshot snapshot) {
         return files.list(table, snapshot.snapshotId(), Expressions.alwaysTrue()).stream()
                 .flatMap(file -> file.deletes().stream())
                 .mapToLong(DeleteFile::recordCount)

@@ -3,11 +3,11 @@ package org.tarndb.snapshots.table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
-import org.tarndb.snapshots.iceberg.Damage;
+import org.tarndb.snapshots.iceberg.IcebergErrors;
 import org.tarndb.snapshots.iceberg.MetadataLog;
 import org.tarndb.snapshots.iceberg.MetadataLog.Claim;
 import org.tarndb.snapshots.objectstore.ObjectStore;
-import org.tarndb.snapshots.table.Publication.Target;
+import org.tarndb.snapshots.table.PublishJob.Target;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.TimeSlice;
 import org.tarndb.storage.error.Cancellation;
@@ -53,7 +53,7 @@ public final class TableSnapshotWriter {
     }
 
     /** Publishes without reporting progress. */
-    public List<PublishResult> publish(Publication publication, Cancellation cancellation) {
+    public List<PublishResult> publish(PublishJob publication, Cancellation cancellation) {
         return publish(publication, PublishListener.NONE, cancellation);
     }
 
@@ -69,11 +69,11 @@ public final class TableSnapshotWriter {
      *     holds a newer database version; UNDEFINED_TABLE, LIMIT_EXCEEDED, PUBLICATION_CONFLICT,
      *     PUBLICATION_OUTCOME_UNKNOWN, SNAPSHOT_CORRUPTED or a store error
      */
-    public List<PublishResult> publish(Publication publication, PublishListener listener, Cancellation cancellation) {
+    public List<PublishResult> publish(PublishJob publication, PublishListener listener, Cancellation cancellation) {
         checkTableLimit(publication.targets().size());
         TimeSlice slice = new TimeSlice(env, newestCsn);
-        Publishing context = new Publishing(env, store, options, publication, listener, cancellation, slice);
-        Settlement outcome = new Settlement(publication.targets(), store.location(), cache);
+        PublishContext context = new PublishContext(env, store, options, publication, listener, cancellation, slice);
+        PublishOutcome outcome = new PublishOutcome(publication.targets(), store.location(), cache);
         try {
             for (int attempt = 0; attempt < options.maxAttempts(); attempt++) {
                 attempt(context, outcome);
@@ -83,7 +83,7 @@ public final class TableSnapshotWriter {
             }
             throw tooManyConflicts();
         } catch (TarnException e) {
-            throw outcome.explained(e);
+            throw outcome.withTableStatus(e);
         }
     }
 
@@ -108,11 +108,11 @@ public final class TableSnapshotWriter {
     }
 
     /** Makes one attempt to publish the remaining tables. */
-    private void attempt(Publishing context, Settlement outcome) {
+    private void attempt(PublishContext context, PublishOutcome outcome) {
         List<TableUpdate> updates = new ArrayList<>();
         boolean mayHaveCommitted = false;
         try {
-            for (Target target : outcome.open()) {
+            for (Target target : outcome.remaining()) {
                 updates.add(TableUpdate.begin(context, target, log));
             }
             updates.forEach(update -> update.write(cache));
@@ -122,7 +122,7 @@ public final class TableSnapshotWriter {
             }
             List<Claim> claims = updates.stream().map(TableUpdate::claim).toList();
             mayHaveCommitted = true;
-            outcome.settle(updates, log.commit(claims));
+            outcome.record(updates, log.commit(claims));
         } catch (RuntimeException e) {
             if (mayHaveCommitted || !isCausedByExpiry(e, updates)) {
                 throw e;
@@ -137,7 +137,8 @@ public final class TableSnapshotWriter {
     /** Returns whether a file is missing because a concurrent writer replaced and expired the base version. */
     private static boolean isCausedByExpiry(RuntimeException failure, List<TableUpdate> updates) {
         try {
-            return Damage.missingObject(failure) != null && updates.stream().anyMatch(TableUpdate::isOvertaken);
+            return IcebergErrors.missingObject(failure) != null
+                    && updates.stream().anyMatch(TableUpdate::isStale);
         } catch (TarnException e) {
             e.addSuppressed(failure); // cannot distinguish expiry from corruption
             throw e;

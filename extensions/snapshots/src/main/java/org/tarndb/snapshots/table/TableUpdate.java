@@ -14,8 +14,8 @@ import org.tarndb.snapshots.iceberg.MetadataLog.Claim;
 import org.tarndb.snapshots.iceberg.PublishedTableOperations;
 import org.tarndb.snapshots.iceberg.StagedTable;
 import org.tarndb.snapshots.layout.FileLayout;
-import org.tarndb.snapshots.schema.FileRows;
 import org.tarndb.snapshots.schema.FileSchema;
+import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.snapshots.table.PublishResult.Kind;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -31,43 +31,44 @@ import org.tarndb.txn.snapshot.PublishedVersions;
  * submitted. Not thread-safe.
  */
 final class TableUpdate {
-    private final Publishing context;
-    private final Publication publication;
-    private final Publication.Target target;
-    private final TableRows version;
+    private final PublishContext context;
+    private final PublishJob publication;
+    private final PublishJob.Target target;
+    private final SourceTable version;
     private final FileSchema schema;
     private final PublishedTableOperations operations;
     private final StagedTable staged;
     private final @Nullable TableMetadata base;
     private final FileLayout layout;
     private final SnapshotFiles files;
-    private final RowFiles output;
+    private final DataFileWriter output;
     private final TableProgress progress;
-    private @Nullable TableFiles fileChanges;
+    private @Nullable FileChanges fileChanges;
     private Kind kind = Kind.UNCHANGED;
 
-    private TableUpdate(Publishing context, Publication.Target target, PublishedTableOperations operations) {
+    private TableUpdate(PublishContext context, PublishJob.Target target, PublishedTableOperations operations) {
         this.context = context;
-        this.publication = context.publication();
+        this.publication = context.job();
         this.target = target;
         this.operations = operations;
         this.staged = new StagedTable(operations, context.env().entropy());
         this.base = staged.metadata();
         TableDef table = requireTable(publication, target);
-        this.version = new TableRows(table, requireVersion(publication, target).rows(), new FileRows(table));
-        this.schema = version.inFiles().schema();
+        this.version =
+                new SourceTable(table, requireVersion(publication, target).rows(), new RowConverter(table));
+        this.schema = version.converter().schema();
         this.layout = FileLayout.of(target.layout(), table, schema);
         this.files = new SnapshotFiles(context.store(), operations.io());
-        this.output = new RowFiles(context, operations);
+        this.output = new DataFileWriter(context, operations);
         this.progress = new TableProgress(table.id(), context, output::bytesSoFar);
     }
 
     /** Starts an attempt from the latest version in the log. */
-    static TableUpdate begin(Publishing context, Publication.Target target, MetadataLog log) {
+    static TableUpdate begin(PublishContext context, PublishJob.Target target, MetadataLog log) {
         return new TableUpdate(context, target, new PublishedTableOperations(context.store(), log, target.table()));
     }
 
-    private static TableDef requireTable(Publication publication, Publication.Target target) {
+    private static TableDef requireTable(PublishJob publication, PublishJob.Target target) {
         TableDef table = publication.version().catalog().table(target.tableId());
         if (table == null) {
             throw noTable(publication, target);
@@ -75,7 +76,7 @@ final class TableUpdate {
         return table;
     }
 
-    private static TableVersion requireVersion(Publication publication, Publication.Target target) {
+    private static TableVersion requireVersion(PublishJob publication, PublishJob.Target target) {
         TableVersion version = publication.version().table(target.tableId());
         if (version == null) {
             throw noTable(publication, target);
@@ -83,7 +84,7 @@ final class TableUpdate {
         return version;
     }
 
-    private static TarnException noTable(Publication publication, Publication.Target target) {
+    private static TarnException noTable(PublishJob publication, PublishJob.Target target) {
         return new TarnException(
                 ErrorCode.UNDEFINED_TABLE,
                 "table with ID " + target.tableId() + " for \"" + target.table() + "\" does not exist at CSN "
@@ -103,7 +104,7 @@ final class TableUpdate {
             }
         }
         kind = fileChanges().kind();
-        if (kind == Kind.UNCHANGED && (staged.metadata() != base || !operations.isDecidedAsBefore())) {
+        if (kind == Kind.UNCHANGED && (staged.metadata() != base || !operations.hasSameAuthority())) {
             kind = Kind.INCREMENTAL;
         }
     }
@@ -111,10 +112,10 @@ final class TableUpdate {
     private void writeNext(TableIdentity identity, TableMetadata previous, PublishedVersions cache) {
         identity.requireSame(previous);
         identity.requireNotOlder(previous, publication.version().csn());
-        boolean mustRewrite = identity.requiresRewrite(previous) || !layout.isThatOf(previous);
+        boolean mustRewrite = identity.requiresRewrite(previous) || !layout.matches(previous);
         layout.prepare(staged.table(), schema);
         staged.replace(identity.adapt(Objects.requireNonNull(staged.metadata())));
-        TableFiles next = begin();
+        FileChanges next = begin();
         Snapshot snapshot = previous.currentSnapshot();
         boolean isUnchanged = snapshot != null
                 && !mustRewrite
@@ -128,24 +129,25 @@ final class TableUpdate {
         }
     }
 
-    private void writeRows(TableFiles next, @Nullable Snapshot snapshot, boolean mustRewrite, PublishedVersions cache) {
+    private void writeRows(
+            FileChanges next, @Nullable Snapshot snapshot, boolean mustRewrite, PublishedVersions cache) {
         List<LiveFile> published = snapshot == null
                 ? List.of()
                 : files.list(staged.table(), snapshot.snapshotId(), Expressions.alwaysTrue());
         if (snapshot == null || mustRewrite || next.isFragmented(published)) {
             next.replaceAll(published);
         } else {
-            TableVersion cachedRows = cache.held(operations.location(), snapshot.snapshotId());
+            TableVersion cachedRows = cache.cachedRows(operations.location(), snapshot.snapshotId());
             next.writeChanges(published, changes(published, cachedRows));
         }
     }
 
     /** Applies the layout and prepares to write files. The new schema must already be staged. */
-    private TableFiles begin() {
+    private FileChanges begin() {
         layout.applyTo(staged.table());
         Table iceberg = staged.table();
-        RowOutput rowOutput = new RowOutput(version, layout, iceberg, output, sortOptions(), progress);
-        fileChanges = new TableFiles(version, iceberg, files, output, rowOutput, context.options(), progress);
+        LayoutWriter rowOutput = new LayoutWriter(version, layout, iceberg, output, sortOptions(), progress);
+        fileChanges = new FileChanges(version, iceberg, files, output, rowOutput, context.options(), progress);
         return fileChanges;
     }
 
@@ -158,13 +160,13 @@ final class TableUpdate {
 
     private Changes changes(List<LiveFile> published, @Nullable TableVersion cachedRows) {
         return cachedRows != null
-                ? new DiffChanges(
+                ? new TreeDiffChanges(
                         cachedRows.rows(), version, layout, staged.table().spec(), files, progress)
-                : new ComparedChanges(version, files, published, progress);
+                : new FileScanChanges(version, files, published, progress);
     }
 
-    private TableFiles fileChanges() {
-        TableFiles changes = fileChanges;
+    private FileChanges fileChanges() {
+        FileChanges changes = fileChanges;
         if (changes == null) {
             throw TarnException.internal("files have not been written for " + operations.location());
         }
@@ -177,8 +179,8 @@ final class TableUpdate {
     }
 
     /** Returns whether another writer has committed since this attempt started. */
-    boolean isOvertaken() {
-        return staged.isOvertaken();
+    boolean isStale() {
+        return staged.isStale();
     }
 
     /**
@@ -189,7 +191,7 @@ final class TableUpdate {
         progress.enter(PublishPhase.COMMITTING);
         RowDelta delta = staged.table()
                 .newRowDelta()
-                .scanManifestsWith(files.threads(base == null ? null : base.currentSnapshot()))
+                .scanManifestsWith(files.executor(base == null ? null : base.currentSnapshot()))
                 .set(
                         SnapshotProperties.CSN,
                         String.valueOf(publication.version().csn()))
@@ -210,8 +212,7 @@ final class TableUpdate {
         if (snapshot == null) {
             throw TarnException.internal("no current snapshot at " + operations.location());
         }
-        cache.published(
-                operations.location(), snapshot.snapshotId(), version.table().id(), publication.version());
+        cache.put(operations.location(), snapshot.snapshotId(), version.table().id(), publication.version());
         return new PublishResult(
                 target.table(),
                 versionOf(snapshot),
@@ -240,7 +241,7 @@ final class TableUpdate {
 
     /** Deletes the uploaded files. The caller must be certain that the claim did not commit. */
     void discard() {
-        for (String key : operations.io().written()) {
+        for (String key : operations.io().writtenKeys()) {
             try {
                 operations.io().deleteFile(operations.io().location(key));
             } catch (UncheckedIOException | TarnException e) {
@@ -254,7 +255,7 @@ final class TableUpdate {
         return operations.location();
     }
 
-    Publication.Target target() {
+    PublishJob.Target target() {
         return target;
     }
 }

@@ -91,7 +91,7 @@ class PublishedTableOperationsTest {
 
     @Test
     void doesNotRetryUnknownOutcome() {
-        MetadataLog unresponsive = new Unanswered(log);
+        MetadataLog unresponsive = new UnresponsiveLog(log);
         BaseTable table = new BaseTable(operations(unresponsive), "t");
         assertThrows(
                 CommitStateUnknownException.class,
@@ -120,7 +120,7 @@ class PublishedTableOperationsTest {
     }
 
     /** A log that drops every commit and reports an unknown outcome. */
-    private record Unanswered(MetadataLog log) implements MetadataLog {
+    private record UnresponsiveLog(MetadataLog log) implements MetadataLog {
         @Override
         public Optional<Version> latest(String table) {
             return log.latest(table);
@@ -153,7 +153,7 @@ class PublishedTableOperationsTest {
         }
 
         @Override
-        public VersionAuthority authority() {
+        public CommitAuthority authority() {
             return log.authority();
         }
     }

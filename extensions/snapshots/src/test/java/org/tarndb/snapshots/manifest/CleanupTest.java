@@ -66,7 +66,7 @@ class CleanupTest {
         scheduler.advance(10 * WEEK.toNanos());
         assertEquals(List.of(), collector.collectManifests(table, WEEK));
         assertEquals(List.of(), collector.collectAll(table, path -> true, Set::of, WEEK));
-        faults.heal();
+        faults.clear();
         assertEquals(1, log.getLatestManifestLocation(table).orElseThrow().version());
     }
 
@@ -156,7 +156,7 @@ class CleanupTest {
             publish(version);
         }
         scheduler.advance(1);
-        faults.loseAnswer(Operation.DELETE, "v1", 1);
+        faults.loseResponse(Operation.DELETE, "v1", 1);
         assertThrows(TarnException.class, () -> expiry.expire(table, 1, Duration.ZERO, Set.of()));
         assertEquals(List.of(1L, 2L), expiry.expire(table, 1, Duration.ZERO, Set.of()));
         assertEquals(1, rows.list("t").size());

@@ -175,7 +175,7 @@ class CommitLoopTest {
         private @Nullable TarnException failure;
 
         @Override
-        public void release(ManifestTable table) {
+        public void unregister(ManifestTable table) {
             throw new UnsupportedOperationException();
         }
 
@@ -223,7 +223,7 @@ class CommitLoopTest {
         }
 
         @Override
-        public void forget(ManifestTable target, long version) {
+        public void deleteVersion(ManifestTable target, long version) {
             throw new AssertionError("forget");
         }
 

@@ -19,8 +19,8 @@ final class LocalStores {
     private LocalStores() {}
 
     static Stream<StorePair> pairs() {
-        StorePair.Objects memory = MemoryObjectStore::new;
-        StorePair.Objects local = clock -> new LocalObjectStore(simulated(), Path.of("/objects"));
+        StorePair.ObjectStoreFactory memory = MemoryObjectStore::new;
+        StorePair.ObjectStoreFactory local = clock -> new LocalObjectStore(simulated(), Path.of("/objects"));
         Supplier<ExternalManifestStore> directory = () -> new DirectoryManifestStore(simulated(), Path.of("/rows"));
         return Stream.of(
                 new StorePair("memory, memory", memory, MemoryManifestStore::new),

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.tarndb.snapshots.testkit.Crashed;
 import org.tarndb.snapshots.testkit.FaultyObjectStore;
 import org.tarndb.snapshots.testkit.MemoryObjectStore;
+import org.tarndb.snapshots.testkit.ProtocolFixture;
 import org.tarndb.snapshots.testkit.ScriptedFaults;
+import org.tarndb.snapshots.testkit.SimulatedCrash;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
-import org.tarndb.snapshots.testkit.World;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.Cancellation;
@@ -69,14 +69,14 @@ class ObjectStoreOnlyLogTest {
     @EnumSource
     void lostResponseCommitsExactlyOnce(ManifestNaming naming) {
         ManifestTable table = table(naming);
-        faults.loseAnswer(Operation.PUT_IF_ABSENT, "", 1);
+        faults.loseResponse(Operation.PUT_IF_ABSENT, "", 1);
         append(table, "one");
         faults.before(
                 Operation.PUT_IF_ABSENT,
                 "",
                 1,
                 () -> memory.putIfAbsent( // simulates a client retry
-                        "t/" + naming.finalPath(2), World.manifest(List.of("one", "two"))));
+                        "t/" + naming.finalPath(2), ProtocolFixture.manifest(List.of("one", "two"))));
         append(table, "two");
         faults.fail(Operation.HEAD, "t/" + naming.finalPath(3), 1);
         append(table, "three");
@@ -97,7 +97,7 @@ class ObjectStoreOnlyLogTest {
     void rejectedPutIsDefiniteFailure(ManifestNaming naming) {
         ManifestTable table = table(naming);
         append(table, "one");
-        faults.refuse(Operation.PUT_IF_ABSENT, "", 1);
+        faults.reject(Operation.PUT_IF_ABSENT, "", 1);
         assertError(ErrorCode.OBJECT_STORE_FAILED, () -> append(table, "two"));
         assertEquals(1, log.versions(table).size());
         append(table, "three");
@@ -116,7 +116,7 @@ class ObjectStoreOnlyLogTest {
             try {
                 append(victim, "call " + call);
                 completed = true;
-            } catch (Crashed e) {
+            } catch (SimulatedCrash e) {
                 // Expected. The state is verified below.
             }
             List<String> actual = ids(table(naming));
@@ -139,7 +139,7 @@ class ObjectStoreOnlyLogTest {
                 table,
                 log.read(table, log.getLatestManifestLocation(table).orElseThrow())
                         .hashedLocation(),
-                World.manifest(List.of("old", "late")));
+                ProtocolFixture.manifest(List.of("old", "late")));
         log.delete(table);
         assertEquals(List.of(), memory.keys());
         assertError(ErrorCode.PUBLICATION_TARGET_REPLACED, () -> log.put(List.of(late), new Cancellation()));
@@ -156,9 +156,9 @@ class ObjectStoreOnlyLogTest {
         ManifestLocation first = log.getLatestManifestLocation(table).orElseThrow();
         append(table, "two");
         append(table, "three");
-        log.forget(table, 2);
-        assertThrows(IllegalArgumentException.class, () -> log.forget(table, 3));
-        ManifestDraft late = ManifestDraft.next(table, first, World.manifest(List.of("late")));
+        log.deleteVersion(table, 2);
+        assertThrows(IllegalArgumentException.class, () -> log.deleteVersion(table, 3));
+        ManifestDraft late = ManifestDraft.next(table, first, ProtocolFixture.manifest(List.of("late")));
         assertInstanceOf(PutResult.Conflict.class, log.put(List.of(late), new Cancellation()));
         assertTrue(log.getManifestLocation(table, 2).isEmpty());
     }
@@ -167,7 +167,8 @@ class ObjectStoreOnlyLogTest {
     void conflictsWithVersionInAlternativeScheme() {
         ManifestTable first = table(ManifestNaming.LANCE_V1);
         append(first, "one");
-        ManifestDraft again = ManifestDraft.next(table(ManifestNaming.LANCE_V2), null, World.manifest(List.of("x")));
+        ManifestDraft again =
+                ManifestDraft.next(table(ManifestNaming.LANCE_V2), null, ProtocolFixture.manifest(List.of("x")));
         assertInstanceOf(PutResult.Conflict.class, log.put(List.of(again), new Cancellation()));
         append(table(ManifestNaming.LANCE_V2), "two");
         assertEquals(List.of("one", "two"), ids(first));
@@ -178,8 +179,8 @@ class ObjectStoreOnlyLogTest {
         ManifestTable table = table(ManifestNaming.LANCE_V2);
         ManifestTable other = new ManifestTable("u", memory, "u/", ManifestNaming.LANCE_V2);
         List<ManifestDraft> both = List.of(
-                ManifestDraft.next(table, null, World.manifest(List.of("x"))),
-                ManifestDraft.next(other, null, World.manifest(List.of("x"))));
+                ManifestDraft.next(table, null, ProtocolFixture.manifest(List.of("x"))),
+                ManifestDraft.next(other, null, ProtocolFixture.manifest(List.of("x"))));
         assertError(ErrorCode.FEATURE_NOT_SUPPORTED, () -> log.put(both, new Cancellation()));
         assertEquals(List.of(), memory.keys());
     }
@@ -214,14 +215,14 @@ class ObjectStoreOnlyLogTest {
 
     private static byte[] withId(Optional<Manifest> latest, String id) {
         List<String> ids = new ArrayList<>(
-                latest.map(manifest -> World.ids(manifest.content())).orElse(List.of()));
+                latest.map(manifest -> ProtocolFixture.ids(manifest.content())).orElse(List.of()));
         ids.add(id);
-        return World.manifest(ids);
+        return ProtocolFixture.manifest(ids);
     }
 
     private List<String> ids(ManifestTable table) {
         return log.getLatestManifestLocation(table)
-                .map(location -> World.ids(log.read(table, location).content()))
+                .map(location -> ProtocolFixture.ids(log.read(table, location).content()))
                 .orElse(List.of());
     }
 

@@ -18,9 +18,9 @@ import org.tarndb.snapshots.testkit.FaultyManifestStore;
 import org.tarndb.snapshots.testkit.FaultyObjectStore;
 import org.tarndb.snapshots.testkit.MemoryManifestStore;
 import org.tarndb.snapshots.testkit.MemoryObjectStore;
+import org.tarndb.snapshots.testkit.ProtocolFixture;
 import org.tarndb.snapshots.testkit.StoreCall;
 import org.tarndb.snapshots.testkit.StoreFaults;
-import org.tarndb.snapshots.testkit.World;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.Cancellation;
@@ -94,7 +94,7 @@ final class ProtocolModel {
             if (random.nextInt(1000) < crashPermille) {
                 crashes++;
                 dead = true;
-                throw new AssertionCrash();
+                throw new ProcessCrash();
             }
             injectFault = random.nextInt(100) < (call.operation().isWrite() ? 4 * faultPercent : faultPercent);
             if (injectFault && random.nextBoolean()) {
@@ -112,7 +112,7 @@ final class ProtocolModel {
     }
 
     /** A simulated crash. It is an Error so that the protocol does not catch it. */
-    private static final class AssertionCrash extends Error {
+    private static final class ProcessCrash extends Error {
         private static final long serialVersionUID = 1L;
     }
 
@@ -126,7 +126,7 @@ final class ProtocolModel {
             for (int i = 0; i < times && !process.dead; i++) {
                 try {
                     work.run(process);
-                } catch (AssertionCrash e) {
+                } catch (ProcessCrash e) {
                     return;
                 } catch (TarnException e) {
                     assertTrue(OUTAGES.contains(e.code()) && faultPercent > 0, () -> name + ": " + e);
@@ -174,10 +174,10 @@ final class ProtocolModel {
                     List.of(process.table),
                     latest -> {
                         List<String> ids = new ArrayList<>(latest.get(0)
-                                .map(manifest -> World.ids(manifest.content()))
+                                .map(manifest -> ProtocolFixture.ids(manifest.content()))
                                 .orElse(List.of()));
                         ids.add(id);
-                        return List.of(World.manifest(ids));
+                        return List.of(ProtocolFixture.manifest(ids));
                     },
                     new Cancellation());
             published.add(id);
@@ -219,7 +219,7 @@ final class ProtocolModel {
             return List.of();
         }
         try {
-            return World.ids(process.log.read(process.table, location).content());
+            return ProtocolFixture.ids(process.log.read(process.table, location).content());
         } catch (TarnException e) {
             if (e.code() == ErrorCode.SNAPSHOT_NOT_FOUND) { // expired concurrently
                 return ids(
@@ -243,7 +243,7 @@ final class ProtocolModel {
             OptionalLong version = naming.versionOf(object.key().substring(2));
             if (version.isPresent()) {
                 highest = Math.max(highest, version.getAsLong());
-                checkContent(version.getAsLong(), World.ids(objects.get(object.key())));
+                checkContent(version.getAsLong(), ProtocolFixture.ids(objects.get(object.key())));
             }
         }
         long latest = rows.getLatestVersion("t").map(ManifestRow::version).orElse(0L);

@@ -43,7 +43,7 @@ final class FaultyDataSource {
         return (int) calls.stream().filter(method::equals).count();
     }
 
-    boolean allHappened() {
+    boolean allFaultsFired() {
         return faults.isEmpty();
     }
 

@@ -44,7 +44,7 @@ class JdbcManifestStoreFailureTest {
 
     @AfterEach
     void close() {
-        assertTrue(faulty.allHappened());
+        assertTrue(faulty.allFaultsFired());
         store.close();
     }
 

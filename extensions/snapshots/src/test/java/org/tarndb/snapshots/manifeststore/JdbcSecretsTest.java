@@ -43,25 +43,25 @@ class JdbcSecretsTest {
         properties.setProperty("password", SECRET);
         SQLException e = new SQLException("login with " + SECRET + " failed", "28000", new IOException(SECRET));
         e.setNextException(new SQLException("again " + SECRET));
-        assertHidden(SecretRedaction.of("jdbc:x", properties).redact(e));
+        assertHidden(SecretRedactor.of("jdbc:x", properties).redact(e));
     }
 
     @Test
     void redactsSecretInCause() {
         SQLException e = new SQLException("harmless", "08001", new IOException("token: " + SECRET));
-        assertHidden(SecretRedaction.ofUnknown().redact(e));
+        assertHidden(SecretRedactor.patternsOnly().redact(e));
         SQLException next = new SQLException("harmless", "08001");
         next.setNextException(new SQLException("pwd=" + SECRET));
-        assertHidden(SecretRedaction.ofUnknown().redact(next));
+        assertHidden(SecretRedactor.patternsOnly().redact(next));
     }
 
     @Test
     void preservesExceptionWithoutSecrets() {
         SQLException e = new SQLException("connection refused", "08001", 7, new IOException("reset by peer"));
-        assertSame(e, SecretRedaction.ofUnknown().redact(e));
+        assertSame(e, SecretRedactor.patternsOnly().redact(e));
         assertEquals(
                 "s3://bucket/a/ at host:5432, user=u",
-                SecretRedaction.ofUnknown().redact("s3://bucket/a/ at host:5432, user=u"));
+                SecretRedactor.patternsOnly().redact("s3://bucket/a/ at host:5432, user=u"));
     }
 
     private static void assertHidden(Throwable failure) {

@@ -100,6 +100,6 @@ class ManifestStoresTest {
         "directory:/a, false"
     })
     void distinguishesRemoteFromLocalStores(String name, boolean isServer) {
-        assertEquals(isServer, ManifestStores.isServer(name));
+        assertEquals(isServer, ManifestStores.isRemote(name));
     }
 }

@@ -111,7 +111,7 @@ class LocalObjectStoreTest extends ObjectStoreContract {
                 batch.put(key, NEW);
                 assertArrayEquals(NEW, store.get(key), "visible before sync");
             }
-            batch.settle();
+            batch.sync();
         };
         SimulatedFileSystem baseline = new SimulatedFileSystem();
         write.run(open(baseline));

@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.snapshots.schema.ColumnPredicate;
 import org.tarndb.snapshots.schema.ColumnPredicate.Range;
 import org.tarndb.snapshots.schema.FileColumn;
-import org.tarndb.snapshots.schema.FileRows;
 import org.tarndb.snapshots.schema.FileSchema;
+import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.snapshots.testkit.CountingObjectStore;
 import org.tarndb.snapshots.testkit.SampleTables;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -73,7 +73,7 @@ class ParquetRoundTripTest {
     }
 
     private static List<@Nullable Object[]> fileRows(TableDef table, int count, Random random) {
-        FileRows rows = new FileRows(table);
+        RowConverter rows = new RowConverter(table);
         List<@Nullable Object[]> all = new ArrayList<>();
         for (long id = 0; id < count; id++) {
             @Nullable Object[] values = new @Nullable Object[table.columns().size()];
@@ -82,7 +82,7 @@ class ParquetRoundTripTest {
                 values[i] = SampleTables.value(table.columns().get(i).type(), random);
             }
             byte[] row = table.layout().encode(values);
-            all.add(rows.of(table.keyCodec().keyOf(table.layout(), row), row));
+            all.add(rows.convert(table.keyCodec().keyOf(table.layout(), row), row));
         }
         return all;
     }
@@ -228,7 +228,7 @@ class ParquetRoundTripTest {
             }
             int returned = 0;
             Range range = new Range(column.fieldId(), low, true, high, true);
-            try (NumberColumnReader reader = NumberColumnReader.open("file", store.open("file"), column, range)
+            try (IntegerColumnReader reader = IntegerColumnReader.open("file", store.open("file"), column, range)
                     .orElseThrow()) {
                 while (reader.next()) {
                     returned++;
@@ -261,7 +261,7 @@ class ParquetRoundTripTest {
             long high = low + random.nextInt(3_000);
             int step = 1 << random.nextInt(11);
             Range range = new Range(column.fieldId(), low, true, high, true);
-            try (NumberColumnReader reader = NumberColumnReader.open("file", store.open("file"), column, range)
+            try (IntegerColumnReader reader = IntegerColumnReader.open("file", store.open("file"), column, range)
                     .orElseThrow()) {
                 for (long target = low; target <= high; target += 1 + random.nextInt(step)) {
                     Map.Entry<Long, Long> next = positions.ceilingEntry(target);
@@ -314,8 +314,8 @@ class ParquetRoundTripTest {
 
     private boolean opensAsNumbers(FileColumn column) throws IOException {
         Range all = new Range(column.fieldId(), null, false, null, false);
-        Optional<NumberColumnReader> reader = NumberColumnReader.open("file", store.open("file"), column, all);
-        reader.ifPresent(NumberColumnReader::close);
+        Optional<IntegerColumnReader> reader = IntegerColumnReader.open("file", store.open("file"), column, all);
+        reader.ifPresent(IntegerColumnReader::close);
         return reader.isPresent();
     }
 

@@ -22,9 +22,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tarndb.snapshots.testkit.Crashed;
 import org.tarndb.snapshots.testkit.FaultyStores;
 import org.tarndb.snapshots.testkit.ScriptedFaults;
+import org.tarndb.snapshots.testkit.SimulatedCrash;
 import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.snapshots.testkit.StoreCall;
 
@@ -40,7 +40,7 @@ class ExpiryCrashTest {
     @TempDir
     Path directory;
 
-    private enum Trouble {
+    private enum Fault {
         CRASH,
         FAILURE,
         LOST_RESPONSE
@@ -127,16 +127,16 @@ class ExpiryCrashTest {
         List<String> expectedFiles = files();
         assertEquals(List.of(TAGGED, VERSIONS), listVersions());
         for (int call = 0; call < calls.size(); call++) {
-            for (Trouble fault : Trouble.values()) {
+            for (Fault fault : Fault.values()) {
                 // A crash at a read is equivalent to a crash after the preceding write.
-                if (fault == Trouble.FAILURE || calls.get(call).operation().isWrite()) {
+                if (fault == Fault.FAILURE || calls.get(call).operation().isWrite()) {
                     runOnce(fault, call, expectedFiles);
                 }
             }
         }
     }
 
-    private void runOnce(Trouble fault, int call, List<String> expectedFiles) throws Exception {
+    private void runOnce(Fault fault, int call, List<String> expectedFiles) throws Exception {
         restore();
         ScriptedFaults faults = new ScriptedFaults();
         plan(faults, fault, call);
@@ -171,11 +171,11 @@ class ExpiryCrashTest {
         }
     }
 
-    private static void plan(ScriptedFaults faults, Trouble fault, int call) {
+    private static void plan(ScriptedFaults faults, Fault fault, int call) {
         switch (fault) {
             case CRASH -> faults.crashAt(call, false);
             case FAILURE -> faults.failAt(call);
-            case LOST_RESPONSE -> faults.loseAnswerAt(call);
+            case LOST_RESPONSE -> faults.loseResponseAt(call);
         }
     }
 
@@ -183,7 +183,7 @@ class ExpiryCrashTest {
         try {
             expire(faults);
             return true;
-        } catch (Crashed e) {
+        } catch (SimulatedCrash e) {
             return false;
         } catch (SQLException e) {
             assertTrue(List.of("58030", "08007").contains(String.valueOf(e.getSQLState())), id + ": " + e);

@@ -102,7 +102,7 @@ class FailedClaimSqlTest {
     }
 
     private static ScriptedFaults rejecting(Operation operation, String target) {
-        return new ScriptedFaults().refuse(operation, target, ScriptedFaults.ALWAYS);
+        return new ScriptedFaults().reject(operation, target, ScriptedFaults.ALWAYS);
     }
 
     @Test
@@ -201,7 +201,7 @@ class FailedClaimSqlTest {
         ScriptedFaults faults = new ScriptedFaults();
         faults.before(Operation.PUT_IF_ABSENT, "u/metadata/v2", 1, () -> {
             Files.copy(root().resolve("u/metadata/v1.metadata.json"), taken);
-            faults.refuse(Operation.PUT, "u/", ScriptedFaults.ALWAYS);
+            faults.reject(Operation.PUT, "u/", ScriptedFaults.ALWAYS);
         });
         FaultyStores.use(faults);
         assertContains(
@@ -226,14 +226,14 @@ class FailedClaimSqlTest {
             int index = call;
             faultAt(manifestStore, faults -> faults.failAt(index));
             if (noFaults.calls().get(call).operation().isWrite()) {
-                faultAt(manifestStore, faults -> faults.loseAnswerAt(index));
-                faultAt(manifestStore, faults -> faults.refuseAt(index));
+                faultAt(manifestStore, faults -> faults.loseResponseAt(index));
+                faultAt(manifestStore, faults -> faults.rejectAt(index));
             }
         }
     }
 
     private interface Fault {
-        void of(ScriptedFaults faults);
+        void addTo(ScriptedFaults faults);
     }
 
     private void faultAt(String manifestStore, Fault fault) throws SQLException {
@@ -241,7 +241,7 @@ class FailedClaimSqlTest {
         sql.run(publish(manifestStore));
         change();
         ScriptedFaults faults = new ScriptedFaults();
-        fault.of(faults);
+        fault.addTo(faults);
         FaultyStores.use(faults);
         try {
             sql.run(publish(manifestStore));

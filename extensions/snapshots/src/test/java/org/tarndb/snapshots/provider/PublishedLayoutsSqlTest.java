@@ -51,7 +51,8 @@ class PublishedLayoutsSqlTest {
 
     private List<String> partitions(String name) {
         SnapshotLocation location = new SnapshotLocation(directory.resolve(name).toString(), Map.of());
-        try (OpenPlace handle = OpenPlace.toRead(CALL, Place.ofTable(location), new OpenStores(CALL.env()))) {
+        try (TableHandle handle =
+                TableHandle.openForRead(CALL, TableLocation.ofTable(location), new StoreCache(CALL.env()))) {
             Table table = new BaseTable(handle.operations(), name);
             List<String> partitions = new ArrayList<>();
             table.newScan()
@@ -65,7 +66,8 @@ class PublishedLayoutsSqlTest {
     /** Returns the names of the latest version's data files and delete files. */
     private List<String> partitionedFiles(String name) {
         SnapshotLocation location = new SnapshotLocation(directory.resolve(name).toString(), Map.of());
-        try (OpenPlace handle = OpenPlace.toRead(CALL, Place.ofTable(location), new OpenStores(CALL.env()))) {
+        try (TableHandle handle =
+                TableHandle.openForRead(CALL, TableLocation.ofTable(location), new StoreCache(CALL.env()))) {
             List<String> files = new ArrayList<>();
             new BaseTable(handle.operations(), name).newScan().planFiles().forEach(task -> {
                 files.add(task.file().location());

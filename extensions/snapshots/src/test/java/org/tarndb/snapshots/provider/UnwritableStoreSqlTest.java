@@ -23,7 +23,7 @@ class UnwritableStoreSqlTest {
 
     private SqlClient sql;
 
-    private enum Refused {
+    private enum RejectedWrites {
         ALL,
         CLAIMS
     }
@@ -45,9 +45,9 @@ class UnwritableStoreSqlTest {
         return "'faulty-file://" + directory.resolve("t") + "' %s WITH (manifest_store = '" + store + "')";
     }
 
-    private static ScriptedFaults rejecting(Refused rejected) {
-        ScriptedFaults faults = new ScriptedFaults().refuse(Operation.PUT_IF_ABSENT, "", ScriptedFaults.ALWAYS);
-        return rejected == Refused.ALL ? faults.refuse(Operation.PUT, "", ScriptedFaults.ALWAYS) : faults;
+    private static ScriptedFaults rejecting(RejectedWrites rejected) {
+        ScriptedFaults faults = new ScriptedFaults().reject(Operation.PUT_IF_ABSENT, "", ScriptedFaults.ALWAYS);
+        return rejected == RejectedWrites.ALL ? faults.reject(Operation.PUT, "", ScriptedFaults.ALWAYS) : faults;
     }
 
     private void publishVersions(String location) throws SQLException {
@@ -58,7 +58,7 @@ class UnwritableStoreSqlTest {
         sql.run("CREATE TAG kept ON " + String.format(location, "VERSION 1"), "INSERT INTO t VALUES (4)");
     }
 
-    private void assertWritesFail(String location, Refused rejected) throws SQLException {
+    private void assertWritesFail(String location, RejectedWrites rejected) throws SQLException {
         FaultyStores.use(rejecting(rejected));
         String published = "'faulty-file://" + directory.resolve("t") + "'";
         for (String text : new String[] {
@@ -78,7 +78,7 @@ class UnwritableStoreSqlTest {
 
     @ParameterizedTest
     @EnumSource
-    void rejectedWriteIsDefiniteFailure(Refused rejected) throws Exception {
+    void rejectedWriteIsDefiniteFailure(RejectedWrites rejected) throws Exception {
         String location = location("object_store");
         publishVersions(location);
         assertWritesFail(location, rejected);
@@ -89,6 +89,6 @@ class UnwritableStoreSqlTest {
     void rejectedWriteIsDefiniteFailureWithManifestStore(String manifestStore) throws Exception {
         String location = location(manifestStore);
         publishVersions(location);
-        assertWritesFail(location, Refused.ALL);
+        assertWritesFail(location, RejectedWrites.ALL);
     }
 }

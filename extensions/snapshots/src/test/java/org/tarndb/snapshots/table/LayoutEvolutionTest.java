@@ -24,8 +24,8 @@ class LayoutEvolutionTest {
 
     private final Map<Long, List<String>> bySnapshot = new HashMap<>();
 
-    private LaidOutTable table() {
-        LaidOutTable table = new LaidOutTable(temporary, 1 << 20);
+    private LayoutFixture table() {
+        LayoutFixture table = new LayoutFixture(temporary, 1 << 20);
         table.define(SqlType.VARCHAR, SqlType.INTEGER, SqlType.decimal(5, 2));
         for (long i = 0; i < 300; i++) {
             table.database.put(1, i, "region " + i % 5, i % 7, BigDecimal.valueOf(i % 3, 2));
@@ -33,17 +33,17 @@ class LayoutEvolutionTest {
         return table;
     }
 
-    private PublishResult publish(LaidOutTable table, String partitionBy, String sortBy) {
+    private PublishResult publish(LayoutFixture table, String partitionBy, String sortBy) {
         PublishResult result = table.publish(partitionBy, sortBy);
-        bySnapshot.put(result.snapshotId(), table.expected());
+        bySnapshot.put(result.snapshotId(), table.expectedRows());
         TableSnapshotReader reader = table.reader();
-        for (SnapshotInfo snapshot : reader.snapshots()) {
+        for (IcebergSnapshot snapshot : reader.snapshots()) {
             assertEquals(bySnapshot.get(snapshot.snapshotId()), table.rows(reader, snapshot));
         }
         return result;
     }
 
-    private static void rename(LaidOutTable table, int ordinal, String name) {
+    private static void rename(LayoutFixture table, int ordinal, String name) {
         ColumnDef column = table.database.table(1).columns().get(ordinal);
         table.database.define(TableAlterations.withChangedColumn(
                 table.database.table(1), ordinal, new ColumnDef(name, column.type(), true, null)));
@@ -51,7 +51,7 @@ class LayoutEvolutionTest {
 
     @Test
     void layoutChangeRewritesTable() {
-        LaidOutTable table = table();
+        LayoutFixture table = table();
         publish(table, "", "");
         assertEquals(Kind.FULL, publish(table, "c1", "").kind());
         assertEquals(5, table.files().size());
@@ -75,7 +75,7 @@ class LayoutEvolutionTest {
     /** Partition fields refer to column IDs, but the option must use the current column name. */
     @Test
     void supportsRenamingPartitionColumn() {
-        LaidOutTable table = table();
+        LayoutFixture table = table();
         publish(table, "c1", "c2");
         rename(table, 1, "area");
         rename(table, 2, "number");
@@ -92,7 +92,7 @@ class LayoutEvolutionTest {
 
     @Test
     void supportsDroppingPartitionColumn() {
-        LaidOutTable table = table();
+        LayoutFixture table = table();
         publish(table, "c1, truncate(1, c3)", "c3, c2");
         table.database.define(TableAlterations.withoutColumn(table.database.table(1), 3));
         TarnException failure = assertThrows(TarnException.class, () -> table.publish("c1, truncate(1, c3)", "c2"));
@@ -110,7 +110,7 @@ class LayoutEvolutionTest {
 
     @Test
     void wideningPartitionColumnRewritesTable() {
-        LaidOutTable table = table();
+        LayoutFixture table = table();
         publish(table, "c2, c3", "");
         table.database.define(TableAlterations.withChangedColumn(
                 table.database.table(1),
@@ -128,7 +128,7 @@ class LayoutEvolutionTest {
     /** Iceberg cannot read metadata in which a column and a partition field share a name. */
     @Test
     void rejectsColumnNamedLikePartitionField() {
-        LaidOutTable table = table();
+        LayoutFixture table = table();
         publish(table, "c1", "");
         rename(table, 2, table.iceberg().spec().fields().get(0).name());
         TarnException failure = assertThrows(TarnException.class, () -> table.publish("", ""));

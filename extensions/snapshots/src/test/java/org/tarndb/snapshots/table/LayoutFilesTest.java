@@ -17,7 +17,7 @@ import org.tarndb.snapshots.schema.ColumnPredicate;
 import org.tarndb.snapshots.schema.ColumnPredicate.IsNull;
 import org.tarndb.snapshots.schema.ColumnPredicate.Range;
 import org.tarndb.snapshots.schema.FileColumn;
-import org.tarndb.snapshots.table.LaidOutTable.DataFileRows;
+import org.tarndb.snapshots.table.LayoutFixture.DataFileRows;
 import org.tarndb.snapshots.table.PublishResult.Kind;
 import org.tarndb.snapshots.testkit.Rows;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -37,22 +37,22 @@ class LayoutFilesTest {
 
     @Test
     void writesManyPartitionsOneFileAtATime() throws IOException {
-        LaidOutTable table = new LaidOutTable(temporary, 4 << 10);
+        LayoutFixture table = new LayoutFixture(temporary, 4 << 10);
         table.define(SqlType.INTEGER);
         for (long i = 0; i < 900; i++) {
             table.database.put(1, i, i * 7 % 300);
         }
         table.publish("c1", null);
-        assertEquals(table.expected(), table.published());
+        assertEquals(table.expectedRows(), table.publishedRows());
         assertEquals(300, table.files().size());
-        assertEquals(1, table.mostDataFiles, "files that are written at once");
-        assertTrue(table.mostSortFiles > 1, "sorted in files: " + table.mostSortFiles);
+        assertEquals(1, table.peakDataFiles, "files that are written at once");
+        assertTrue(table.peakSortFiles > 1, "sorted in files: " + table.peakSortFiles);
         assertEquals(0, table.temporaryFiles(""), "temporary files that are left");
     }
 
     @Test
     void manySmallPartitionsDoNotTriggerCompaction() {
-        LaidOutTable table = new LaidOutTable(temporary, ENOUGH_MEMORY);
+        LayoutFixture table = new LayoutFixture(temporary, ENOUGH_MEMORY);
         table.define(SqlType.INTEGER);
         for (long i = 0; i < 600; i++) {
             table.database.put(1, i, i % 150);
@@ -63,25 +63,25 @@ class LayoutFilesTest {
             PublishResult next = table.publish("c1", null);
             assertEquals(Kind.INCREMENTAL, next.kind());
             assertEquals(1, next.rowsWritten());
-            assertEquals(table.expected(), table.published());
+            assertEquals(table.expectedRows(), table.publishedRows());
         }
     }
 
     @Test
     void movingRowReadsOnlyItsOldPartition() {
-        LaidOutTable table = new LaidOutTable(temporary, ENOUGH_MEMORY);
+        LayoutFixture table = new LayoutFixture(temporary, ENOUGH_MEMORY);
         table.define(SqlType.VARCHAR);
         for (long i = 0; i < 400; i++) {
             table.database.put(1, i, "region " + i % 20);
         }
         table.publish("c1", null);
         table.database.put(1, 25L, "region 6");
-        table.opened.clear();
+        table.openedFiles.clear();
         PublishResult moved = table.publish("c1", null);
         assertEquals(1, moved.rowsWritten());
         assertEquals(1, moved.rowsDeleted());
-        assertEquals(1, table.opened.size(), "only the file of region 5 is read");
-        assertEquals(table.expected(), table.published());
+        assertEquals(1, table.openedFiles.size(), "only the file of region 5 is read");
+        assertEquals(table.expectedRows(), table.publishedRows());
         List<DataFileRows> files = table.files();
         assertEquals(
                 List.of("25"),
@@ -93,12 +93,12 @@ class LayoutFilesTest {
         table.publish("c1", null);
         table.database.put(1, 25L, "region 5");
         table.publish("c1", null);
-        assertEquals(table.expected(), table.published());
+        assertEquals(table.expectedRows(), table.publishedRows());
     }
 
     @Test
     void locatesChangedRowsWithOneReadPerSortedFile() {
-        LaidOutTable table = new LaidOutTable(temporary, ENOUGH_MEMORY);
+        LayoutFixture table = new LayoutFixture(temporary, ENOUGH_MEMORY);
         table.define(SqlType.INTEGER);
         for (long i = 0; i < 3_000; i++) {
             table.database.put(1, i, i * 1_009 % 3_000);
@@ -109,17 +109,17 @@ class LayoutFilesTest {
         for (long i = 0; i < 3_000; i += 100) {
             table.database.put(1, i, -1 - i);
         }
-        table.opened.clear();
+        table.openedFiles.clear();
         PublishResult next = table.publish(null, "c1 desc");
         assertEquals(Kind.INCREMENTAL, next.kind());
         assertEquals(30, next.rowsDeleted());
-        assertEquals(files, table.opened.size());
-        assertEquals(table.expected(), table.published());
+        assertEquals(files, table.openedFiles.size());
+        assertEquals(table.expectedRows(), table.publishedRows());
     }
 
     @Test
     void supportsTableWithoutPrimaryKey() {
-        LaidOutTable table = new LaidOutTable(temporary, ENOUGH_MEMORY);
+        LayoutFixture table = new LayoutFixture(temporary, ENOUGH_MEMORY);
         table.database.define(new TableDef(
                 1,
                 new TableName("public", "t"),
@@ -136,15 +136,15 @@ class LayoutFilesTest {
         PublishResult next = table.publish("truncate(5, a)", "a desc");
         assertEquals(Kind.INCREMENTAL, next.kind());
         assertEquals(1, next.rowsDeleted());
-        assertEquals(table.expected(), table.published());
-        table.held.evict(Long.MAX_VALUE);
+        assertEquals(table.expectedRows(), table.publishedRows());
+        table.cache.evict(Long.MAX_VALUE);
         assertEquals(Kind.UNCHANGED, table.publish("truncate(5, a)", "a desc").kind());
     }
 
     /** Iceberg's transform would wrap around to a large value, and pruning would then miss the row. */
     @Test
     void rejectsTruncateUnderflow() {
-        LaidOutTable table = new LaidOutTable(temporary, ENOUGH_MEMORY);
+        LayoutFixture table = new LayoutFixture(temporary, ENOUGH_MEMORY);
         table.define(SqlType.INTEGER, SqlType.BIGINT, SqlType.decimal(4, 2));
         table.database.put(1, 1L, (long) Integer.MIN_VALUE, Long.MIN_VALUE, new BigDecimal("-99.99"));
         for (String partitionBy : List.of("truncate(10, c1)", "truncate(10, c2)", "truncate(2, c3)")) {
@@ -152,12 +152,12 @@ class LayoutFilesTest {
             assertEquals(ErrorCode.NUMERIC_OUT_OF_RANGE, failure.code());
         }
         table.publish("truncate(16, c1), truncate(16, c2), truncate(3, c3)", null);
-        assertEquals(table.expected(), table.published());
+        assertEquals(table.expectedRows(), table.publishedRows());
     }
 
     @Test
     void predicatesPrunePartitions() {
-        LaidOutTable table = new LaidOutTable(temporary, ENOUGH_MEMORY);
+        LayoutFixture table = new LayoutFixture(temporary, ENOUGH_MEMORY);
         table.define(SqlType.VARCHAR, SqlType.TIMESTAMP, SqlType.UUID);
         for (long i = 0; i < 480; i++) {
             table.database.put(
@@ -177,7 +177,7 @@ class LayoutFilesTest {
         assertPruned(table, "bucket(8, c3)", Range.equalTo(id(columns, 3), new java.util.UUID(0, 0)), 8, 1);
     }
 
-    private static List<FileColumn> columns(LaidOutTable table) {
+    private static List<FileColumn> columns(LayoutFixture table) {
         table.publish(null, null);
         return table.reader().current().orElseThrow().tableColumns();
     }
@@ -188,7 +188,7 @@ class LayoutFilesTest {
 
     /** Asserts the result and an upper bound on the files read. File statistics may prune further. */
     private static void assertPruned(
-            LaidOutTable table, String partitionBy, ColumnPredicate predicate, int partitions, int maxFilesRead) {
+            LayoutFixture table, String partitionBy, ColumnPredicate predicate, int partitions, int maxFilesRead) {
         table.publish(partitionBy, null);
         List<DataFileRows> files = table.files();
         assertEquals(
@@ -199,7 +199,7 @@ class LayoutFilesTest {
         int read = table.filesRead(predicate, rows);
         int position = columns(table).stream().map(FileColumn::fieldId).toList().indexOf(predicate.fieldId());
         assertEquals(
-                Rows.texts(table.database.decoded(1).stream()
+                Rows.texts(table.database.decodedRows(1).stream()
                         .filter(row -> predicate.test(row[position]))
                         .collect(Collectors.toList())),
                 rows,
@@ -209,7 +209,7 @@ class LayoutFilesTest {
 
     @Test
     void recordsLayoutInMetadata() {
-        LaidOutTable table = new LaidOutTable(temporary, ENOUGH_MEMORY);
+        LayoutFixture table = new LayoutFixture(temporary, ENOUGH_MEMORY);
         table.define(SqlType.VARCHAR, SqlType.DATE);
         table.database.put(1, 1L, "a", 19_000L);
         table.publish("year(c2), C1", "c2 desc nulls last, c1");

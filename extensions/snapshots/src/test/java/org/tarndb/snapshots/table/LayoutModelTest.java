@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.tarndb.snapshots.table.LaidOutTable.DataFileRows;
+import org.tarndb.snapshots.table.LayoutFixture.DataFileRows;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -107,7 +107,7 @@ class LayoutModelTest {
         long seed = new Random().nextLong();
         Random random = new Random(seed);
         String context = layout + ", seed " + seed;
-        LaidOutTable table = new LaidOutTable(temporary, 8 << 10);
+        LayoutFixture table = new LayoutFixture(temporary, 8 << 10);
         table.define(SqlType.VARCHAR, SqlType.DOUBLE, SqlType.TIMESTAMP, SqlType.VARCHAR);
         Map<Long, List<String>> bySnapshot = new HashMap<>();
         for (int round = 0; round < 6; round++) {
@@ -115,24 +115,24 @@ class LayoutModelTest {
                 change(table, random);
             }
             if (random.nextBoolean()) {
-                table.held.evict(Long.MAX_VALUE);
+                table.cache.evict(Long.MAX_VALUE);
             }
             long id = table.publish(layout.partitionBy(), layout.sortBy()).snapshotId();
-            bySnapshot.put(id, table.expected());
+            bySnapshot.put(id, table.expectedRows());
             check(table.files(), layout, context);
         }
         TableSnapshotReader reader = table.reader();
-        for (SnapshotInfo snapshot : reader.snapshots()) {
+        for (IcebergSnapshot snapshot : reader.snapshots()) {
             assertEquals(bySnapshot.get(snapshot.snapshotId()), table.rows(reader, snapshot), context);
         }
-        table.held.evict(Long.MAX_VALUE);
+        table.cache.evict(Long.MAX_VALUE);
         assertEquals(
                 PublishResult.Kind.UNCHANGED,
                 table.publish(layout.partitionBy(), layout.sortBy()).kind(),
                 context);
     }
 
-    private static void change(LaidOutTable table, Random random) {
+    private static void change(LayoutFixture table, Random random) {
         List<byte[]> keys = random.nextInt(4) == 0 ? table.database.keys(1) : List.of();
         if (!keys.isEmpty()) {
             table.database.remove(1, keys.get(random.nextInt(keys.size())));

@@ -31,7 +31,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
-import org.tarndb.txn.publication.LastPublished;
+import org.tarndb.txn.publication.PublishedVersionCache;
 
 /** Tests file pruning by column statistics. */
 class PruningTest {
@@ -68,19 +68,19 @@ class PruningTest {
             throw new AssertionError(cause);
         });
         PublishOptions options = PublishOptions.in(temporary).withFiles(1, new ParquetOptions(1, 64, 4));
-        Publication publication =
-                new Publication(UUID.randomUUID(), "db", database.version(), List.of(new Publication.Target(1, "t/")));
-        new TableSnapshotWriter(Env.system(), store, log, options, LastPublished.inMemory())
+        PublishJob publication =
+                new PublishJob(UUID.randomUUID(), "db", database.version(), List.of(new PublishJob.Target(1, "t/")));
+        new TableSnapshotWriter(Env.system(), store, log, options, PublishedVersionCache.inMemory())
                 .publish(publication, Cancellation.never());
         TableSnapshotReader reader = TableSnapshotReader.open(store, log, "t/");
-        SnapshotInfo snapshot = reader.current().orElseThrow();
+        IcebergSnapshot snapshot = reader.current().orElseThrow();
         int files = reader.fileCount(snapshot);
         int skipped = 0;
         for (ColumnPredicate predicate : predicates(snapshot.tableColumns().get(1), values, random)) {
-            List<@Nullable Object[]> expected = new ArrayList<>(database.decoded(1));
+            List<@Nullable Object[]> expected = new ArrayList<>(database.decodedRows(1));
             expected.removeIf(row -> !predicate.test(row[1]));
             List<@Nullable Object[]> rows = new ArrayList<>();
-            try (SnapshotScan scan = reader.scan(snapshot, snapshot.tableColumns(), List.of(predicate))) {
+            try (IcebergScan scan = reader.scan(snapshot, snapshot.tableColumns(), List.of(predicate))) {
                 while (scan.next()) {
                     rows.add(scan.row());
                 }

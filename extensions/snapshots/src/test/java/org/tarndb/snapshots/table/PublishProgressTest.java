@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.iceberg.ProtocolMetadataLog;
 import org.tarndb.snapshots.objectstore.ObjectInfo;
-import org.tarndb.snapshots.table.Publication.Target;
+import org.tarndb.snapshots.table.PublishJob.Target;
 import org.tarndb.snapshots.testkit.CountingObjectStore;
 import org.tarndb.snapshots.testkit.SampleDatabase;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -28,7 +28,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.txn.publication.LastPublished;
+import org.tarndb.txn.publication.PublishedVersionCache;
 import org.tarndb.txn.snapshot.PublishListener;
 import org.tarndb.txn.snapshot.PublishPhase;
 import org.tarndb.txn.snapshot.PublishProgress;
@@ -43,7 +43,7 @@ class PublishProgressTest {
     private final CountingObjectStore store = new CountingObjectStore();
     private final SampleDatabase database = new SampleDatabase();
     private final List<PublishProgress> updates = new ArrayList<>();
-    private LastPublished cache = LastPublished.inMemory();
+    private PublishedVersionCache cache = PublishedVersionCache.inMemory();
 
     @BeforeEach
     void define() {
@@ -67,8 +67,8 @@ class PublishProgressTest {
     }
 
     private PublishResult publish(PublishListener listener, Cancellation cancellation) {
-        Publication publication =
-                new Publication(UUID.randomUUID(), "db", database.version(), List.of(new Target(1, "t/")));
+        PublishJob publication =
+                new PublishJob(UUID.randomUUID(), "db", database.version(), List.of(new Target(1, "t/")));
         return new TableSnapshotWriter(
                         Env.system(),
                         store,
@@ -143,7 +143,7 @@ class PublishProgressTest {
     void fileComparisonReportsRowsRead() {
         publish();
         database.put(1, 1L, "changed");
-        cache = LastPublished.inMemory();
+        cache = PublishedVersionCache.inMemory();
         publish();
         assertEquals(
                 List.of(

@@ -31,7 +31,7 @@ import org.tarndb.snapshots.manifest.ProtocolListener;
 import org.tarndb.snapshots.parquet.ParquetOptions;
 import org.tarndb.snapshots.schema.ColumnPredicate.Range;
 import org.tarndb.snapshots.schema.FileColumn;
-import org.tarndb.snapshots.table.Publication.Target;
+import org.tarndb.snapshots.table.PublishJob.Target;
 import org.tarndb.snapshots.table.PublishResult.Kind;
 import org.tarndb.snapshots.testkit.CountingObjectStore;
 import org.tarndb.snapshots.testkit.MemoryManifestStore;
@@ -47,7 +47,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.txn.publication.LastPublished;
+import org.tarndb.txn.publication.PublishedVersionCache;
 
 class PublishingTest {
     private static final Target T = new Target(1, "public/t/");
@@ -62,7 +62,7 @@ class PublishingTest {
 
     private final CountingObjectStore store = new CountingObjectStore();
     private final SampleDatabase database = new SampleDatabase();
-    private LastPublished cache = LastPublished.inMemory();
+    private PublishedVersionCache cache = PublishedVersionCache.inMemory();
 
     private MetadataLog log() {
         return ProtocolMetadataLog.of(store, Env.system(), NO_WARNINGS);
@@ -73,7 +73,7 @@ class PublishingTest {
     }
 
     private List<PublishResult> publish(MetadataLog log, Target... targets) {
-        Publication publication = new Publication(UUID.randomUUID(), "db", database.version(), List.of(targets));
+        PublishJob publication = new PublishJob(UUID.randomUUID(), "db", database.version(), List.of(targets));
         return new TableSnapshotWriter(Env.system(), store, log, options(), cache)
                 .publish(publication, Cancellation.never());
     }
@@ -86,9 +86,9 @@ class PublishingTest {
         return TableSnapshotReader.open(store, log(), target.table());
     }
 
-    private static List<String> rows(TableSnapshotReader reader, SnapshotInfo snapshot) {
+    private static List<String> rows(TableSnapshotReader reader, IcebergSnapshot snapshot) {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        try (SnapshotScan scan = reader.scan(snapshot, snapshot.tableColumns(), List.of())) {
+        try (IcebergScan scan = reader.scan(snapshot, snapshot.tableColumns(), List.of())) {
             while (scan.next()) {
                 rows.add(scan.row());
             }
@@ -97,9 +97,9 @@ class PublishingTest {
         return Rows.texts(rows);
     }
 
-    private static int countWithoutOpeningFiles(TableSnapshotReader reader, SnapshotInfo snapshot) {
+    private static int countWithoutOpeningFiles(TableSnapshotReader reader, IcebergSnapshot snapshot) {
         int count = 0;
-        try (SnapshotScan scan = reader.scan(snapshot, List.of(), List.of())) {
+        try (IcebergScan scan = reader.scan(snapshot, List.of(), List.of())) {
             while (scan.next()) {
                 assertEquals(0, scan.row().length);
                 count++;
@@ -115,7 +115,7 @@ class PublishingTest {
     }
 
     private List<String> expectedRows() {
-        return Rows.texts(database.decoded(1));
+        return Rows.texts(database.decodedRows(1));
     }
 
     private static TableDef table(long id, SqlType... types) {
@@ -157,7 +157,7 @@ class PublishingTest {
         assertEquals(300, result.rows());
         assertTrue(result.filesAdded() > 2, "several files");
         assertEquals(expectedRows(), publishedRows(), "seed " + seed);
-        SnapshotInfo snapshot = reader(T).current().orElseThrow();
+        IcebergSnapshot snapshot = reader(T).current().orElseThrow();
         assertEquals(
                 table.columns().stream().map(ColumnDef::type).toList(),
                 snapshot.tableColumns().stream().map(FileColumn::sqlType).toList());
@@ -222,7 +222,7 @@ class PublishingTest {
     void findsChangesWithoutCachedVersion() {
         fillT(2_000);
         publish();
-        cache = LastPublished.inMemory();
+        cache = PublishedVersionCache.inMemory();
         database.put(1, 700L, "changed");
         database.put(1, 5_000L, "new");
         database.remove(1, database.keys(1).get(3));
@@ -279,7 +279,7 @@ class PublishingTest {
         }
         TableSnapshotReader reader = reader(T);
         assertEquals(bySnapshot.size(), reader.snapshots().size(), "seed " + seed);
-        for (SnapshotInfo snapshot : reader.snapshots()) {
+        for (IcebergSnapshot snapshot : reader.snapshots()) {
             assertEquals(bySnapshot.get(snapshot.snapshotId()), rows(reader, snapshot), "seed " + seed);
         }
     }
@@ -321,7 +321,7 @@ class PublishingTest {
     void evolvesSchemaByFieldId() {
         fillT(1_000);
         publish();
-        SnapshotInfo first = reader(T).current().orElseThrow();
+        IcebergSnapshot first = reader(T).current().orElseThrow();
         List<String> before = expectedRows();
         TableDef table = TableAlterations.withChangedColumn(
                 database.table(1), 1, new ColumnDef("renamed", SqlType.VARCHAR, true, null));
@@ -335,7 +335,7 @@ class PublishingTest {
         database.define(TableAlterations.withoutColumn(database.table(1), 1));
         publish();
         assertEquals(expectedRows(), publishedRows());
-        SnapshotInfo last = reader(T).current().orElseThrow();
+        IcebergSnapshot last = reader(T).current().orElseThrow();
         assertEquals(
                 List.of("c0", "c1"),
                 last.tableColumns().stream().map(FileColumn::name).toList());
@@ -395,8 +395,8 @@ class PublishingTest {
         List<PublishResult> second = publish(log(), T, U);
         assertEquals(Kind.UNCHANGED, second.get(0).kind());
         assertEquals(2, second.get(0).version(), "the unchanged table also gets a snapshot");
-        SnapshotInfo t = reader(T).current().orElseThrow();
-        SnapshotInfo u = reader(U).current().orElseThrow();
+        IcebergSnapshot t = reader(T).current().orElseThrow();
+        IcebergSnapshot u = reader(U).current().orElseThrow();
         assertEquals(t.publicationId(), u.publicationId());
         assertEquals(t.csn(), u.csn());
         assertNotEquals(t.publicationId(), reader(T).snapshots().get(0).publicationId());
@@ -452,10 +452,10 @@ class PublishingTest {
     void retriesFromWinningVersionAfterConflict() {
         fillT(500);
         publish();
-        LastPublished otherCache = LastPublished.inMemory();
+        PublishedVersionCache otherCache = PublishedVersionCache.inMemory();
         database.put(1, 1L, "first");
         MetadataLog racing = new RacingLog(log(), () -> {
-            LastPublished ownCache = cache;
+            PublishedVersionCache ownCache = cache;
             cache = otherCache;
             publish();
             cache = ownCache;
@@ -475,7 +475,7 @@ class PublishingTest {
                     store.keys().stream().filter(key -> key.contains("/data/")).toList();
             TableSnapshotReader reader = reader(T);
             List<String> referenced = new ArrayList<>();
-            for (SnapshotInfo snapshot : reader.snapshots()) {
+            for (IcebergSnapshot snapshot : reader.snapshots()) {
                 referenced.addAll(reader.objectKeys(snapshot));
             }
             assertTrue(referenced.containsAll(data), data + " should all be in " + referenced);
@@ -506,7 +506,7 @@ class PublishingTest {
     @Test
     void rejectsDifferentTableOrOlderVersion() {
         fillT(10);
-        Publication old = new Publication(UUID.randomUUID(), "db", database.version(), List.of(T));
+        PublishJob old = new PublishJob(UUID.randomUUID(), "db", database.version(), List.of(T));
         database.put(1, 1L, "changed");
         publish();
         TableSnapshotWriter writer = new TableSnapshotWriter(Env.system(), store, log(), options(), cache);
@@ -514,7 +514,7 @@ class PublishingTest {
                 ErrorCode.PUBLICATION_OUTDATED,
                 assertThrows(TarnException.class, () -> writer.publish(old, Cancellation.never()))
                         .code());
-        Publication other = new Publication(UUID.randomUUID(), "another db", database.version(), List.of(T));
+        PublishJob other = new PublishJob(UUID.randomUUID(), "another db", database.version(), List.of(T));
         TarnException error = assertThrows(TarnException.class, () -> writer.publish(other, Cancellation.never()));
         assertEquals(ErrorCode.OBJECT_NOT_IN_STATE, error.code());
         assertTrue(String.valueOf(error.getMessage()).contains("another location"), error.getMessage());
@@ -526,7 +526,7 @@ class PublishingTest {
         fillT(500);
         Cancellation cancellation = new Cancellation();
         cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "canceled by test"));
-        Publication publication = new Publication(UUID.randomUUID(), "db", database.version(), List.of(T));
+        PublishJob publication = new PublishJob(UUID.randomUUID(), "db", database.version(), List.of(T));
         TableSnapshotWriter writer = new TableSnapshotWriter(Env.system(), store, log(), options(), cache);
         assertThrows(TarnException.class, () -> writer.publish(publication, cancellation));
         assertEquals(List.of(), store.keys());
@@ -540,9 +540,9 @@ class PublishingTest {
         fillT(2_000);
         publish();
         TableSnapshotReader reader = reader(T);
-        SnapshotInfo snapshot = reader.current().orElseThrow();
+        IcebergSnapshot snapshot = reader.current().orElseThrow();
         FileColumn key = snapshot.tableColumns().get(0);
-        try (SnapshotScan scan = reader.scan(snapshot, List.of(key), List.of(Range.equalTo(key.fieldId(), 1_234L)))) {
+        try (IcebergScan scan = reader.scan(snapshot, List.of(key), List.of(Range.equalTo(key.fieldId(), 1_234L)))) {
             assertTrue(scan.next());
             assertEquals("[1234]", Arrays.toString(scan.row()));
             assertFalse(scan.next());

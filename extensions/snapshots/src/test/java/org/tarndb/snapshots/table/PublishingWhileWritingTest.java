@@ -30,7 +30,7 @@ import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
-import org.tarndb.txn.publication.LastPublished;
+import org.tarndb.txn.publication.PublishedVersionCache;
 
 /**
  * Commits transactions from the publishing thread between file uploads. The test would deadlock if publishing blocked
@@ -122,27 +122,27 @@ class PublishingWhileWritingTest {
             throw new AssertionError(cause);
         });
         PublishOptions options = PublishOptions.in(temporary).withFiles(2 << 10, new ParquetOptions(1 << 10, 256, 50));
-        LastPublished cache = LastPublished.inMemory();
+        PublishedVersionCache cache = PublishedVersionCache.inMemory();
         TableSnapshotWriter writer = new TableSnapshotWriter(Env.system(), store, log, options, cache);
         for (int i = 0; i < 6; i++) {
             if (i == 3) {
                 cache.evict(Long.MAX_VALUE);
             }
             writer.publish(
-                    new Publication(
+                    new PublishJob(
                             UUID.randomUUID(),
                             "db",
                             database.confirmedVersion(),
-                            List.of(new Publication.Target(table().id(), "accounts/"))),
+                            List.of(new PublishJob.Target(table().id(), "accounts/"))),
                     Cancellation.never());
         }
         assertTrue(transfers > 20, "too few transfers: " + transfers);
         TableSnapshotReader reader = TableSnapshotReader.open(store, log, "accounts/");
         assertEquals(6, reader.snapshots().size());
-        for (SnapshotInfo snapshot : reader.snapshots()) {
+        for (IcebergSnapshot snapshot : reader.snapshots()) {
             long rows = 0;
             long sum = 0;
-            try (SnapshotScan scan =
+            try (IcebergScan scan =
                     reader.scan(snapshot, snapshot.tableColumns().subList(1, 2), List.of())) {
                 while (scan.next()) {
                     rows++;

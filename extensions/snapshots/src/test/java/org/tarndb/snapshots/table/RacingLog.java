@@ -2,8 +2,8 @@ package org.tarndb.snapshots.table;
 
 import java.util.List;
 import java.util.Optional;
+import org.tarndb.snapshots.iceberg.CommitAuthority;
 import org.tarndb.snapshots.iceberg.MetadataLog;
-import org.tarndb.snapshots.iceberg.VersionAuthority;
 
 /** A log that runs a competing writer just before the first commit. */
 class RacingLog implements MetadataLog {
@@ -49,7 +49,7 @@ class RacingLog implements MetadataLog {
     }
 
     @Override
-    public VersionAuthority authority() {
+    public CommitAuthority authority() {
         return log.authority();
     }
 }

@@ -61,7 +61,7 @@ public abstract class AdoptionSuite extends ProtocolSuite {
         withFixture(stores, naming, fixture -> {
             TestProcess writer = fixture.process("writer");
             writer.append("one");
-            fixture.objects().put(fixture.finalKey(2), World.manifest(List.of("one", "bypassed")));
+            fixture.objects().put(fixture.finalKey(2), ProtocolFixture.manifest(List.of("one", "bypassed")));
             assertError(ErrorCode.MANIFEST_STORE_BYPASSED, () -> writer.append("two"));
             assertEquals(List.of("one", "bypassed"), fixture.finalIds(2));
             assertEquals(List.of(), fixture.staging());
@@ -199,7 +199,7 @@ public abstract class AdoptionSuite extends ProtocolSuite {
         withFixture(stores, naming, fixture -> {
             TestProcess process = fixture.process("process");
             process.append("one");
-            fixture.objects().put(fixture.finalKey(1), World.manifest(List.of("eno")));
+            fixture.objects().put(fixture.finalKey(1), ProtocolFixture.manifest(List.of("eno")));
             assertEquals(1, process.latest());
             assertError(ErrorCode.SNAPSHOT_CORRUPTED, process::ids);
         });
@@ -212,7 +212,7 @@ public abstract class AdoptionSuite extends ProtocolSuite {
             TestProcess victim = fixture.process("victim");
             victim.faults().fail(Operation.PUT_IF_ABSENT, "", ScriptedFaults.ALWAYS);
             assertError(ErrorCode.PUBLICATION_OUTCOME_UNKNOWN, () -> victim.append("one"));
-            fixture.objects().put(fixture.key(fixture.staging().get(0)), World.manifest(List.of("eno")));
+            fixture.objects().put(fixture.key(fixture.staging().get(0)), ProtocolFixture.manifest(List.of("eno")));
             assertError(
                     ErrorCode.SNAPSHOT_CORRUPTED,
                     () -> fixture.process("reader").latest());
@@ -224,7 +224,8 @@ public abstract class AdoptionSuite extends ProtocolSuite {
     @MethodSource("configurations")
     void ignoresUnclaimedStagingObjects(StorePair stores, ManifestNaming naming) throws Exception {
         withFixture(stores, naming, fixture -> {
-            fixture.objects().put(fixture.key(naming.stagingPath(9, new UUID(3, 4))), World.manifest(List.of("x")));
+            fixture.objects()
+                    .put(fixture.key(naming.stagingPath(9, new UUID(3, 4))), ProtocolFixture.manifest(List.of("x")));
             TestProcess process = fixture.process("process");
             assertEquals(0, process.latest());
             assertEquals(List.of(), process.log().versions(process.table()));
@@ -251,7 +252,7 @@ public abstract class AdoptionSuite extends ProtocolSuite {
                     try {
                         assertEquals(withRows ? 2 : 1, reader.latest());
                         break;
-                    } catch (Crashed e) {
+                    } catch (SimulatedCrash e) {
                         assertOutageIsAnError(fixture, calls++);
                     }
                 }
@@ -260,7 +261,7 @@ public abstract class AdoptionSuite extends ProtocolSuite {
         });
     }
 
-    private static void assertOutageIsAnError(World fixture, int call) {
+    private static void assertOutageIsAnError(ProtocolFixture fixture, int call) {
         TestProcess reader = fixture.process("reader");
         for (Operation operation : Operation.values()) {
             reader.faults().before(operation, "", ScriptedFaults.ALWAYS, () -> {
@@ -295,7 +296,7 @@ public abstract class AdoptionSuite extends ProtocolSuite {
                 ManifestLog log = fixture.process("other format").log();
                 assertError(ErrorCode.OBJECT_NOT_IN_STATE, () -> log.getLatestManifestLocation(otherTable));
                 assertError(ErrorCode.OBJECT_NOT_IN_STATE, () -> log.getManifestLocation(otherTable, 1));
-                ManifestDraft draft = ManifestDraft.next(otherTable, null, World.manifest(List.of("other")));
+                ManifestDraft draft = ManifestDraft.next(otherTable, null, ProtocolFixture.manifest(List.of("other")));
                 assertError(ErrorCode.OBJECT_NOT_IN_STATE, () -> log.put(List.of(draft), Cancellation.never()));
                 assertEquals(paths, fixture.paths());
             }

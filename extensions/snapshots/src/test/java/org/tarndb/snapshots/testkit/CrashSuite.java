@@ -17,14 +17,14 @@ import org.tarndb.storage.error.TarnException;
  * commit must appear completely and at most once.
  */
 public abstract class CrashSuite extends ProtocolSuite {
-    private enum Trouble {
+    private enum Fault {
         CRASH_BEFORE,
         CRASH_AFTER,
         FAILURE,
         LOST_RESPONSE
     }
 
-    private enum Others {
+    private enum FollowUp {
         READER,
         WRITER,
         BOTH,
@@ -38,9 +38,9 @@ public abstract class CrashSuite extends ProtocolSuite {
             List<String> history = new ArrayList<>();
             fixture.process("creator").append("first");
             history.add("first");
-            for (Trouble fault : Trouble.values()) {
+            for (Fault fault : Fault.values()) {
                 int call = 0;
-                while (runOnce(fixture, history, fault, call, Others.values()[call % 4])) {
+                while (runOnce(fixture, history, fault, call, FollowUp.values()[call % 4])) {
                     call++;
                 }
                 assertTrue(call > 12, fault + ": " + call + " calls");
@@ -49,21 +49,21 @@ public abstract class CrashSuite extends ProtocolSuite {
     }
 
     /** Runs one scenario and returns whether the writer reached the faulty call. */
-    private static boolean runOnce(World fixture, List<String> history, Trouble fault, int call, Others followUp)
-            throws Exception {
+    private static boolean runOnce(
+            ProtocolFixture fixture, List<String> history, Fault fault, int call, FollowUp followUp) throws Exception {
         String id = fault + "-" + call;
         TestProcess victim = fixture.process("victim");
         plan(victim.faults(), fault, call);
         Boolean published = publish(victim, id);
         boolean faultReached = victim.faults().calls().size() > call;
-        if (followUp == Others.CRASHING_READER) {
+        if (followUp == FollowUp.CRASHING_READER) {
             crashReaders(fixture);
         }
-        if (followUp == Others.READER || followUp == Others.BOTH) {
+        if (followUp == FollowUp.READER || followUp == FollowUp.BOTH) {
             fixture.process("reader").ids();
         }
         List<String> expected = expected(fixture, history, id, published);
-        if (followUp != Others.READER) {
+        if (followUp != FollowUp.READER) {
             fixture.process("writer").append("after " + id);
             expected.add("after " + id);
         }
@@ -83,7 +83,8 @@ public abstract class CrashSuite extends ProtocolSuite {
     }
 
     /** Returns the expected history. If the outcome is unknown, a fresh reader determines it. */
-    private static List<String> expected(World fixture, List<String> history, String id, @Nullable Boolean published) {
+    private static List<String> expected(
+            ProtocolFixture fixture, List<String> history, String id, @Nullable Boolean published) {
         List<String> extended = new ArrayList<>(history);
         extended.add(id);
         boolean committed = published != null
@@ -97,32 +98,32 @@ public abstract class CrashSuite extends ProtocolSuite {
         try {
             victim.append(id);
             return true;
-        } catch (Crashed e) {
+        } catch (SimulatedCrash e) {
             return null;
         } catch (TarnException e) {
             return e.code() == ErrorCode.PUBLICATION_OUTCOME_UNKNOWN ? null : Boolean.FALSE;
         }
     }
 
-    private static void crashReaders(World fixture) {
+    private static void crashReaders(ProtocolFixture fixture) {
         for (int call = 0; ; call++) {
             TestProcess reader = fixture.process("crashing reader");
             reader.faults().crashAt(call, call % 2 == 0);
             try {
                 reader.latest();
                 return;
-            } catch (Crashed e) {
+            } catch (SimulatedCrash e) {
                 // Expected. The next reader crashes one call later.
             }
         }
     }
 
-    private static void plan(ScriptedFaults faults, Trouble fault, int call) {
+    private static void plan(ScriptedFaults faults, Fault fault, int call) {
         switch (fault) {
             case CRASH_BEFORE -> faults.crashAt(call, false);
             case CRASH_AFTER -> faults.crashAt(call, true);
             case FAILURE -> faults.failAt(call);
-            case LOST_RESPONSE -> faults.loseAnswerAt(call);
+            case LOST_RESPONSE -> faults.loseResponseAt(call);
         }
     }
 }

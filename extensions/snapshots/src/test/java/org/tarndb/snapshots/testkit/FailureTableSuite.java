@@ -58,7 +58,7 @@ public abstract class FailureTableSuite extends ProtocolSuite {
     void lostStagingResponseLeavesOnlyOrphan(StorePair stores, ManifestNaming naming) throws Exception {
         withFixture(stores, naming, fixture -> {
             TestProcess writer = fixture.process("writer");
-            writer.faults().loseAnswer(Operation.PUT, STAGING, 1);
+            writer.faults().loseResponse(Operation.PUT, STAGING, 1);
             assertError(ErrorCode.OBJECT_STORE_FAILED, () -> writer.append("one"));
             assertEquals(1, fixture.staging().size());
             assertEquals(0, writer.latest());
@@ -110,7 +110,7 @@ public abstract class FailureTableSuite extends ProtocolSuite {
     void rejectedClaimIsDefiniteAndCleansUp(StorePair stores, ManifestNaming naming) throws Exception {
         withFixture(stores, naming, fixture -> {
             TestProcess writer = fixture.process("writer");
-            writer.faults().refuse(Operation.ROW_ADD, "", 1);
+            writer.faults().reject(Operation.ROW_ADD, "", 1);
             assertError(ErrorCode.MANIFEST_STORE_FAILED, () -> writer.append("one"));
             assertEquals(List.of(), fixture.staging());
             assertEquals(0, writer.latest());
@@ -137,7 +137,7 @@ public abstract class FailureTableSuite extends ProtocolSuite {
     void unverifiableClaimIsVisibleToLaterReaders(StorePair stores, ManifestNaming naming) throws Exception {
         withFixture(stores, naming, fixture -> {
             TestProcess writer = fixture.process("writer");
-            writer.faults().loseAnswer(Operation.ROW_ADD, "", 1);
+            writer.faults().loseResponse(Operation.ROW_ADD, "", 1);
             writer.faults().fail(Operation.ROW_GET, "", ScriptedFaults.ALWAYS);
             assertError(ErrorCode.PUBLICATION_OUTCOME_UNKNOWN, () -> writer.append("one"));
             assertEquals(0, writer.faults().count(Operation.DELETE));
@@ -151,13 +151,13 @@ public abstract class FailureTableSuite extends ProtocolSuite {
         withFixture(stores, naming, fixture -> {
             TestProcess writer = fixture.process("writer");
             ManifestDraft draft = writer.draft("one");
-            writer.faults().loseAnswer(Operation.ROW_ADD, "", 1);
+            writer.faults().loseResponse(Operation.ROW_ADD, "", 1);
             PutResult.Undecided undecided = assertInstanceOf(PutResult.Undecided.class, writer.put(draft));
             assertEquals(fixture.staging().get(0), fixture.row(1).orElseThrow().path());
             assertInstanceOf(PutResult.Committed.class, writer.verify(draft, undecided));
             assertEquals(List.of("one"), fixture.finalIds(1));
             assertEquals(List.of(), fixture.staging());
-            writer.faults().loseAnswer(Operation.ROW_ADD, "", 1);
+            writer.faults().loseResponse(Operation.ROW_ADD, "", 1);
             assertEquals(2, writer.append("two").version());
             assertEquals(List.of("one", "two"), writer.ids());
         });
@@ -173,7 +173,7 @@ public abstract class FailureTableSuite extends ProtocolSuite {
                             Operation.ROW_ADD,
                             "",
                             () -> assertEquals(1, fixture.process("helper").latest()));
-            writer.faults().loseAnswer(Operation.ROW_ADD, "", 1);
+            writer.faults().loseResponse(Operation.ROW_ADD, "", 1);
             assertEquals(1, writer.append("one").version());
             assertEquals(List.of("one"), writer.ids());
             assertEquals(0, writer.faults().count(Operation.DELETE), "the helper cleaned up");
@@ -188,7 +188,7 @@ public abstract class FailureTableSuite extends ProtocolSuite {
             TestProcess writer = fixture.process("writer");
             writer.faults()
                     .after(Operation.ROW_ADD, "", () -> fixture.process("other").append("two"));
-            writer.faults().loseAnswer(Operation.ROW_ADD, "", 1);
+            writer.faults().loseResponse(Operation.ROW_ADD, "", 1);
             assertEquals(1, writer.append("one").version());
             assertEquals(List.of("one", "two"), writer.ids());
         });
@@ -219,12 +219,12 @@ public abstract class FailureTableSuite extends ProtocolSuite {
         });
     }
 
-    private static void crashAfterClaim(World fixture) {
+    private static void crashAfterClaim(ProtocolFixture fixture) {
         TestProcess victim = fixture.process("victim");
         victim.faults().after(Operation.ROW_ADD, "", () -> {
-            throw new Crashed("after the claim");
+            throw new SimulatedCrash("after the claim");
         });
-        assertThrows(Crashed.class, () -> victim.append("one"));
+        assertThrows(SimulatedCrash.class, () -> victim.append("one"));
     }
 
     @ParameterizedTest
@@ -248,7 +248,7 @@ public abstract class FailureTableSuite extends ProtocolSuite {
     void lostFinalWriteResponseCommitsExactlyOnce(StorePair stores, ManifestNaming naming) throws Exception {
         withFixture(stores, naming, fixture -> {
             TestProcess writer = fixture.process("writer");
-            writer.faults().loseAnswer(Operation.PUT_IF_ABSENT, "", 1);
+            writer.faults().loseResponse(Operation.PUT_IF_ABSENT, "", 1);
             assertEquals(1, writer.append("one").version());
             assertEquals(List.of("one"), writer.ids());
             assertEquals(List.of(), fixture.staging());
@@ -310,9 +310,9 @@ public abstract class FailureTableSuite extends ProtocolSuite {
         });
     }
 
-    private static void moveStaging(World fixture, String id) throws Exception {
+    private static void moveStaging(ProtocolFixture fixture, String id) throws Exception {
         fixture.objects().delete(fixture.key(fixture.staging().get(0)));
-        fixture.objects().put(fixture.finalKey(1), World.manifest(List.of(id)));
+        fixture.objects().put(fixture.finalKey(1), ProtocolFixture.manifest(List.of(id)));
     }
 
     @ParameterizedTest
@@ -341,7 +341,8 @@ public abstract class FailureTableSuite extends ProtocolSuite {
                         .after(
                                 Operation.ROW_ADD,
                                 "",
-                                () -> fixture.objects().put(fixture.finalKey(1), World.manifest(List.of(foreignId))));
+                                () -> fixture.objects()
+                                        .put(fixture.finalKey(1), ProtocolFixture.manifest(List.of(foreignId))));
                 assertError(ErrorCode.SNAPSHOT_CORRUPTED, () -> writer.append("one"));
                 assertError(
                         ErrorCode.SNAPSHOT_CORRUPTED,
@@ -372,7 +373,7 @@ public abstract class FailureTableSuite extends ProtocolSuite {
     void lostRowUpdateResponseKeepsStagingObject(StorePair stores, ManifestNaming naming) throws Exception {
         withFixture(stores, naming, fixture -> {
             TestProcess writer = fixture.process("writer");
-            writer.faults().loseAnswer(Operation.ROW_REPLACE, "", 1);
+            writer.faults().loseResponse(Operation.ROW_REPLACE, "", 1);
             writer.append("one");
             assertEquals(List.of(Step.UPDATE_ROW), writer.warnings());
             assertEquals(1, fixture.staging().size());

@@ -54,7 +54,7 @@ public final class FaultyStores {
     }
 
     private static Env withoutSync(Env env) {
-        FileSystem files = UnforcedFiles.of(env.files());
+        FileSystem files = UnsyncedFileSystem.of(env.files());
         return new Env(files, env.clock(), env.waits(), env.threads(), env.entropy(), env.processors());
     }
 

@@ -12,8 +12,8 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.snapshots.objectstore.Keys;
 import org.tarndb.snapshots.objectstore.ObjectInfo;
+import org.tarndb.snapshots.objectstore.ObjectKeys;
 import org.tarndb.snapshots.objectstore.ObjectNotFoundException;
 import org.tarndb.snapshots.objectstore.ObjectReader;
 import org.tarndb.snapshots.objectstore.ObjectStore;
@@ -42,7 +42,7 @@ public final class MemoryObjectStore implements ObjectStore {
 
     @Override
     public synchronized ObjectInfo put(String key, byte[] content) {
-        ObjectInfo info = new ObjectInfo(Keys.check(key), content.length, clock.now(), "etag-" + ++puts);
+        ObjectInfo info = new ObjectInfo(ObjectKeys.check(key), content.length, clock.now(), "etag-" + ++puts);
         objects.put(key, new Stored(info, content.clone()));
         return info;
     }
@@ -54,12 +54,12 @@ public final class MemoryObjectStore implements ObjectStore {
 
     @Override
     public synchronized Optional<ObjectInfo> putIfAbsent(String key, byte[] content) {
-        return objects.containsKey(Keys.check(key)) ? Optional.empty() : Optional.of(put(key, content));
+        return objects.containsKey(ObjectKeys.check(key)) ? Optional.empty() : Optional.of(put(key, content));
     }
 
     @Override
     public synchronized Optional<ObjectInfo> head(String key) {
-        return Optional.ofNullable(objects.get(Keys.check(key))).map(Stored::info);
+        return Optional.ofNullable(objects.get(ObjectKeys.check(key))).map(Stored::info);
     }
 
     @Override
@@ -68,7 +68,7 @@ public final class MemoryObjectStore implements ObjectStore {
     }
 
     private synchronized byte[] existing(String key) throws ObjectNotFoundException {
-        Stored stored = objects.get(Keys.check(key));
+        Stored stored = objects.get(ObjectKeys.check(key));
         if (stored == null) {
             throw new ObjectNotFoundException(uriOf(key));
         }
@@ -105,7 +105,7 @@ public final class MemoryObjectStore implements ObjectStore {
 
     @Override
     public synchronized void delete(String key) {
-        objects.remove(Keys.check(key));
+        objects.remove(ObjectKeys.check(key));
     }
 
     @Override

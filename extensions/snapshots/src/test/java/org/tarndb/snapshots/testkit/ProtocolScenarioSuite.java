@@ -55,7 +55,7 @@ public abstract class ProtocolScenarioSuite extends ProtocolSuite {
         withFixture(stores, naming, fixture -> {
             TestProcess writer = fixture.process("writer");
             writer.append("one");
-            fixture.objects().put(fixture.finalKey(1), World.manifest(List.of("one")));
+            fixture.objects().put(fixture.finalKey(1), ProtocolFixture.manifest(List.of("one")));
             ManifestLocation again = fixture.process("reader")
                     .log()
                     .getManifestLocation(writer.table(), 1)
@@ -137,7 +137,7 @@ public abstract class ProtocolScenarioSuite extends ProtocolSuite {
         });
     }
 
-    private static ManifestRow pendingRow(World fixture, long version) throws IOException {
+    private static ManifestRow pendingRow(ProtocolFixture fixture, long version) throws IOException {
         String path = fixture.staging().get(0);
         byte[] content = fixture.objects().get(fixture.key(path));
         return new ManifestRow(fixture.base("a"), version, path, content.length, Sha256.of(content));

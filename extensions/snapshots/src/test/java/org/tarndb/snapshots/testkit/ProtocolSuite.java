@@ -20,7 +20,7 @@ public abstract class ProtocolSuite {
     /** A test body that runs in a fresh fixture. */
     @FunctionalInterface
     public interface Scenario {
-        void run(World fixture) throws Exception;
+        void run(ProtocolFixture fixture) throws Exception;
     }
 
     Stream<Arguments> configurations() {
@@ -33,7 +33,7 @@ public abstract class ProtocolSuite {
     }
 
     static void withFixture(StorePair stores, ManifestNaming naming, Scenario scenario) throws Exception {
-        try (World fixture = new World(stores, naming)) {
+        try (ProtocolFixture fixture = new ProtocolFixture(stores, naming)) {
             scenario.run(fixture);
         }
     }

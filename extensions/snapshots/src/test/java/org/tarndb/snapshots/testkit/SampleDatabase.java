@@ -79,7 +79,7 @@ public final class SampleDatabase {
     }
 
     /** Returns the decoded rows in key order. */
-    public List<@Nullable Object[]> decoded(long id) {
+    public List<@Nullable Object[]> decodedRows(long id) {
         List<@Nullable Object[]> all = new ArrayList<>();
         Cursor<byte[]> cursor = rows(id).cursor(KeyRange.all());
         while (cursor.next()) {

@@ -53,7 +53,7 @@ public final class ScriptedFaults implements StoreFaults {
     }
 
     /** Fails matching calls with {@link NotWrittenException}. */
-    public ScriptedFaults refuse(Operation operation, String targetPart, int times) {
+    public ScriptedFaults reject(Operation operation, String targetPart, int times) {
         return before(operation, targetPart, times, () -> {
             throw rejection();
         });
@@ -64,7 +64,7 @@ public final class ScriptedFaults implements StoreFaults {
     }
 
     /** Fails matching calls after they take effect. */
-    public ScriptedFaults loseAnswer(Operation operation, String targetPart, int times) {
+    public ScriptedFaults loseResponse(Operation operation, String targetPart, int times) {
         rules.add(new Rule(operation, targetPart, true, times, () -> {
             throw new IOException("injected lost response");
         }));
@@ -101,12 +101,12 @@ public final class ScriptedFaults implements StoreFaults {
     }
 
     /** Fails the call at an index after it takes effect. */
-    public void loseAnswerAt(int call) {
+    public void loseResponseAt(int call) {
         atCall(call, true, List.of(Operation.values()), () -> new IOException("injected lost response"));
     }
 
     /** Fails the call at an index with {@link NotWrittenException} if it is a write. */
-    public void refuseAt(int call) {
+    public void rejectAt(int call) {
         List<Operation> writes =
                 Stream.of(Operation.values()).filter(Operation::isWrite).toList();
         atCall(call, false, writes, ScriptedFaults::rejection);
@@ -124,7 +124,7 @@ public final class ScriptedFaults implements StoreFaults {
         }
     }
 
-    public void heal() {
+    public void clear() {
         rules.clear();
     }
 
@@ -144,12 +144,12 @@ public final class ScriptedFaults implements StoreFaults {
     @Override
     public void before(StoreCall call) throws IOException {
         if (dead) {
-            throw new Crashed("dead");
+            throw new SimulatedCrash("dead");
         }
         calls.add(call);
         if (calls.size() - 1 == crashAt && !crashAfter) {
             dead = true;
-            throw new Crashed("before " + call);
+            throw new SimulatedCrash("before " + call);
         }
         fireRules(call, false);
     }
@@ -159,7 +159,7 @@ public final class ScriptedFaults implements StoreFaults {
         fireRules(call, true);
         if (calls.size() - 1 == crashAt && crashAfter) {
             dead = true;
-            throw new Crashed("after " + call);
+            throw new SimulatedCrash("after " + call);
         }
     }
 

@@ -81,7 +81,7 @@ public abstract class TableLifecycleSuite extends ProtocolSuite {
                 TestProcess other = fixture.process("other");
                 other.append("two");
                 other.append("three");
-                other.log().forget(other.table(), 2); // version 1 stays, as if tagged
+                other.log().deleteVersion(other.table(), 2); // version 1 stays, as if tagged
             });
             assertEquals(4, late.append("four").version());
             assertEquals(List.of("one", "two", "three", "four"), late.ids());
@@ -132,7 +132,7 @@ public abstract class TableLifecycleSuite extends ProtocolSuite {
                         assertEquals(List.of(), fixture.rows().list(fixture.base("a")), context);
                     }
                     TestProcess retry = fixture.process("again");
-                    retry.log().release(retry.table());
+                    retry.log().unregister(retry.table());
                     assertEquals(List.of(), fixture.rows().list(fixture.base("a")), context);
                     assertEquals(expected.size(), fixture.latestFinal(), context);
                     assertEquals(expected, fixture.finalIds(expected.size()), context);
@@ -146,14 +146,14 @@ public abstract class TableLifecycleSuite extends ProtocolSuite {
     }
 
     /** Adds a version. If {@code pending} is set, the writer crashes after its claim. */
-    private static void publish(World fixture, List<String> expected, boolean pending) {
+    private static void publish(ProtocolFixture fixture, List<String> expected, boolean pending) {
         String id = "version " + (expected.size() + 1);
         TestProcess writer = fixture.process("writer");
         if (pending) {
             writer.faults().before(Operation.PUT_IF_ABSENT, "", 1, () -> {
-                throw new Crashed("before the final write");
+                throw new SimulatedCrash("before the final write");
             });
-            assertThrows(Crashed.class, () -> writer.append(id));
+            assertThrows(SimulatedCrash.class, () -> writer.append(id));
         } else {
             assertEquals(expected.size() + 1, writer.append(id).version());
         }
@@ -162,9 +162,9 @@ public abstract class TableLifecycleSuite extends ProtocolSuite {
 
     private static boolean tryUnregister(TestProcess process) {
         try {
-            process.log().release(process.table());
+            process.log().unregister(process.table());
             return true;
-        } catch (Crashed e) {
+        } catch (SimulatedCrash e) {
             return false;
         }
     }
@@ -179,12 +179,12 @@ public abstract class TableLifecycleSuite extends ProtocolSuite {
                 publish(fixture, expected, true);
                 TestProcess process = fixture.process("unregistering");
                 process.faults().fail(operation, "", 1);
-                assertError(ErrorCode.MANIFEST_STORE_FAILED, () -> process.log().release(process.table()));
+                assertError(ErrorCode.MANIFEST_STORE_FAILED, () -> process.log().unregister(process.table()));
                 assertEquals(expected, fixture.process("reader").ids());
-                process.faults().loseAnswer(operation, "", 1);
-                assertError(ErrorCode.MANIFEST_STORE_FAILED, () -> process.log().release(process.table()));
+                process.faults().loseResponse(operation, "", 1);
+                assertError(ErrorCode.MANIFEST_STORE_FAILED, () -> process.log().unregister(process.table()));
                 assertEquals(expected, fixture.process("reader").ids());
-                process.log().release(process.table());
+                process.log().unregister(process.table());
                 assertEquals(List.of(), fixture.rows().list(fixture.base("a")));
                 assertEquals(expected, fixture.process("reader").ids());
                 assertEquals(3, fixture.process("writer").append("three").version());
@@ -200,7 +200,7 @@ public abstract class TableLifecycleSuite extends ProtocolSuite {
             publish(fixture, expected, false);
             TestProcess process = fixture.process("unregistering");
             process.faults().before(Operation.ROW_DELETE, "", 1, () -> publish(fixture, expected, true));
-            process.log().release(process.table());
+            process.log().unregister(process.table());
             assertEquals(expected, fixture.process("reader").ids());
             assertEquals(List.of("version 1", "version 2"), expected);
             assertEquals(3, fixture.process("writer").append("three").version());
@@ -211,7 +211,7 @@ public abstract class TableLifecycleSuite extends ProtocolSuite {
         try {
             dropper.log().delete(dropper.table());
             return true;
-        } catch (Crashed e) {
+        } catch (SimulatedCrash e) {
             return false;
         }
     }
@@ -222,10 +222,10 @@ public abstract class TableLifecycleSuite extends ProtocolSuite {
         withFixture(stores, naming, fixture -> {
             TestProcess process = fixture.process("process");
             process.append("one");
-            assertThrows(IllegalArgumentException.class, () -> process.log().forget(process.table(), 1));
+            assertThrows(IllegalArgumentException.class, () -> process.log().deleteVersion(process.table(), 1));
             process.append("two");
-            process.log().forget(process.table(), 1);
-            process.log().forget(process.table(), 1);
+            process.log().deleteVersion(process.table(), 1);
+            process.log().deleteVersion(process.table(), 1);
             assertTrue(process.log().getManifestLocation(process.table(), 1).isEmpty());
             assertFalse(fixture.row(1).isPresent());
             assertEquals(List.of(2L), process.log().versions(process.table()));
@@ -240,14 +240,16 @@ public abstract class TableLifecycleSuite extends ProtocolSuite {
         withFixture(stores, naming, fixture -> {
             TestProcess writer = fixture.process("writer");
             long version = Long.MIN_VALUE + 77;
-            ManifestDraft draft = ManifestDraft.detached(writer.table(), version, World.manifest(List.of("beside")));
-            writer.faults().loseAnswer(Operation.ROW_ADD, "", 1);
+            ManifestDraft draft =
+                    ManifestDraft.detached(writer.table(), version, ProtocolFixture.manifest(List.of("beside")));
+            writer.faults().loseResponse(Operation.ROW_ADD, "", 1);
             PutResult.Undecided undecided = assertInstanceOf(PutResult.Undecided.class, writer.put(draft));
             assertInstanceOf(PutResult.Committed.class, writer.verify(draft, undecided));
             assertEquals(0, writer.latest());
             assertInstanceOf(
                     PutResult.Conflict.class,
-                    writer.put(ManifestDraft.detached(writer.table(), version, World.manifest(List.of("another")))));
+                    writer.put(ManifestDraft.detached(
+                            writer.table(), version, ProtocolFixture.manifest(List.of("another")))));
             assertEquals(1, writer.append("one").version());
             ManifestLocation found = fixture.process("reader")
                     .log()
@@ -297,7 +299,7 @@ public abstract class TableLifecycleSuite extends ProtocolSuite {
                 try {
                     victim.appendToBoth("call " + call);
                     completed = true;
-                } catch (Crashed e) {
+                } catch (SimulatedCrash e) {
                     // Expected. The state is verified below.
                 }
                 assertEquals(fixture.process("reader").ids(), idsOfB(fixture), "call " + call);
@@ -309,10 +311,11 @@ public abstract class TableLifecycleSuite extends ProtocolSuite {
         });
     }
 
-    private static List<String> idsOfB(World fixture) {
+    private static List<String> idsOfB(ProtocolFixture fixture) {
         TestProcess reader = fixture.process("reader of b");
         ManifestLocation location =
                 reader.log().getLatestManifestLocation(reader.table("b")).orElseThrow();
-        return World.ids(reader.log().read(reader.table("b"), location).content());
+        return ProtocolFixture.ids(
+                reader.log().read(reader.table("b"), location).content());
     }
 }

@@ -13,7 +13,7 @@ import org.tarndb.snapshots.manifest.ManifestDraft;
 import org.tarndb.snapshots.manifest.ManifestLocation;
 import org.tarndb.snapshots.manifest.ManifestLog;
 import org.tarndb.snapshots.manifest.ManifestTable;
-import org.tarndb.snapshots.manifest.OutcomeVerification;
+import org.tarndb.snapshots.manifest.OutcomeVerifier;
 import org.tarndb.snapshots.manifest.ProtocolListener;
 import org.tarndb.snapshots.manifest.PutResult;
 import org.tarndb.storage.env.Env;
@@ -21,7 +21,7 @@ import org.tarndb.storage.error.Cancellation;
 
 /** A simulated process that reads and commits with its own injected faults. Not thread-safe. */
 public final class TestProcess {
-    private final World fixture;
+    private final ProtocolFixture fixture;
     private final String name;
     private final Env env;
     private final ScriptedFaults faults = new ScriptedFaults();
@@ -29,12 +29,13 @@ public final class TestProcess {
     private final ManifestLog log;
     private final CommitLoop loop;
 
-    TestProcess(World fixture, String name, Env env) {
+    TestProcess(ProtocolFixture fixture, String name, Env env) {
         this(fixture, name, env, null);
     }
 
     /** Creates a process. {@code decorator} decorates the manifest store; null applies this process's faults. */
-    TestProcess(World fixture, String name, Env env, @Nullable UnaryOperator<ExternalManifestStore> decorator) {
+    TestProcess(
+            ProtocolFixture fixture, String name, Env env, @Nullable UnaryOperator<ExternalManifestStore> decorator) {
         this.fixture = fixture;
         this.name = name;
         this.env = env;
@@ -97,10 +98,10 @@ public final class TestProcess {
     private static List<byte[]> withId(List<Optional<Manifest>> latest, String id) {
         List<byte[]> manifests = new ArrayList<>();
         for (Optional<Manifest> current : latest) {
-            List<String> ids = new ArrayList<>(
-                    current.map(manifest -> World.ids(manifest.content())).orElse(List.of()));
+            List<String> ids = new ArrayList<>(current.map(manifest -> ProtocolFixture.ids(manifest.content()))
+                    .orElse(List.of()));
             ids.add(id);
-            manifests.add(World.manifest(ids));
+            manifests.add(ProtocolFixture.manifest(ids));
         }
         return manifests;
     }
@@ -120,13 +121,13 @@ public final class TestProcess {
     }
 
     public PutResult verify(ManifestDraft draft, PutResult.Undecided undecided) {
-        return new OutcomeVerification(log, env).decide(List.of(draft), undecided);
+        return new OutcomeVerifier(log, env).verify(List.of(draft), undecided);
     }
 
     /** Reads the history of table "a", which is empty if the table does not exist. */
     public List<String> ids() {
         return log.getLatestManifestLocation(table())
-                .map(location -> World.ids(log.read(table(), location).content()))
+                .map(location -> ProtocolFixture.ids(log.read(table(), location).content()))
                 .orElse(List.of());
     }
 

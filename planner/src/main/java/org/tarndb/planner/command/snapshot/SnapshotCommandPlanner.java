@@ -50,7 +50,7 @@ import org.tarndb.txn.snapshot.SnapshotInfo;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.SnapshotProvider;
 import org.tarndb.txn.snapshot.Snapshots;
-import org.tarndb.txn.snapshot.VersionChoice;
+import org.tarndb.txn.snapshot.VersionSelector;
 
 /** Planner for the statements that manage table snapshots and publications. Stateless and thread-safe. */
 public final class SnapshotCommandPlanner {
@@ -136,7 +136,7 @@ public final class SnapshotCommandPlanner {
         return session.database()
                 .publications()
                 .publisher()
-                .publishNewest(
+                .publishLatest(
                         null,
                         catalog -> resolveTables(node.tables(), schema, catalog, location),
                         location,
@@ -188,9 +188,10 @@ public final class SnapshotCommandPlanner {
         CommandArgument version = node.version() == null ? null : CommandArgument.number("tag version", node.version());
         return Command.of("CREATE TAG", CommandArgument.parameterTypes(version), session -> {
             session.requireWritable("CREATE TAG");
-            VersionChoice choice = version == null
-                    ? new VersionChoice.Latest()
-                    : new VersionChoice.Number(version.number(session.context().parameters()));
+            VersionSelector choice = version == null
+                    ? new VersionSelector.Latest()
+                    : new VersionSelector.Number(
+                            version.number(session.context().parameters()));
             Snapshots.provider()
                     .tag(session.context().snapshotCall(), location, node.name().text(), choice);
         });
@@ -330,7 +331,8 @@ public final class SnapshotCommandPlanner {
                 .filter(Objects::nonNull)
                 .toList();
         try {
-            Snapshots.provider().settle(session.context().snapshotCall(), SnapshotLocation.of(publication), tables);
+            Snapshots.provider()
+                    .finalizePending(session.context().snapshotCall(), SnapshotLocation.of(publication), tables);
         } catch (TarnException e) {
             if (session.cancellation().isCancelled()) {
                 throw e;

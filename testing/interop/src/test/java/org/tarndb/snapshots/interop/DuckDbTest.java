@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.layout.LayoutOptions;
 import org.tarndb.snapshots.schema.FileColumn;
-import org.tarndb.snapshots.schema.FileRows;
 import org.tarndb.snapshots.schema.FileType;
+import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.Values;
@@ -110,7 +110,7 @@ class DuckDbTest {
         PublishedDirectory published = new PublishedDirectory(directory);
         published.fillWithAllTypes(300, new Random(seed));
         published.publish();
-        FileRows rows = new FileRows(published.database.table(1));
+        RowConverter rows = new RowConverter(published.database.table(1));
         List<FileColumn> columns = rows.schema().columns();
         String files = "read_parquet('" + published.table() + "/data/*-data.parquet')";
         try (Connection connection = connect();
@@ -121,7 +121,7 @@ class DuckDbTest {
             Cursor<byte[]> cursor = published.database.rows(1).cursor(KeyRange.all());
             while (cursor.next()) {
                 assertTrue(result.next());
-                @Nullable Object[] row = rows.of(cursor.key(), cursor.value());
+                @Nullable Object[] row = rows.convert(cursor.key(), cursor.value());
                 for (int i = 0; i < row.length; i++) {
                     FileColumn column = columns.get(i);
                     assertEquals(expected(column, row[i]), read(result, i + 1, column), column + ", seed " + seed);
@@ -150,7 +150,7 @@ class DuckDbTest {
         try (Connection connection = connect();
                 Statement statement = connection.createStatement()) {
             for (FileColumn column :
-                    new FileRows(published.database.table(1)).schema().columns()) {
+                    new RowConverter(published.database.table(1)).schema().columns()) {
                 String name = '"' + column.name() + '"';
                 String median = "(SELECT median(x) FROM (SELECT " + name + " x FROM " + files + "))";
                 if (column.fileType().isFloating() || column.fileType().name().matches("BIGINT|INTEGER|DECIMAL")) {

@@ -129,7 +129,7 @@ class IcebergLayoutsTest {
         LayoutOptions layout = new LayoutOptions("c1, c2", "c17 desc, c15 nulls first");
         published.publish(layout);
         List<String> before = IcebergRows.expected(published.database);
-        List<Object[]> rows = new ArrayList<>(published.database.decoded(1));
+        List<Object[]> rows = new ArrayList<>(published.database.decodedRows(1));
         for (int i = 0; i < 60; i++) {
             if (i % 2 == 0) {
                 published.database.remove(
@@ -150,7 +150,7 @@ class IcebergLayoutsTest {
                 before,
                 IcebergRows.of(IcebergGenerics.read(table).useSnapshot(first.snapshotId())),
                 "the first snapshot");
-        long expected = published.database.decoded(1).stream()
+        long expected = published.database.decodedRows(1).stream()
                 .filter(row -> Boolean.TRUE.equals(row[1]))
                 .count();
         assertEquals(

@@ -181,7 +181,7 @@ class IcebergReadersTest {
                 .flatMap(task -> task.file().nanValueCounts().values().stream())
                 .mapToLong(Long::longValue)
                 .sum();
-        long expected = published.database.decoded(1).stream()
+        long expected = published.database.decodedRows(1).stream()
                 .flatMap(Arrays::stream)
                 .filter(value -> value instanceof Double number && number.isNaN())
                 .count();
@@ -208,10 +208,10 @@ class IcebergReadersTest {
         assertEquals(
                 SqlType.VARCHAR,
                 published.database.table(1).columns().get(varchar).type());
-        for (Object[] row : published.database.decoded(1).subList(0, 40)) {
+        for (Object[] row : published.database.decodedRows(1).subList(0, 40)) {
             String value = (String) row[varchar];
             if (value != null) {
-                long count = published.database.decoded(1).stream()
+                long count = published.database.decodedRows(1).stream()
                         .filter(other -> value.equals(other[varchar]))
                         .count();
                 assertEquals(

@@ -18,8 +18,8 @@ import org.apache.iceberg.data.IcebergGenerics;
 import org.apache.iceberg.data.Record;
 import org.apache.iceberg.io.CloseableIterable;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.snapshots.schema.FileRows;
 import org.tarndb.snapshots.schema.FileType;
+import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.snapshots.testkit.SampleDatabase;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.tree.Cursor;
@@ -55,11 +55,11 @@ final class IcebergRows {
     /** Computes the expected records from the source table, independently of the Parquet writer. */
     static List<String> expected(SampleDatabase database) {
         TableDef table = database.table(1);
-        FileRows rows = new FileRows(table);
+        RowConverter rows = new RowConverter(table);
         List<String> all = new ArrayList<>();
         Cursor<byte[]> cursor = database.rows(1).cursor(KeyRange.all());
         while (cursor.next()) {
-            @Nullable Object[] values = rows.of(cursor.key(), cursor.value());
+            @Nullable Object[] values = rows.convert(cursor.key(), cursor.value());
             List<String> texts = new ArrayList<>();
             for (int i = 0; i < values.length; i++) {
                 texts.add(text(generic(values[i], rows.schema().columns().get(i).fileType())));

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.objectstore.LocalObjectStore;
 import org.tarndb.snapshots.schema.FileColumn;
-import org.tarndb.snapshots.schema.FileRows;
+import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.snapshots.testkit.ForwardingObjectStore;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.testkit.ExternalPrograms;
@@ -87,18 +87,18 @@ class IcebirdTest {
     }
 
     private List<@Nullable Object[]> expected() {
-        FileRows rows = new FileRows(published.database.table(1));
+        RowConverter rows = new RowConverter(published.database.table(1));
         List<@Nullable Object[]> all = new ArrayList<>();
         Cursor<byte[]> cursor = published.database.rows(1).cursor(KeyRange.all());
         while (cursor.next()) {
-            all.add(rows.of(cursor.key(), cursor.value()));
+            all.add(rows.convert(cursor.key(), cursor.value()));
         }
         return all;
     }
 
     private void assertRows(List<@Nullable Object[]> expected, List<JsonNode> rows) {
         List<FileColumn> columns =
-                new FileRows(published.database.table(1)).schema().columns();
+                new RowConverter(published.database.table(1)).schema().columns();
         assertEquals(expected.size(), rows.size());
         for (int i = 0; i < rows.size(); i++) {
             assertEquals(columns.size(), rows.get(i).size());

@@ -11,8 +11,8 @@ import org.tarndb.snapshots.manifest.ProtocolListener;
 import org.tarndb.snapshots.objectstore.LocalObjectStore;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.snapshots.parquet.ParquetOptions;
-import org.tarndb.snapshots.table.Publication;
-import org.tarndb.snapshots.table.Publication.Target;
+import org.tarndb.snapshots.table.PublishJob;
+import org.tarndb.snapshots.table.PublishJob.Target;
 import org.tarndb.snapshots.table.PublishOptions;
 import org.tarndb.snapshots.table.PublishResult;
 import org.tarndb.snapshots.table.TableSnapshotWriter;
@@ -21,7 +21,7 @@ import org.tarndb.snapshots.testkit.SampleTables;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
-import org.tarndb.txn.publication.LastPublished;
+import org.tarndb.txn.publication.PublishedVersionCache;
 
 /** A test fixture that publishes a sample table to a directory. */
 final class PublishedDirectory {
@@ -50,7 +50,7 @@ final class PublishedDirectory {
                 store,
                 ProtocolMetadataLog.of(store, Env.system(), NO_WARNINGS),
                 options,
-                LastPublished.inMemory());
+                PublishedVersionCache.inMemory());
     }
 
     /** Returns the directory of the published table. */
@@ -68,7 +68,7 @@ final class PublishedDirectory {
 
     PublishResult publish(LayoutOptions layout) {
         Target target = new Target(1, PREFIX + "/", layout);
-        Publication publication = new Publication(UUID.randomUUID(), "db", database.version(), List.of(target));
+        PublishJob publication = new PublishJob(UUID.randomUUID(), "db", database.version(), List.of(target));
         return writer.publish(publication, Cancellation.never()).get(0);
     }
 

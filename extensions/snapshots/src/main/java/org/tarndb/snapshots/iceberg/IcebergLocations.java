@@ -1,0 +1,52 @@
+package org.tarndb.snapshots.iceberg;
+
+import java.net.URI;
+import java.util.regex.Pattern;
+import org.tarndb.snapshots.objectstore.ObjectStore;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/**
+ * Conversion between object keys and the absolute locations in Iceberg metadata. Iceberg treats locations as plain
+ * text, so they are not percent-encoded.
+ */
+final class IcebergLocations {
+    private static final Pattern LOCAL_FILE =
+            Pattern.compile("^file:(//(localhost)?)?/(?!/)", Pattern.CASE_INSENSITIVE);
+
+    private final String base;
+
+    IcebergLocations(ObjectStore store) {
+        URI location = store.location();
+        String authority = location.getAuthority() == null ? "" : location.getAuthority();
+        this.base = location.getScheme() + "://" + authority + location.getPath();
+    }
+
+    String of(String key) {
+        return base + key;
+    }
+
+    /**
+     * Returns the key of a location.
+     *
+     * @throws TarnException SNAPSHOT_CORRUPTED if the location is outside the store
+     */
+    String key(String location) {
+        if (!location.startsWith(base)) {
+            throw new TarnException(
+                            ErrorCode.SNAPSHOT_CORRUPTED,
+                            "file \"" + location + "\" is outside object store \"" + base + "\"")
+                    .withDetail("The table metadata was modified by another program.");
+        }
+        return location.substring(base.length());
+    }
+
+    /** Normalizes equivalent spellings such as {@code file:/a}, {@code file:///a} and {@code file:///a/}. */
+    static String normalize(String location) {
+        String text = LOCAL_FILE.matcher(location).replaceFirst("file:///");
+        while (text.endsWith("/")) {
+            text = text.substring(0, text.length() - 1);
+        }
+        return text;
+    }
+}

@@ -1,0 +1,291 @@
+package org.tarndb.snapshots.provider;
+
+import static org.tarndb.snapshots.provider.IcebergFailures.translate;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.snapshots.format.TableFormat;
+import org.tarndb.snapshots.format.TableFormats;
+import org.tarndb.snapshots.layout.FileLayout;
+import org.tarndb.snapshots.manifest.ManifestLog;
+import org.tarndb.snapshots.manifest.ManifestNaming;
+import org.tarndb.snapshots.manifest.ManifestTable;
+import org.tarndb.snapshots.manifest.OrphanCollector;
+import org.tarndb.snapshots.manifeststore.ManifestStores;
+import org.tarndb.snapshots.objectstore.ObjectStores;
+import org.tarndb.snapshots.schema.FileSchema;
+import org.tarndb.snapshots.table.PublishJob;
+import org.tarndb.snapshots.table.PublishOptions;
+import org.tarndb.snapshots.table.PublishResult;
+import org.tarndb.snapshots.table.TableSnapshotWriter;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.snapshot.ExpiredSnapshots;
+import org.tarndb.txn.snapshot.PublishRequest;
+import org.tarndb.txn.snapshot.PublishedTable;
+import org.tarndb.txn.snapshot.RetentionPolicy;
+import org.tarndb.txn.snapshot.SnapshotCall;
+import org.tarndb.txn.snapshot.SnapshotInfo;
+import org.tarndb.txn.snapshot.SnapshotLocation;
+import org.tarndb.txn.snapshot.SnapshotProvider;
+import org.tarndb.txn.snapshot.SnapshotTable;
+import org.tarndb.txn.snapshot.VersionSelector;
+
+/** The entry point of this module, through which the engine publishes and reads table snapshots. Thread-safe. */
+public final class DefaultSnapshotProvider implements SnapshotProvider {
+    private final Map<Env, StoreCache> stores = new ConcurrentHashMap<>();
+
+    private StoreCache stores(SnapshotCall call) {
+        return stores.computeIfAbsent(call.env(), StoreCache::new);
+    }
+
+    @Override
+    public void release(Env env) {
+        StoreCache released = stores.remove(env);
+        if (released != null) {
+            released.close();
+        }
+    }
+
+    @Override
+    public List<PublishedTable> publish(PublishRequest request) {
+        return translate(request.location(), () -> publishTables(request));
+    }
+
+    private List<PublishedTable> publishTables(PublishRequest request) {
+        TableOptions options = TableOptions.of(request.location());
+        options.requireKnownTables(
+                request.tables().stream().map(DefaultSnapshotProvider::nameOf).toList());
+        List<TableLocation> tableLocations = tableLocations(request.location(), request.tables());
+        if (!tableLocations.get(0).isIceberg()) {
+            return new FormatPublisher(format(tableLocations.get(0), options), stores(request.call()), request)
+                    .publish(tableLocations);
+        }
+        List<PublishJob.Target> targets = new ArrayList<>();
+        for (int i = 0; i < tableLocations.size(); i++) {
+            TableDef table = request.tables().get(i);
+            targets.add(
+                    new PublishJob.Target(table.id(), tableLocations.get(i).prefix(), options.layoutOf(nameOf(table))));
+        }
+        UUID id = request.call().env().entropy().nextUuid();
+        PublishJob publication = new PublishJob(id, request.databaseId(), request.version(), targets);
+        try (TableHandle target =
+                TableHandle.openForWrite(request.call(), tableLocations.get(0), stores(request.call()))) {
+            PublishOptions publishOptions = PublishOptions.in(request.temporaryDirectory());
+            List<PublishResult> published = new TableSnapshotWriter(
+                            request.call().env(),
+                            target.store(),
+                            target.log(),
+                            publishOptions,
+                            request.cache(),
+                            request.tipCsn())
+                    .publish(publication, request.listener(), request.call().cancellation());
+            List<PublishedTable> results = new ArrayList<>();
+            for (int i = 0; i < published.size(); i++) {
+                results.add(result(request.tables().get(i), published.get(i), target, tableLocations.get(i)));
+            }
+            return results;
+        }
+    }
+
+    @Override
+    public void check(List<TableDef> tables, SnapshotLocation to) {
+        TableOptions options = TableOptions.of(to);
+        options.requireKnownTables(
+                tables.stream().map(DefaultSnapshotProvider::nameOf).toList());
+        TableLocation target = tableLocations(to, tables).get(0);
+        ObjectStores.check(target.root(), target.storeOptions());
+        String manifestStore = target.manifestStoreName();
+        if (manifestStore != null) {
+            ManifestStores.check(manifestStore);
+        }
+        if (!target.isIceberg()) {
+            format(target, options);
+            return;
+        }
+        for (TableDef table : tables) {
+            FileLayout.of(options.layoutOf(nameOf(table)), table, FileSchema.of(table));
+        }
+    }
+
+    /** Looks up a plugin format. Plugin formats do not support layout options. */
+    private static TableFormat format(TableLocation target, TableOptions options) {
+        if (!options.options().isEmpty()) {
+            throw new TarnException(
+                    ErrorCode.INVALID_PARAMETER_VALUE,
+                    "format \"" + target.format() + "\" does not support options "
+                            + new TreeSet<>(options.options().keySet()));
+        }
+        return TableFormats.find(target.format());
+    }
+
+    private static PublishedTable result(
+            TableDef table, PublishResult published, TableHandle handle, TableLocation target) {
+        return new PublishedTable(
+                table.name().toString(),
+                handle.uriOf(target.prefix()),
+                published.version(),
+                published.filesAdded(),
+                published.rows(),
+                published.bytesWritten());
+    }
+
+    private static String nameOf(TableDef table) {
+        return table.name().name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Resolves the location of each table, ignoring layout options. */
+    private static List<TableLocation> tableLocations(SnapshotLocation to, List<TableDef> tables) {
+        SnapshotLocation location = TableOptions.of(to).location();
+        if (tables.size() == 1 && !location.isParent()) {
+            return List.of(TableLocation.ofTable(location));
+        }
+        List<TableLocation> tableLocations = new ArrayList<>();
+        for (TableDef table : tables) {
+            TableLocation target = TableLocation.resolve(location, nameOf(table));
+            if (tableLocations.stream().anyMatch(other -> other.prefix().equals(target.prefix()))) {
+                throw new TarnException(
+                                ErrorCode.INVALID_PARAMETER_VALUE,
+                                "table \"" + table.name() + "\" would share directory \"" + target.prefix() + "\" in \""
+                                        + to + "\" with another table")
+                        .withHint("Publish the tables to different locations.");
+            }
+            tableLocations.add(target);
+        }
+        return tableLocations;
+    }
+
+    /** Resolves a location for reading, tagging or expiry, which only Iceberg tables support. */
+    private static TableLocation resolveIceberg(SnapshotLocation location) {
+        checkIsIceberg(location);
+        return TableLocation.ofTable(location);
+    }
+
+    private static void checkIsIceberg(SnapshotLocation location) {
+        String format = TableLocation.formatOf(location);
+        if (!format.equals(TableFormats.ICEBERG)) {
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "format \"" + format + "\" of table at \"" + location + "\" supports only publishing")
+                    .withHint("Use the format's own tools to read, tag or expire versions.");
+        }
+    }
+
+    @Override
+    public void checkExpirable(SnapshotLocation location) {
+        checkIsIceberg(location);
+    }
+
+    @Override
+    public List<SnapshotInfo> list(SnapshotCall call, SnapshotLocation location) {
+        return translate(location, () -> {
+            try (TableHandle target = TableHandle.openForRead(call, resolveIceberg(location), stores(call))) {
+                return TableHistory.read(target).infos();
+            }
+        });
+    }
+
+    @Override
+    public SnapshotTable open(SnapshotCall call, SnapshotLocation location, VersionSelector version) {
+        return translate(location, () -> openTable(call, location, version));
+    }
+
+    private SnapshotTable openTable(SnapshotCall call, SnapshotLocation location, VersionSelector version) {
+        TableHandle target = TableHandle.openForRead(call, resolveIceberg(location), stores(call));
+        try {
+            TableHistory history = TableHistory.read(target);
+            return new IcebergSnapshotTable(target, history, history.choose(version), call.cancellation());
+        } catch (RuntimeException e) {
+            target.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public void tag(SnapshotCall call, SnapshotLocation location, String tag, VersionSelector version) {
+        changeTags(call, location, tags -> tags.set(tag, version));
+    }
+
+    @Override
+    public void untag(SnapshotCall call, SnapshotLocation location, String tag, boolean ifExists) {
+        changeTags(call, location, tags -> tags.drop(tag, ifExists));
+    }
+
+    private void changeTags(SnapshotCall call, SnapshotLocation location, Consumer<TableTags> change) {
+        translate(location, () -> {
+            try (TableHandle target = TableHandle.openForWrite(call, resolveIceberg(location), stores(call))) {
+                return ConflictRetry.run(target, () -> {
+                    TableTags tags = new TableTags(target, TableHistory.read(target));
+                    call.cancellation().throwIfCancelled();
+                    change.accept(tags);
+                    return true;
+                });
+            }
+        });
+    }
+
+    @Override
+    public ExpiredSnapshots expire(
+            SnapshotCall call, SnapshotLocation location, RetentionPolicy policy, @Nullable Duration orphansOlderThan) {
+        // A publication passes all its options, so strip the layout options.
+        SnapshotLocation table = TableOptions.of(location).location();
+        requireOrphanAge(orphansOlderThan);
+        return translate(location, () -> {
+            try (TableHandle target = TableHandle.openForWrite(call, resolveIceberg(table), stores(call))) {
+                SnapshotExpiry expiry = new SnapshotExpiry(call, target);
+                return ConflictRetry.run(target, () -> expiry.expire(policy, orphansOlderThan));
+            }
+        });
+    }
+
+    /** Validates the orphan age up front, before any version is deleted. */
+    private static void requireOrphanAge(@Nullable Duration orphansOlderThan) {
+        if (orphansOlderThan != null && orphansOlderThan.compareTo(OrphanCollector.MIN_AGE) < 0) {
+            throw new TarnException(
+                            ErrorCode.INVALID_PARAMETER_VALUE,
+                            "option \"orphans_older_than\" must be at least INTERVAL '1' HOUR")
+                    .withHint("Choose an age that exceeds the duration of any publication run.");
+        }
+    }
+
+    @Override
+    public void finalizePending(SnapshotCall call, SnapshotLocation to, List<TableDef> tables) {
+        forEachRegistered(call, to, tables, ManifestLog::getLatestManifestLocation);
+    }
+
+    @Override
+    public void unregister(SnapshotCall call, SnapshotLocation to, List<TableDef> tables) {
+        forEachRegistered(call, to, tables, ManifestLog::unregister);
+    }
+
+    /** Applies an action to each table that uses a manifest store. */
+    private void forEachRegistered(
+            SnapshotCall call,
+            SnapshotLocation to,
+            List<TableDef> tables,
+            BiConsumer<ManifestLog, ManifestTable> action) {
+        for (TableLocation tableLocation : tableLocations(to, tables)) {
+            if (tableLocation.manifestStoreName() == null) {
+                continue;
+            }
+            ManifestNaming naming = tableLocation.isIceberg()
+                    ? ManifestNaming.ICEBERG_PATHS
+                    : TableFormats.find(tableLocation.format()).naming();
+            try (TableHandle target = TableHandle.openForRead(call, tableLocation, stores(call))) {
+                action.accept(target.manifests(), target.table(tableLocation.prefix(), naming));
+            }
+            call.cancellation().throwIfCancelled();
+        }
+    }
+}

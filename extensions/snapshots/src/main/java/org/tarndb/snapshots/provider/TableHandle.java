@@ -1,0 +1,168 @@
+package org.tarndb.snapshots.provider;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.snapshots.iceberg.MetadataLog;
+import org.tarndb.snapshots.iceberg.ObjectStoreFileIO;
+import org.tarndb.snapshots.iceberg.ProtocolMetadataLog;
+import org.tarndb.snapshots.iceberg.PublishedTableOperations;
+import org.tarndb.snapshots.manifest.ExternalManifestLog;
+import org.tarndb.snapshots.manifest.ExternalManifestStore;
+import org.tarndb.snapshots.manifest.ManifestLog;
+import org.tarndb.snapshots.manifest.ManifestNaming;
+import org.tarndb.snapshots.manifest.ManifestTable;
+import org.tarndb.snapshots.manifest.ObjectStoreOnlyLog;
+import org.tarndb.snapshots.manifest.ProtocolListener;
+import org.tarndb.snapshots.objectstore.ObjectInfo;
+import org.tarndb.snapshots.objectstore.ObjectStore;
+import org.tarndb.snapshots.objectstore.StoreCancellation;
+import org.tarndb.snapshots.objectstore.StoreErrors;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.snapshot.SnapshotCall;
+
+/** The open object store and manifest log of a table location, scoped to one call. */
+final class TableHandle implements AutoCloseable {
+    private final TableLocation tableLocation;
+    private final ResourceCache.Lease<ObjectStore> objectLease;
+    /** A view whose requests abort when the call is canceled. */
+    private final ObjectStore store;
+    /** A view whose requests get a grace period after cancellation. */
+    private final ObjectStore commitStore;
+
+    private final GracePeriod grace;
+    private final ResourceCache.@Nullable Lease<ExternalManifestStore> manifestLease;
+    private final ManifestLog manifests;
+    private final MetadataLog log;
+
+    private TableHandle(
+            SnapshotCall call,
+            TableLocation tableLocation,
+            ResourceCache.Lease<ObjectStore> objectLease,
+            ResourceCache.@Nullable Lease<ExternalManifestStore> manifestLease) {
+        ProtocolListener warnings = new WarningFormatter(call.warnings());
+        this.tableLocation = tableLocation;
+        this.objectLease = objectLease;
+        this.manifestLease = manifestLease;
+        this.grace = new GracePeriod(call.env(), call.cancellation());
+        this.store =
+                objectLease.get().withCancellation(new StoreCancellation(call.cancellation(), grace.cancellation()));
+        this.commitStore = objectLease.get().withCancellation(StoreCancellation.of(grace.cancellation()));
+        this.manifests = manifestLease == null
+                ? new ObjectStoreOnlyLog(warnings)
+                : new ExternalManifestLog(manifestLease.get(), call.env().entropy(), warnings);
+        this.log = new ProtocolMetadataLog(store, commitStore, manifests, tableLocation.authority(), call.env());
+    }
+
+    /**
+     * Opens the stores and verifies that the object store supports conditional puts.
+     *
+     * @throws TarnException OBJECT_STORE_FAILED, OBJECT_STORE_UNSAFE, MANIFEST_STORE_FAILED or INVALID_PARAMETER_VALUE
+     */
+    static TableHandle openForWrite(SnapshotCall call, TableLocation tableLocation, StoreCache stores) {
+        return open(call, tableLocation, stores, store -> stores.probes().check(store, tableLocation.storeOptions()));
+    }
+
+    /** Opens the stores without the probe, which would need write permission. */
+    static TableHandle openForRead(SnapshotCall call, TableLocation tableLocation, StoreCache stores) {
+        return open(call, tableLocation, stores, store -> {});
+    }
+
+    @FunctionalInterface
+    private interface StoreCheck {
+        void check(ObjectStore store) throws IOException;
+    }
+
+    private static TableHandle open(
+            SnapshotCall call, TableLocation tableLocation, StoreCache stores, StoreCheck check) {
+        call.cancellation().throwIfCancelled();
+        ResourceCache.Lease<ObjectStore> objects = null;
+        try {
+            objects = stores.objects(tableLocation);
+            check.check(objects.get().withCancellation(StoreCancellation.of(call.cancellation())));
+            call.cancellation().throwIfCancelled();
+            return new TableHandle(call, tableLocation, objects, stores.manifests(tableLocation));
+        } catch (IOException e) {
+            close(objects);
+            throw StoreErrors.ioFailure("connect to object store", tableLocation.root(), e);
+        } catch (RuntimeException | Error e) {
+            close(objects);
+            throw e;
+        }
+    }
+
+    private static void close(ResourceCache.@Nullable Lease<ObjectStore> objects) {
+        if (objects != null) {
+            objects.close();
+        }
+    }
+
+    ObjectStore store() {
+        return store;
+    }
+
+    MetadataLog log() {
+        return log;
+    }
+
+    ManifestLog manifests() {
+        return manifests;
+    }
+
+    ManifestTable table() {
+        return table(store, tableLocation.prefix(), ManifestNaming.ICEBERG_PATHS);
+    }
+
+    /** Returns a commit target for any table in the same stores. */
+    ManifestTable table(String prefix, ManifestNaming naming) {
+        return table(commitStore, prefix, naming);
+    }
+
+    private static ManifestTable table(ObjectStore objects, String prefix, ManifestNaming naming) {
+        return new ManifestTable(new ObjectStoreFileIO(objects).location(prefix), objects, prefix, naming);
+    }
+
+    /** Returns the table's absolute URI. */
+    String uri() {
+        return uriOf(tableLocation.prefix());
+    }
+
+    /** Returns the absolute URI of any table in the same store. */
+    String uriOf(String prefix) {
+        return store.uriOf(prefix.substring(0, prefix.length() - 1)).toString();
+    }
+
+    /** Returns the size of the object at an Iceberg location, or 0 if it does not exist. */
+    long sizeOf(String location) {
+        try {
+            return store.head(new ObjectStoreFileIO(store).key(location))
+                    .map(ObjectInfo::sizeBytes)
+                    .orElse(0L);
+        } catch (IOException e) {
+            throw StoreErrors.ioFailure("stat file", location, e);
+        }
+    }
+
+    /** Returns the latest metadata version, or 0 if the table does not exist. */
+    long latestVersion() {
+        return log.latest(tableLocation.prefix())
+                .map(MetadataLog.Version::version)
+                .orElse(0L);
+    }
+
+    PublishedTableOperations operations() {
+        return new PublishedTableOperations(store, log, tableLocation.prefix());
+    }
+
+    TableLocation location() {
+        return tableLocation;
+    }
+
+    @Override
+    public void close() {
+        try (objectLease;
+                manifestLease;
+                grace) {
+            // Closes every resource even if one of them throws.
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package org.tarndb.snapshots.table;
+
+import java.time.OffsetDateTime;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.snapshots.parquet.ParquetTableReader;
+import org.tarndb.snapshots.schema.FileColumn;
+import org.tarndb.snapshots.schema.RowConverter;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Tree;
+import org.tarndb.txn.snapshot.PublishPhase;
+
+/**
+ * Changes found by comparing every published row with the table. This is the fallback when the previous version is not
+ * in memory, for example after a restart. It uses one bit per table row and one per published row.
+ */
+final class FileScanChanges implements Changes {
+    private final Tree<byte[]> after;
+    private final RowSearch search;
+    private final RowConverter rows;
+    private final SnapshotFiles files;
+    private final TableProgress progress;
+    private final List<FileColumn> columns;
+    /** The positions of the key columns in a file row. */
+    private final int[] keyPositions;
+    /** The table rows that are already published, indexed by rank in key order. */
+    private final BitSet unchanged = new BitSet();
+
+    private final Map<String, BitSet> deletions = new HashMap<>();
+    private long toDelete;
+
+    FileScanChanges(SourceTable version, SnapshotFiles files, List<LiveFile> published, TableProgress progress) {
+        this.after = version.rows();
+        if (after.size() > Integer.MAX_VALUE) {
+            throw new TarnException(
+                            ErrorCode.LIMIT_EXCEEDED,
+                            "table with " + after.size() + " rows is too large to compare with its published files")
+                    .withHint("Publish the table to another location.");
+        }
+        this.search = new RowSearch(after);
+        this.rows = version.converter();
+        this.files = files;
+        this.progress = progress;
+        this.columns = rows.schema().columns();
+        this.keyPositions = rows.schema().keyFieldIds().stream()
+                .mapToInt(rows.schema()::indexOf)
+                .toArray();
+        progress.begin(
+                PublishPhase.COMPARING,
+                published.stream().mapToLong(LiveFile::rows).sum());
+        published.forEach(this::compare);
+    }
+
+    private void compare(LiveFile file) {
+        BitSet deleted = files.deletedPositions(file);
+        BitSet added = new BitSet();
+        try (ParquetTableReader reader = files.open(file.data(), columns, List.of(), columns)) {
+            while (reader.next()) {
+                progress.countRow();
+                int position = Math.toIntExact(reader.position());
+                if (!deleted.get(position) && !markIfUnchanged(reader.row(), file)) {
+                    added.set(position);
+                }
+            }
+        }
+        toDelete += added.cardinality();
+        deletions.put(file.location(), added);
+    }
+
+    private boolean markIfUnchanged(@Nullable Object[] published, LiveFile file) {
+        @Nullable Object[] keyValues = new @Nullable Object[keyPositions.length];
+        for (int i = 0; i < keyPositions.length; i++) {
+            keyValues[i] = published[keyPositions[i]];
+        }
+        byte[] key = rows.keyOf(keyValues);
+        byte[] row = search.find(key);
+        if (row == null || !isSame(published, rows.convert(key, row))) {
+            return false;
+        }
+        int rank = (int) search.rank();
+        if (unchanged.get(rank)) {
+            throw new TarnException(
+                            ErrorCode.SNAPSHOT_CORRUPTED,
+                            "duplicate row key in published file \"" + file.location() + "\"")
+                    .withHint("Publish the table to another location.");
+        }
+        unchanged.set(rank);
+        return true;
+    }
+
+    private static boolean isSame(@Nullable Object[] published, @Nullable Object[] current) {
+        for (int i = 0; i < current.length; i++) {
+            if (!isSame(published[i], current[i])) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Compares values exactly, so -0.0 differs from 0.0. UTC offsets are compared in their own column. */
+    private static boolean isSame(@Nullable Object published, @Nullable Object current) {
+        if (published instanceof byte[] bytes && current instanceof byte[] otherBytes) {
+            return Arrays.equals(bytes, otherBytes);
+        }
+        if (published instanceof OffsetDateTime timestamp && current instanceof OffsetDateTime other) {
+            return timestamp.isEqual(other);
+        }
+        return Objects.equals(published, current);
+    }
+
+    @Override
+    public long rowsToWrite() {
+        return after.size() - unchanged.cardinality();
+    }
+
+    @Override
+    public long rowsToDelete() {
+        return toDelete;
+    }
+
+    @Override
+    public void forEachRowToWrite(BiConsumer<byte[], byte[]> action) {
+        Cursor<byte[]> cursor = after.cursor(KeyRange.all());
+        for (int rank = 0; cursor.next(); rank++) {
+            if (!unchanged.get(rank)) {
+                action.accept(cursor.key(), cursor.value());
+            }
+        }
+    }
+
+    @Override
+    public void addDeletions(LiveFile file, BitSet deleted) {
+        deleted.or(deletions.getOrDefault(file.location(), new BitSet()));
+    }
+}

@@ -1,0 +1,39 @@
+package org.tarndb.snapshots.table;
+
+import java.util.List;
+import java.util.UUID;
+import org.tarndb.snapshots.layout.LayoutOptions;
+import org.tarndb.storage.version.DatabaseVersion;
+
+/**
+ * A set of tables to publish from one database version.
+ *
+ * @param id recorded in each table's snapshot so that readers can match them
+ * @param version the confirmed version to publish
+ */
+public record PublishJob(UUID id, String databaseId, DatabaseVersion version, List<Target> targets) {
+    /**
+     * A table and its destination.
+     *
+     * @param table the destination key prefix, with a trailing slash
+     */
+    public record Target(long tableId, String table, LayoutOptions layout) {
+        /** Creates an unpartitioned target in row key order. */
+        public Target(long tableId, String table) {
+            this(tableId, table, LayoutOptions.NONE);
+        }
+
+        public Target {
+            if (!table.endsWith("/")) {
+                throw new IllegalArgumentException("prefix \"" + table + "\" must end with a slash");
+            }
+        }
+    }
+
+    public PublishJob {
+        targets = List.copyOf(targets);
+        if (targets.isEmpty() || targets.stream().map(Target::table).distinct().count() < targets.size()) {
+            throw new IllegalArgumentException("targets must be non-empty and have distinct locations");
+        }
+    }
+}

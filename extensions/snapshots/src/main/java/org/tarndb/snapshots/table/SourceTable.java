@@ -1,0 +1,8 @@
+package org.tarndb.snapshots.table;
+
+import org.tarndb.snapshots.schema.RowConverter;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.tree.Tree;
+
+/** The definition and rows of a table in the version being published. */
+record SourceTable(TableDef table, Tree<byte[]> rows, RowConverter converter) {}

@@ -1,0 +1,165 @@
+package org.tarndb.txn.publication;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.PublicationDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.snapshot.SnapshotProvider;
+
+/**
+ * The scheduler of a database's publications, with one worker per publication in the confirmed catalog.
+ *
+ * <p>A supervisor thread, started when the first publication appears, starts, updates and stops workers as the catalog
+ * changes. Thread-safe.
+ */
+public final class PublicationScheduler implements AutoCloseable {
+    private final String database;
+    private final Env env;
+    private final Supplier<DatabaseVersion> confirmed;
+    private final Supplier<SnapshotProvider> provider;
+    private final Publisher publisher;
+
+    @GuardedBy("this")
+    private final Map<Long, PublicationWorker> workers = new TreeMap<>();
+
+    /** Workers of dropped publications that are still deleting their manifest store rows. */
+    @GuardedBy("this")
+    private final List<PublicationWorker> dropping = new ArrayList<>();
+
+    /** Whether the supervisor thread has been started. Written under the commit latch. */
+    private volatile boolean supervised;
+
+    /** Written under the commit latch. */
+    private volatile @Nullable Catalog lastCatalog;
+
+    /** Catalogs awaiting the supervisor, queued so that even a short-lived publication is cleaned up. */
+    private final Queue<Catalog> catalogs = new ConcurrentLinkedQueue<>();
+
+    private volatile boolean closed;
+    /** Set when a catalog is queued or the scheduler is closed. */
+    private volatile Signal changed = new Signal();
+
+    public PublicationScheduler(
+            String database,
+            Env env,
+            Supplier<DatabaseVersion> confirmed,
+            Supplier<SnapshotProvider> provider,
+            RequestMaker requests) {
+        this.database = database;
+        this.env = env;
+        this.confirmed = confirmed;
+        this.provider = provider;
+        this.publisher = new Publisher(env, confirmed, provider, requests);
+    }
+
+    public void confirmed(DatabaseVersion version) {
+        Catalog catalog = version.catalog();
+        boolean relevant = supervised || !catalog.publications().isEmpty();
+        if (relevant && catalog != lastCatalog) {
+            lastCatalog = catalog;
+            catalogs.add(catalog);
+            changed.set();
+        }
+        if (relevant && !supervised) {
+            supervise();
+        }
+    }
+
+    public void start() {
+        confirmed(confirmed.get());
+    }
+
+    private void supervise() {
+        try {
+            env.threads().start("tarn-publications of " + database, this::run);
+            supervised = true;
+        } catch (OutOfMemoryError e) {
+            supervised = false; // do not fail the commit; the next commit retries
+        }
+    }
+
+    private void run() {
+        while (!closed) {
+            Signal signal = changed;
+            if (signal.isSet()) {
+                changed = new Signal(); // reset before draining so that no wakeup is lost
+            } else {
+                env.waits().awaitUninterruptibly(signal);
+                continue;
+            }
+            for (Catalog catalog; (catalog = catalogs.poll()) != null; ) {
+                reconcile(catalog);
+            }
+        }
+    }
+
+    private synchronized void reconcile(Catalog catalog) {
+        if (closed) {
+            return;
+        }
+        List<Long> droppedIds = new ArrayList<>(workers.keySet());
+        for (PublicationDef publication : catalog.publications().values()) {
+            List<TableDef> tables = publication.tableIds().stream()
+                    .map(catalog::table)
+                    .filter(Objects::nonNull)
+                    .toList();
+            droppedIds.remove(publication.id());
+            PublicationWorker worker = workers.get(publication.id());
+            if (worker == null) {
+                worker = new PublicationWorker(env, confirmed, provider, publisher, publication, tables);
+                workers.put(publication.id(), worker);
+                worker.start(database, this::onWorkerExit);
+            } else {
+                worker.change(publication, tables);
+            }
+        }
+        for (long id : droppedIds) {
+            PublicationWorker worker = workers.remove(id);
+            if (worker != null) {
+                dropping.add(worker);
+                worker.drop();
+            }
+        }
+    }
+
+    private synchronized void onWorkerExit(PublicationWorker worker) {
+        dropping.remove(worker);
+    }
+
+    public synchronized List<PublicationStatus> statuses() {
+        return Stream.concat(workers.values().stream(), dropping.stream())
+                .map(PublicationWorker::status)
+                .sorted(Comparator.comparingLong(status -> status.definition().id()))
+                .toList();
+    }
+
+    public Publisher publisher() {
+        return publisher;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        synchronized (this) {
+            dropping.addAll(workers.values());
+            workers.clear();
+            dropping.forEach(worker -> worker.stop("database \"" + database + "\" was closed"));
+            dropping.clear();
+        }
+        changed.set();
+    }
+}
