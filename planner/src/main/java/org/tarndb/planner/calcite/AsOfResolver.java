@@ -66,8 +66,8 @@ final class AsOfResolver {
         List<Integer> parameterIndexes = new ArrayList<>();
         Values row = new Values(List.of(new RowConstructor(List.of(value), value.position())), value.position());
         PlannedQuery planned = new QueryCompilation(schema, context, parameters, TableTerms::ofColumns)
-                .plan(planning -> {
-                    SqlNode query = new QueryToSql(planning).query(row);
+                .plan(compilation -> {
+                    SqlNode query = new QueryToSql(compilation).query(row);
                     query.accept(new SqlBasicVisitor<Void>() {
                         @Override
                         public @Nullable Void visit(SqlDynamicParam parameter) {

@@ -3,6 +3,7 @@ package org.tarndb.planner.calcite;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
@@ -37,21 +38,21 @@ import org.tarndb.storage.error.ErrorCode;
 /** The translation of INSERT, UPDATE and DELETE to Calcite queries that select the affected rows and new values. */
 final class DmlToSql {
     private final QueryToSql queries;
-    private final QueryCompilation planning;
+    private final QueryCompilation compilation;
     private final TableDef table;
 
-    private DmlToSql(TableDef table, QueryCompilation planning) {
+    private DmlToSql(TableDef table, QueryCompilation compilation) {
         this.table = table;
-        this.planning = planning;
-        this.queries = new QueryToSql(planning);
+        this.compilation = compilation;
+        this.queries = new QueryToSql(compilation);
     }
 
-    static SqlNode insert(Insert insert, QueryCompilation planning) {
+    static SqlNode insert(Insert insert, QueryCompilation compilation) {
         rejectIfPresent("RETURNING", insert.returning());
         if (insert.onConflict() != null) {
             throw StatementErrors.unsupported("ON CONFLICT", insert.onConflict());
         }
-        TableDef table = planning.target(insert.table());
+        TableDef table = compilation.target(insert.table());
         List<ColumnDef> targets = new ArrayList<>();
         for (Identifier name : insert.columns()) {
             targets.add(table.columns().get(TargetResolver.column(table, name)));
@@ -63,7 +64,7 @@ final class DmlToSql {
         if (source == null) {
             throw StatementErrors.unsupported("INSERT DEFAULT VALUES as a query", insert);
         }
-        return new DmlToSql(table, planning).source(source, targets);
+        return new DmlToSql(table, compilation).source(source, targets);
     }
 
     private static void rejectIfPresent(String feature, List<? extends Node> nodes) {
@@ -84,9 +85,9 @@ final class DmlToSql {
             for (int i = 0; i < row.values().size(); i++) {
                 cells.add(value(row.values().get(i), targets.get(i)));
             }
-            rows.add(SqlStdOperatorTable.ROW.createCall(SqlPositions.position(row), cells));
+            rows.add(SqlStdOperatorTable.ROW.createCall(SqlNodes.position(row), cells));
         }
-        return SqlStdOperatorTable.VALUES.createCall(SqlPositions.position(values), rows);
+        return SqlStdOperatorTable.VALUES.createCall(SqlNodes.position(values), rows);
     }
 
     private static void checkWidth(int values, int columns, Node node) {
@@ -125,7 +126,7 @@ final class DmlToSql {
 
     private void typeParameter(Expression value, ColumnDef target) {
         if (value instanceof Parameter parameter) {
-            planning.parameters().declareIfAbsent(parameter.index(), ParameterInference.widen(target.type()));
+            compilation.parameters().declareIfAbsent(parameter.index(), ParameterInference.widen(target.type()));
         }
     }
 
@@ -140,14 +141,14 @@ final class DmlToSql {
                 : new SqlParser().parseExpression(column.defaultSql());
     }
 
-    static SqlNode update(Update update, QueryCompilation planning) {
+    static SqlNode update(Update update, QueryCompilation compilation) {
         rejectIfPresent("RETURNING", update.returning());
-        TableDef table = planning.target(update.table());
-        return new DmlToSql(table, planning).translateUpdate(update);
+        TableDef table = compilation.target(update.table());
+        return new DmlToSql(table, compilation).translateUpdate(update);
     }
 
     private SqlNode translateUpdate(Update update) {
-        SqlParserPos pos = SqlPositions.position(update);
+        SqlParserPos pos = SqlNodes.position(update);
         Identifier name = update.alias() == null ? update.table().last() : update.alias();
         List<SqlNode> items = rowColumns(name, pos);
         for (Assignment assignment : update.assignments()) {
@@ -192,7 +193,7 @@ final class DmlToSql {
 
     /** Builds a scalar subquery for one column of a multicolumn subquery. The NUL prefix avoids name collisions. */
     private SqlNode columnOf(ScalarSubquery query, int column, int columns) {
-        SqlParserPos pos = SqlPositions.position(query);
+        SqlParserPos pos = SqlNodes.position(query);
         List<SqlNode> operands = new ArrayList<>();
         operands.add(queries.query(query.query()));
         operands.add(new SqlIdentifier("\u0000q", pos));
@@ -204,20 +205,20 @@ final class DmlToSql {
         return SqlStdOperatorTable.SCALAR_QUERY.createCall(pos, select(List.of(selectedColumn), from, null, pos));
     }
 
-    static SqlNode delete(Delete delete, QueryCompilation planning) {
+    static SqlNode delete(Delete delete, QueryCompilation compilation) {
         rejectIfPresent("RETURNING", delete.returning());
-        TableDef table = planning.target(delete.table());
-        return new DmlToSql(table, planning).translateDelete(delete);
+        TableDef table = compilation.target(delete.table());
+        return new DmlToSql(table, compilation).translateDelete(delete);
     }
 
     /** Builds the query for DELETE. A USING clause becomes EXISTS, so each target row is selected at most once. */
     private SqlNode translateDelete(Delete delete) {
-        SqlParserPos pos = SqlPositions.position(delete);
+        SqlParserPos pos = SqlNodes.position(delete);
         Identifier name = delete.alias() == null ? delete.table().last() : delete.alias();
         SqlNode where = queries.expressions().translateNullable(delete.where());
         SqlNode using = queries.from(delete.using());
         if (using != null) {
-            SqlNode dummyColumn = org.apache.calcite.sql.SqlLiteral.createExactNumeric("1", pos);
+            SqlNode dummyColumn = SqlLiteral.createExactNumeric("1", pos);
             where = SqlStdOperatorTable.EXISTS.createCall(pos, select(List.of(dummyColumn), using, where, pos));
         }
         return select(rowColumns(name, pos), target(delete.alias(), name, pos), where, pos);

@@ -85,7 +85,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
     }
 
     private SqlNode call(SqlOperator operator, Expression node, Expression... operands) {
-        return operator.createCall(SqlPositions.position(node), translateAll(List.of(operands)));
+        return operator.createCall(SqlNodes.position(node), translateAll(List.of(operands)));
     }
 
     @Override
@@ -96,9 +96,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
     @Override
     public SqlNode visitAtTimeZone(AtTimeZone node) {
         return functions.call(
-                Operators.AT_TIME_ZONE,
-                SqlPositions.position(node),
-                translateAll(List.of(node.operand(), node.zone())));
+                Operators.AT_TIME_ZONE, SqlNodes.position(node), translateAll(List.of(node.operand(), node.zone())));
     }
 
     @Override
@@ -122,7 +120,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
         for (int i = chain.size() - 1; i >= 0; i--) {
             BinaryExpression binary = chain.get(i);
             result = operator(binary.operator())
-                    .createCall(SqlPositions.position(binary), result, translate(binary.right()));
+                    .createCall(SqlNodes.position(binary), result, translate(binary.right()));
         }
         return result;
     }
@@ -140,7 +138,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
 
     @Override
     public SqlNode visitCaseExpression(CaseExpression node) {
-        SqlParserPos pos = SqlPositions.position(node);
+        SqlParserPos pos = SqlNodes.position(node);
         List<SqlNode> whens = new ArrayList<>();
         List<SqlNode> thens = new ArrayList<>();
         for (WhenClause branch : node.branches()) {
@@ -159,7 +157,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
     @Override
     public SqlNode visitCast(Cast node) {
         return SqlStdOperatorTable.CAST.createCall(
-                SqlPositions.position(node), translate(node.operand()), SqlTypeNames.typeSpec(node.type()));
+                SqlNodes.position(node), translate(node.operand()), SqlNodes.typeSpec(node.type()));
     }
 
     @Override
@@ -192,7 +190,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
 
     @Override
     public SqlNode visitExists(Exists node) {
-        return SqlStdOperatorTable.EXISTS.createCall(SqlPositions.position(node), queries.query(node.query()));
+        return SqlStdOperatorTable.EXISTS.createCall(SqlNodes.position(node), queries.query(node.query()));
     }
 
     @Override
@@ -207,7 +205,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
 
     @Override
     public SqlNode visitInList(InList node) {
-        SqlParserPos pos = SqlPositions.position(node);
+        SqlParserPos pos = SqlNodes.position(node);
         SqlNode result;
         if (node.operand() instanceof RowConstructor || node.values().size() == 1) {
             List<SqlNode> equalities = new ArrayList<>();
@@ -226,7 +224,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
     @Override
     public SqlNode visitInQuery(InQuery node) {
         SqlOperator operator = node.negated() ? SqlStdOperatorTable.NOT_IN : SqlStdOperatorTable.IN;
-        return operator.createCall(SqlPositions.position(node), translate(node.operand()), queries.query(node.query()));
+        return operator.createCall(SqlNodes.position(node), translate(node.operand()), queries.query(node.query()));
     }
 
     @Override
@@ -273,7 +271,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
     public SqlNode visitLogicalExpression(LogicalExpression node) {
         SqlOperator operator =
                 node.operator() == LogicalOperator.AND ? SqlStdOperatorTable.AND : SqlStdOperatorTable.OR;
-        return balanced(operator, translateAll(node.operands()), SqlPositions.position(node));
+        return balanced(operator, translateAll(node.operands()), SqlNodes.position(node));
     }
 
     /** Combines operands into a balanced binary tree, which limits the depth of Calcite's recursive traversals. */
@@ -295,7 +293,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
 
     @Override
     public SqlNode visitParameter(Parameter node) {
-        return new SqlDynamicParam(node.index(), SqlPositions.position(node));
+        return new SqlDynamicParam(node.index(), SqlNodes.position(node));
     }
 
     @Override
@@ -309,17 +307,17 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
             case GREATER -> any ? SqlStdOperatorTable.SOME_GT : SqlStdOperatorTable.ALL_GT;
             case GREATER_OR_EQUAL -> any ? SqlStdOperatorTable.SOME_GE : SqlStdOperatorTable.ALL_GE;
         };
-        return operator.createCall(SqlPositions.position(node), translate(node.left()), queries.query(node.query()));
+        return operator.createCall(SqlNodes.position(node), translate(node.left()), queries.query(node.query()));
     }
 
     @Override
     public SqlNode visitRowConstructor(RowConstructor node) {
-        return SqlStdOperatorTable.ROW.createCall(SqlPositions.position(node), translateAll(node.values()));
+        return SqlStdOperatorTable.ROW.createCall(SqlNodes.position(node), translateAll(node.values()));
     }
 
     @Override
     public SqlNode visitScalarSubquery(ScalarSubquery node) {
-        return SqlStdOperatorTable.SCALAR_QUERY.createCall(SqlPositions.position(node), queries.query(node.query()));
+        return SqlStdOperatorTable.SCALAR_QUERY.createCall(SqlNodes.position(node), queries.query(node.query()));
     }
 
     @Override

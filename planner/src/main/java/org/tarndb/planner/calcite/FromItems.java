@@ -8,6 +8,7 @@ import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
 
+/** Accessors for the names of FROM items other than joins. */
 final class FromItems {
     private FromItems() {}
 

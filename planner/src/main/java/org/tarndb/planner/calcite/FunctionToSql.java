@@ -3,6 +3,7 @@ package org.tarndb.planner.calcite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.sql.SqlFunctionCategory;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -70,7 +71,7 @@ final class FunctionToSql {
     }
 
     SqlNode function(FunctionCall node) {
-        SqlParserPos pos = SqlPositions.position(node);
+        SqlParserPos pos = SqlNodes.position(node);
         SqlNode call = operator(SqlNodes.identifier(node.name()))
                 .createCall(
                         node.distinct() ? SqlSelectKeyword.DISTINCT.symbol(pos) : null,
@@ -108,7 +109,7 @@ final class FunctionToSql {
         List<SqlNode> arguments = node.star() ? List.of(SqlLiteral.createExactNumeric("1", pos)) : arguments(node, pos);
         List<SqlNode> filtered = new ArrayList<>(arguments);
         if (!filtered.isEmpty()) {
-            SqlNode condition = expressions.translate(java.util.Objects.requireNonNull(node.filter()));
+            SqlNode condition = expressions.translate(Objects.requireNonNull(node.filter()));
             filtered.set(
                     0,
                     new SqlCase(
@@ -136,7 +137,7 @@ final class FunctionToSql {
 
     private static SqlNode fieldName(Expression original, SqlNode translated) {
         return original instanceof ColumnReference word && word.name().isSimple()
-                ? field(word.name().last().text(), SqlPositions.position(word))
+                ? field(word.name().last().text(), SqlNodes.position(word))
                 : translated;
     }
 
@@ -145,7 +146,7 @@ final class FunctionToSql {
     }
 
     SqlNode extract(Extract node) {
-        SqlParserPos pos = SqlPositions.position(node);
+        SqlParserPos pos = SqlNodes.position(node);
         String field = node.field().toUpperCase(Locale.ROOT);
         boolean fractional = field.equals("SECOND") || field.equals("EPOCH");
         return call(
@@ -165,7 +166,7 @@ final class FunctionToSql {
         if (node.characters() != null) {
             arguments.add(expressions.translate(node.characters()));
         }
-        return call(name, SqlPositions.position(node), arguments);
+        return call(name, SqlNodes.position(node), arguments);
     }
 
     SqlNode specialValue(SpecialValue node) {
@@ -175,7 +176,7 @@ final class FunctionToSql {
         if (node.kind() == SpecialValue.Kind.CURRENT_ROLE) {
             name = "CURRENT_USER";
         }
-        return call(name, SqlPositions.position(node), List.of());
+        return call(name, SqlNodes.position(node), List.of());
     }
 
     private SqlNodeList sortKeys(List<SortItem> items, SqlParserPos pos) {
@@ -191,7 +192,7 @@ final class FunctionToSql {
 
     /** Translates a window specification. {@code name} is null unless it is defined in a WINDOW clause. */
     SqlWindow window(WindowSpecification window, @Nullable SqlIdentifier name) {
-        SqlParserPos pos = SqlPositions.position(window);
+        SqlParserPos pos = SqlNodes.position(window);
         WindowFrame frame = window.frame();
         SqlNode lower = frame == null ? null : bound(frame.start());
         SqlNode upper = frame == null || frame.end() == null ? null : bound(frame.end());
@@ -224,7 +225,7 @@ final class FunctionToSql {
     }
 
     private SqlNode bound(FrameBound bound) {
-        SqlParserPos pos = SqlPositions.position(bound);
+        SqlParserPos pos = SqlNodes.position(bound);
         return switch (bound.kind()) {
             case UNBOUNDED_PRECEDING -> SqlWindow.createUnboundedPreceding(pos);
             case UNBOUNDED_FOLLOWING -> SqlWindow.createUnboundedFollowing(pos);

@@ -1,5 +1,7 @@
 package org.tarndb.planner.calcite;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,11 +40,8 @@ import org.tarndb.txn.view.VersionReadView;
 final class IndexExpressionCache {
     private final InformationSchema informationSchema;
     /** Entries are dropped when their table definition is collected, so values must not refer to it. */
-    private final com.github.benmanes.caffeine.cache.Cache<TableDef, TableTerms> cache =
-            com.github.benmanes.caffeine.cache.Caffeine.newBuilder()
-                    .weakKeys()
-                    .executor(Runnable::run)
-                    .build();
+    private final Cache<TableDef, TableTerms> cache =
+            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
 
     IndexExpressionCache(InformationSchema informationSchema) {
         this.informationSchema = informationSchema;
@@ -66,8 +65,8 @@ final class IndexExpressionCache {
         CatalogSchema schema = new CatalogSchema(catalog, informationSchema);
         Map<Long, IndexConditions> conditions = new HashMap<>();
         for (IndexDef index : indexes) {
-            QueryCompilation planning = new QueryCompilation(schema, context, TableTerms::ofColumns);
-            RelNode rel = planning.toRel(unused -> new QueryToSql(planning).query(query(table, index)));
+            QueryCompilation compilation = new QueryCompilation(schema, context, TableTerms::ofColumns);
+            RelNode rel = compilation.toRel(unused -> new QueryToSql(compilation).query(query(table, index)));
             conditions.put(index.id(), conditions(index, rel));
         }
         return TableTerms.of(table, conditions);

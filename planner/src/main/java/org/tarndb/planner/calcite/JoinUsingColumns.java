@@ -43,7 +43,7 @@ final class JoinUsingColumns {
         if (tables == null) {
             return null;
         }
-        SqlParserPos pos = SqlPositions.position(name);
+        SqlParserPos pos = SqlNodes.position(name);
         List<SqlNode> columns = new ArrayList<>();
         tables.forEach(table -> columns.add(new SqlIdentifier(List.of(table, name.text()), pos)));
         return columns.size() == 1 ? columns.get(0) : CoalesceOperator.INSTANCE.createCall(pos, columns);

@@ -8,6 +8,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.Literal.DateTimeKind;
 import org.tarndb.planner.analyzer.IntervalParser;
+import org.tarndb.planner.analyzer.LiteralBinder;
 import org.tarndb.planner.calcite.operator.TypedLiteral;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.Casts;
@@ -24,7 +25,7 @@ final class LiteralToSql {
     private LiteralToSql() {}
 
     static SqlNode toSql(Literal literal) {
-        SqlParserPos pos = SqlPositions.position(literal);
+        SqlParserPos pos = SqlNodes.position(literal);
         if (literal instanceof Literal.NullLiteral) {
             return SqlLiteral.createNull(pos);
         }
@@ -52,7 +53,7 @@ final class LiteralToSql {
     }
 
     static org.tarndb.planner.expr.Literal bind(Literal literal) {
-        org.tarndb.planner.expr.Literal bound = org.tarndb.planner.analyzer.LiteralBinder.bind(literal);
+        org.tarndb.planner.expr.Literal bound = LiteralBinder.bind(literal);
         if (bound != null) {
             return bound;
         }
@@ -73,7 +74,7 @@ final class LiteralToSql {
             return SqlType.DATE;
         }
         if (literal.kind() == DateTimeKind.TIME) {
-            return org.tarndb.planner.analyzer.LiteralBinder.TIME;
+            return LiteralBinder.TIME;
         }
         return literal.withTimeZone() || ZONED.matcher(literal.text()).matches()
                 ? SqlType.TIMESTAMP_TZ

@@ -24,6 +24,7 @@ import org.tarndb.planner.calcite.schema.TypeMapping;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.optimizer.PhysicalPlanner;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
+import org.tarndb.planner.optimizer.rewrite.ColumnPruner;
 import org.tarndb.planner.optimizer.rewrite.JoinOrder;
 import org.tarndb.planner.optimizer.rewrite.LogicalRules;
 import org.tarndb.planner.optimizer.rewrite.SubqueryRewriter;
@@ -142,7 +143,7 @@ final class QueryCompilation {
 
     PlannedQuery plan(QueryPlanner.Translation translation) {
         SqlNode query = translation.translate(this);
-        query.accept(new NumericParameters(parameters));
+        query.accept(new ParameterInference.NumericParameters(parameters));
         Set<String> realNames = collectRealNames(query);
         SqlToRel conversion = new SqlToRel(
                 schema.with(asOfVersions.versions(), tableSnapshots.relations()), context.schema(), parameters);
@@ -184,7 +185,7 @@ final class QueryCompilation {
         TableStatistics statistics = new TableStatistics(context.view(), earlier, terms);
         RelNode rel = LogicalRules.apply(SubqueryRewriter.rewrite(converted));
         rel = new JoinOrder(new RowEstimator(statistics)).apply(rel);
-        rel = LogicalRules.apply(org.tarndb.planner.optimizer.rewrite.ColumnPruner.prune(rel));
+        rel = LogicalRules.apply(ColumnPruner.prune(rel));
         return new PhysicalPlanner(statistics, new RowEstimator(statistics), context.access()).plan(rel);
     }
 

@@ -37,12 +37,12 @@ public final class QueryPlanner {
     }
 
     public PlannedQuery planQuery(Query query, PlanContext context) {
-        return newCompilation(context).plan(planning -> new QueryToSql(planning).query(query));
+        return newCompilation(context).plan(compilation -> new QueryToSql(compilation).query(query));
     }
 
     /** Plans the source of an INSERT. It outputs one value per target column, not yet cast to the column type. */
     public PlannedQuery planInsert(Insert insert, PlanContext context) {
-        return newCompilation(context).plan(planning -> DmlToSql.insert(insert, planning));
+        return newCompilation(context).plan(compilation -> DmlToSql.insert(insert, compilation));
     }
 
     /**
@@ -50,12 +50,12 @@ public final class QueryPlanner {
      * order, not yet cast to the column types. With a FROM clause, a row appears once per join match.
      */
     public PlannedQuery planUpdate(Update update, PlanContext context) {
-        return newCompilation(context).plan(planning -> DmlToSql.update(update, planning));
+        return newCompilation(context).plan(compilation -> DmlToSql.update(update, compilation));
     }
 
     /** Plans the source of a DELETE. It outputs the encoded key and the encoded row, once for each row to delete. */
     public PlannedQuery planDelete(Delete delete, PlanContext context) {
-        return newCompilation(context).plan(planning -> DmlToSql.delete(delete, planning));
+        return newCompilation(context).plan(compilation -> DmlToSql.delete(delete, compilation));
     }
 
     /**
@@ -66,8 +66,8 @@ public final class QueryPlanner {
         PlannedQuery planned;
         try {
             planned = newCompilation(context)
-                    .plan(planning -> new QueryToSql(planning)
-                            .query(new LockingQueryRewriter(query, tables, planning::columnNames).rewrite()));
+                    .plan(compilation -> new QueryToSql(compilation)
+                            .query(new LockingQueryRewriter(query, tables, compilation::columnNames).rewrite()));
         } catch (TarnException e) {
             if (e.code() == ErrorCode.GROUPING_ERROR) {
                 throw LockClauses.unsupportedWith(query, "aggregate functions");
@@ -102,6 +102,6 @@ public final class QueryPlanner {
 
     /** A function that produces the Calcite syntax tree of a statement. */
     interface Translation {
-        SqlNode translate(QueryCompilation planning);
+        SqlNode translate(QueryCompilation compilation);
     }
 }

@@ -72,8 +72,7 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
 
     @Override
     public SqlNode visitExplicitTable(ExplicitTable node) {
-        return SqlStdOperatorTable.EXPLICIT_TABLE.createCall(
-                SqlPositions.position(node), SqlNodes.identifier(node.name()));
+        return SqlStdOperatorTable.EXPLICIT_TABLE.createCall(SqlNodes.position(node), SqlNodes.identifier(node.name()));
     }
 
     @Override
@@ -82,7 +81,7 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
             throw StatementErrors.unsupported(
                     "FOR " + node.locks().get(0).strength(), node.locks().get(0));
         }
-        SqlParserPos pos = SqlPositions.position(node);
+        SqlParserPos pos = SqlNodes.position(node);
         SqlNode body = query(node.body());
         if (node.with() != null) {
             body = new SqlWith(pos, commonTables(node.with()), body);
@@ -116,7 +115,7 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
     private SqlNodeList commonTables(With with) {
         List<SqlNode> items = new ArrayList<>();
         for (CommonTable table : with.tables()) {
-            SqlParserPos pos = SqlPositions.position(table);
+            SqlParserPos pos = SqlNodes.position(table);
             items.add(new SqlWithItem(
                     pos,
                     SqlNodes.identifier(table.name()),
@@ -124,11 +123,11 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
                     query(table.query()),
                     SqlLiteral.createBoolean(with.recursive(), pos)));
         }
-        return new SqlNodeList(items, SqlPositions.position(with));
+        return new SqlNodeList(items, SqlNodes.position(with));
     }
 
     SqlNode sortKey(SortItem item) {
-        SqlParserPos pos = SqlPositions.position(item);
+        SqlParserPos pos = SqlNodes.position(item);
         SqlNode key = expressions.translate(item.expression());
         if (item.descending()) {
             key = SqlStdOperatorTable.DESC.createCall(pos, key);
@@ -159,7 +158,7 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
     }
 
     private SqlNode select(Select node) {
-        SqlParserPos pos = SqlPositions.position(node);
+        SqlParserPos pos = SqlNodes.position(node);
         return new SqlSelect(
                 pos,
                 node.distinct() ? SqlNodeList.of(SqlSelectKeyword.DISTINCT.symbol(pos)) : SqlNodeList.EMPTY.clone(pos),
@@ -181,7 +180,7 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
     }
 
     SqlNode selectItem(SelectItem item) {
-        SqlParserPos pos = SqlPositions.position(item);
+        SqlParserPos pos = SqlNodes.position(item);
         if (item instanceof SelectItem.AllColumns all) {
             return all.qualifier() == null
                     ? SqlIdentifier.star(pos)
@@ -221,7 +220,7 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
         if (groupBy == null) {
             return null;
         }
-        SqlParserPos pos = SqlPositions.position(groupBy);
+        SqlParserPos pos = SqlNodes.position(groupBy);
         List<SqlNode> elements = new ArrayList<>();
         for (GroupingElement element : groupBy.elements()) {
             elements.add(grouping(element));
@@ -233,7 +232,7 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
     }
 
     private SqlNode grouping(GroupingElement element) {
-        SqlParserPos pos = SqlPositions.position(element);
+        SqlParserPos pos = SqlNodes.position(element);
         if (element instanceof GroupingElement.GroupingSet set) {
             return groupingSet(set);
         }
@@ -254,7 +253,7 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
 
     private SqlNode groupingSet(GroupingElement.GroupingSet set) {
         List<SqlNode> columns = expressions.translateAll(set.expressions());
-        SqlParserPos pos = SqlPositions.position(set);
+        SqlParserPos pos = SqlNodes.position(set);
         return switch (columns.size()) {
             case 0 -> new SqlNodeList(pos);
             case 1 -> columns.get(0);
@@ -269,16 +268,16 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
             case INTERSECT -> node.all() ? SqlStdOperatorTable.INTERSECT_ALL : SqlStdOperatorTable.INTERSECT;
             case EXCEPT -> node.all() ? SqlStdOperatorTable.EXCEPT_ALL : SqlStdOperatorTable.EXCEPT;
         };
-        return operator.createCall(SqlPositions.position(node), query(node.left()), query(node.right()));
+        return operator.createCall(SqlNodes.position(node), query(node.left()), query(node.right()));
     }
 
     @Override
     public SqlNode visitValues(Values node) {
         List<SqlNode> rows = new ArrayList<>();
         for (RowConstructor row : node.rows()) {
-            rows.add(SqlStdOperatorTable.ROW.createCall(
-                    SqlPositions.position(row), expressions.translateAll(row.values())));
+            rows.add(
+                    SqlStdOperatorTable.ROW.createCall(SqlNodes.position(row), expressions.translateAll(row.values())));
         }
-        return SqlStdOperatorTable.VALUES.createCall(SqlPositions.position(node), rows);
+        return SqlStdOperatorTable.VALUES.createCall(SqlNodes.position(node), rows);
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.calcite;
 
+import java.math.BigDecimal;
 import java.time.OffsetDateTime;
 import java.util.List;
 import org.tarndb.parser.ast.expression.Expression;
@@ -79,7 +80,7 @@ final class SnapshotArguments {
 
     private static long number(Literal.ExactNumber number) {
         long version = number.value().longValue();
-        if (version <= 0 || number.value().compareTo(java.math.BigDecimal.valueOf(version)) != 0) {
+        if (version <= 0 || number.value().compareTo(BigDecimal.valueOf(version)) != 0) {
             throw invalid("invalid snapshot version " + number.value().toPlainString(), number)
                     .withHint("Versions are numbered from 1.");
         }

@@ -53,7 +53,7 @@ final class TableToSql implements TableReferenceVisitor<SqlNode> {
         AsOf asOf = node.asOf();
         SqlIdentifier table = asOf == null
                 ? SqlNodes.identifier(node.name())
-                : new SqlIdentifier(queries.compilation().path(node.name(), asOf), SqlPositions.position(node.name()));
+                : new SqlIdentifier(queries.compilation().path(node.name(), asOf), SqlNodes.position(node.name()));
         return withAlias(table, node.alias());
     }
 
@@ -61,7 +61,7 @@ final class TableToSql implements TableReferenceVisitor<SqlNode> {
     public SqlNode visitDerivedTable(DerivedTable node) {
         SqlNode query = queries.query(node.query());
         if (node.lateral()) {
-            query = SqlStdOperatorTable.LATERAL.createCall(SqlPositions.position(node), query);
+            query = SqlStdOperatorTable.LATERAL.createCall(SqlNodes.position(node), query);
         }
         return withAlias(query, node.alias());
     }
@@ -71,7 +71,7 @@ final class TableToSql implements TableReferenceVisitor<SqlNode> {
         if (!SnapshotArguments.isSnapshot(node)) {
             throw StatementErrors.unsupported("table function \"" + node.name() + "\"", node);
         }
-        SqlIdentifier table = new SqlIdentifier(queries.compilation().path(node), SqlPositions.position(node));
+        SqlIdentifier table = new SqlIdentifier(queries.compilation().path(node), SqlNodes.position(node));
         TableAlias named =
                 node.alias() != null ? node.alias() : new TableAlias(node.name().last(), List.of(), node.position());
         return withAlias(table, named);
@@ -79,7 +79,7 @@ final class TableToSql implements TableReferenceVisitor<SqlNode> {
 
     @Override
     public SqlNode visitJoin(Join node) {
-        SqlParserPos pos = SqlPositions.position(node);
+        SqlParserPos pos = SqlNodes.position(node);
         JoinConditionType conditionType = JoinConditionType.NONE;
         SqlNode condition = null;
         if (node.on() != null) {

@@ -39,7 +39,7 @@ final class TargetResolver {
                             "column \"" + name.text() + "\" of table \""
                                     + table.name().name() + "\" does not exist",
                             name)
-                    .withHint(SpellingHints.suggest(
+                    .withHint(ValidationErrors.suggest(
                             name.text(),
                             table.columns().stream()
                                     .map(column -> column.name())

@@ -1,16 +1,26 @@
 package org.tarndb.planner.calcite;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.calcite.runtime.CalciteContextException;
 import org.apache.calcite.runtime.CalciteException;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.planner.calcite.operator.Operators;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -138,11 +148,11 @@ final class ValidationErrors {
             Pattern.compile("No match found for function signature (.*?)\\((.*)\\)", Pattern.DOTALL);
 
     /** Creates an error at the position of a syntax node. */
-    static TarnException error(ErrorCode code, String message, org.tarndb.parser.ast.Node node) {
+    static TarnException error(ErrorCode code, String message, Node node) {
         return withPosition(new TarnException(code, message), node);
     }
 
-    static TarnException withPosition(TarnException error, org.tarndb.parser.ast.Node node) {
+    static TarnException withPosition(TarnException error, Node node) {
         return error.withPosition(node.position().line(), node.position().column());
     }
 
@@ -150,7 +160,7 @@ final class ValidationErrors {
         if (!(error instanceof CalciteContextException located)) {
             return translate(error, error);
         }
-        TarnException translated = translate(error, java.util.Objects.requireNonNullElse(located.getCause(), error));
+        TarnException translated = translate(error, Objects.requireNonNullElse(located.getCause(), error));
         return located.getPosLine() > 0
                 ? translated.withPosition(located.getPosLine(), located.getPosColumn())
                 : translated;
@@ -175,7 +185,7 @@ final class ValidationErrors {
                             ErrorCode.UNDEFINED_COLUMN,
                             "column \"" + cleanUp(column.group(1)) + "\" does not exist",
                             error)
-                    .withHint(SpellingHints.suggest(name, columnNames()));
+                    .withHint(suggest(name, columnNames()));
         }
         Matcher function = FUNCTION.matcher(text);
         if (function.matches()) {
@@ -184,8 +194,7 @@ final class ValidationErrors {
                             "function " + function.group(1) + "("
                                     + cleanUp(function.group(2)).replaceAll("[<>]", "") + ") does not exist",
                             error)
-                    .withHint(SpellingHints.suggest(
-                            function.group(1), org.tarndb.planner.calcite.operator.Operators.functionNames()));
+                    .withHint(suggest(function.group(1), Operators.functionNames()));
         }
         return new TarnException(ErrorCode.INVALID_QUERY, "invalid query: " + cleanUp(text), error);
     }
@@ -216,14 +225,14 @@ final class ValidationErrors {
     private TarnException undefinedObject(String name) {
         if (isQualifier(name) || fromNames().stream().noneMatch(from -> from.contains(lastPart(name)))) {
             return new TarnException(ErrorCode.UNDEFINED_TABLE, "missing FROM-clause entry for table \"" + name + "\"")
-                    .withHint(SpellingHints.suggest(name, tableNames()));
+                    .withHint(suggest(name, tableNames()));
         }
         return isSchema(name) ? undefinedSchema(name, catalog) : undefinedTable(lastPart(name), catalog, schema);
     }
 
     static TarnException undefinedSchema(String name, Catalog catalog) {
         return new TarnException(ErrorCode.UNDEFINED_SCHEMA, "schema \"" + name + "\" does not exist")
-                .withHint(SpellingHints.suggest(name, catalog.schemas()));
+                .withHint(suggest(name, catalog.schemas()));
     }
 
     static TarnException undefinedTable(String name, Catalog catalog, String schema) {
@@ -233,7 +242,7 @@ final class ValidationErrors {
                 .map(TableName::name)
                 .toList();
         return new TarnException(ErrorCode.UNDEFINED_TABLE, "table \"" + name + "\" does not exist")
-                .withHint(SpellingHints.suggest(name, names));
+                .withHint(suggest(name, names));
     }
 
     private boolean isQualifier(String name) {
@@ -278,5 +287,70 @@ final class ValidationErrors {
             }
         }
         return names;
+    }
+
+    /** Returns a hint that suggests the most similar other name, or null if no name is close enough. */
+    static @Nullable String suggest(String name, Collection<String> names) {
+        String best = "";
+        int bestDistance = Math.min(name.length(), Math.max(1, name.length() / 3) + 1);
+        for (String candidate : names) {
+            int distance = distance(name.toUpperCase(Locale.ROOT), candidate.toUpperCase(Locale.ROOT));
+            if (distance < bestDistance && !candidate.equals(name)) {
+                bestDistance = distance;
+                best = candidate;
+            }
+        }
+        return best.isEmpty() ? null : "Did you mean \"" + best + "\"?";
+    }
+
+    /** Returns the Levenshtein edit distance between two strings. */
+    private static int distance(String a, String b) {
+        int[] row = new int[b.length() + 1];
+        for (int j = 0; j < row.length; j++) {
+            row[j] = j;
+        }
+        for (int i = 1; i <= a.length(); i++) {
+            int diagonal = row[0];
+            row[0] = i;
+            for (int j = 1; j <= b.length(); j++) {
+                int substitution = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+                diagonal = row[j];
+                row[j] = Math.min(substitution, Math.min(row[j], row[j - 1]) + 1);
+            }
+        }
+        return row[b.length()];
+    }
+
+    /** A visitor that collects the table names and aliases in all FROM clauses of a statement. */
+    private static final class FromNames extends SqlBasicVisitor<Void> {
+        private final List<List<String>> names = new ArrayList<>();
+
+        private FromNames() {}
+
+        static List<List<String>> of(SqlNode query) {
+            FromNames visitor = new FromNames();
+            query.accept(visitor);
+            return visitor.names;
+        }
+
+        @Override
+        public @Nullable Void visit(SqlCall call) {
+            if (call instanceof SqlSelect select && select.getFrom() != null) {
+                from(select.getFrom());
+            }
+            return super.visit(call);
+        }
+
+        private void from(SqlNode node) {
+            if (node instanceof SqlIdentifier id) {
+                names.add(id.names);
+            } else if (node instanceof SqlJoin join) {
+                from(join.getLeft());
+                from(join.getRight());
+            } else if (node.getKind() == SqlKind.AS) {
+                from(((SqlCall) node).operand(0));
+                from(((SqlCall) node).operand(1));
+            }
+        }
     }
 }

@@ -5,7 +5,10 @@ import org.tarndb.storage.type.SqlType;
 
 /** A node of a physical plan. Plans are immutable, so any number of threads can execute one concurrently. */
 public interface Plan {
-    List<Plan> inputs();
+    /** Returns the child nodes. The default is for leaves. */
+    default List<Plan> inputs() {
+        return List.of();
+    }
 
     List<SqlType> outputTypes();
 

@@ -1,9 +1,12 @@
 package org.tarndb.planner.exec;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.vector.Batch;
+import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 
 /** A node that evaluates a list of expressions for each input row. */
@@ -41,5 +44,35 @@ public record Project(Plan input, List<CompiledExpr> expressions) implements Pla
     @Override
     public Operator open(ExecutionContext context) {
         return new ProjectOperator(input.open(context), expressions, context);
+    }
+
+    private static final class ProjectOperator implements Operator {
+        private final Operator input;
+        private final List<CompiledExpr> expressions;
+        private final ExecutionContext context;
+
+        ProjectOperator(Operator input, List<CompiledExpr> expressions, ExecutionContext context) {
+            this.input = input;
+            this.expressions = expressions;
+            this.context = context;
+        }
+
+        @Override
+        public @Nullable Batch next() {
+            Batch batch = input.next();
+            if (batch == null) {
+                return null;
+            }
+            ColumnVector[] columns = new ColumnVector[expressions.size()];
+            for (int i = 0; i < columns.length; i++) {
+                columns[i] = expressions.get(i).evaluate(batch, context);
+            }
+            return batch.withColumns(columns);
+        }
+
+        @Override
+        public void close() {
+            input.close();
+        }
     }
 }

@@ -37,7 +37,7 @@ final class BooleanTestEvaluator extends CompiledExpr {
             };
         }
         if (function == Function.NOT) {
-            Nulls.copyNulls(input, operands, result);
+            copyNulls(input, operands, result);
         }
         return result;
     }

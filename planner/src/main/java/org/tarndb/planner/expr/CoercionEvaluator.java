@@ -61,6 +61,6 @@ final class CoercionEvaluator extends CompiledExpr {
             int position = input.position(row);
             doubles[position] = longs[position];
         }
-        Nulls.copyNulls(input, from, to);
+        copyNulls(input, from, to);
     }
 }

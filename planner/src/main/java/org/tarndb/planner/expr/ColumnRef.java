@@ -1,5 +1,8 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.vector.Batch;
+import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 
 /** A reference to an input column by its zero-based index. */
@@ -7,5 +10,19 @@ public record ColumnRef(int index, SqlType type, boolean nullable) implements Ex
     @Override
     public String toString() {
         return "$" + index;
+    }
+
+    static final class ColumnEvaluator extends CompiledExpr {
+        private final int index;
+
+        ColumnEvaluator(ColumnRef column) {
+            super(column);
+            this.index = column.index();
+        }
+
+        @Override
+        public ColumnVector evaluate(Batch input, EvaluationContext context) {
+            return input.column(index);
+        }
     }
 }

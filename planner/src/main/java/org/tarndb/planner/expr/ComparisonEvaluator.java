@@ -57,7 +57,7 @@ final class ComparisonEvaluator extends CompiledExpr {
             result.setAllNull();
             return result;
         }
-        Nulls.unionNulls(input, a, b, result);
+        unionNulls(input, a, b, result);
         switch (commonType.representation()) {
             case LONG -> compareLongs(input, ((LongVector) a).values(), ((LongVector) b).values(), result.values());
             case DOUBLE ->

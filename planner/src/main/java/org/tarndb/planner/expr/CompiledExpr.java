@@ -9,7 +9,7 @@ import org.tarndb.storage.type.Representation;
 
 /** An expression compiled for evaluation over batches. Immutable and thread-safe. */
 public abstract class CompiledExpr {
-    private static final Batch ONE_ROW = Batch.of(new ColumnVector[0], 1);
+    static final Batch ONE_ROW = Batch.of(new ColumnVector[0], 1);
 
     private final Expr source;
 
@@ -71,5 +71,24 @@ public abstract class CompiledExpr {
     @Override
     public final String toString() {
         return source.toString();
+    }
+
+    /** Sets each selected row of {@code to} to NULL if it is NULL in {@code from}. */
+    static void copyNulls(Batch input, ColumnVector from, ColumnVector to) {
+        if (!from.mayHaveNulls()) {
+            return;
+        }
+        for (int row = 0; row < input.size(); row++) {
+            int position = input.position(row);
+            if (from.isNull(position)) {
+                to.setNull(position);
+            }
+        }
+    }
+
+    /** Sets each selected row of {@code to} to NULL if either operand is NULL. */
+    static void unionNulls(Batch input, ColumnVector a, ColumnVector b, ColumnVector to) {
+        copyNulls(input, a, to);
+        copyNulls(input, b, to);
     }
 }

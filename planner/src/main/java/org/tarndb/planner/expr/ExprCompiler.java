@@ -1,13 +1,16 @@
 package org.tarndb.planner.expr;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.ConstantContext;
+import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function;
 import org.tarndb.planner.function.ScalarFunctions;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -18,7 +21,6 @@ import org.tarndb.storage.type.TypeKind;
  * time. If folding fails, as for {@code 1 / 0}, the error is deferred until a row needs the value.
  */
 public final class ExprCompiler {
-    private static final Batch ONE_ROW = Batch.of(new ColumnVector[0], 1);
 
     private ExprCompiler() {}
 
@@ -53,7 +55,8 @@ public final class ExprCompiler {
             return new PerBatchEvaluator(node);
         }
         try {
-            Object value = node.evaluate(ONE_ROW, ConstantContext.INSTANCE).get(0);
+            Object value = node.evaluate(CompiledExpr.ONE_ROW, ConstantContext.INSTANCE)
+                    .get(0);
             return new ConstantEvaluator(expr, node.representation(), value);
         } catch (TarnException e) {
             return new PerBatchEvaluator(node);
@@ -65,28 +68,28 @@ public final class ExprCompiler {
             return new ConstantEvaluator(literal, literal.type().representation(), literal.value());
         }
         if (expr instanceof ColumnRef column) {
-            return new ColumnEvaluator(column);
+            return new ColumnRef.ColumnEvaluator(column);
         }
         if (expr instanceof ParameterRef parameter) {
-            return new ParameterEvaluator(parameter);
+            return new ParameterRef.ParameterEvaluator(parameter);
         }
         if (expr instanceof CorrelationRef variable) {
-            return new CorrelationEvaluator(variable);
+            return new CorrelationRef.CorrelationEvaluator(variable);
         }
         if (expr instanceof CastExpr cast) {
-            return CastCompiler.compile(cast);
+            return CastExpr.compile(cast);
         }
         if (expr instanceof Logical logical) {
-            return new LogicalEvaluator(logical);
+            return new Logical.LogicalEvaluator(logical);
         }
         if (expr instanceof Case caseExpr) {
-            return new CaseEvaluator(caseExpr);
+            return new Case.CaseEvaluator(caseExpr);
         }
         if (expr instanceof Coalesce coalesce) {
-            return new CoalesceEvaluator(coalesce);
+            return new Coalesce.CoalesceEvaluator(coalesce);
         }
         if (expr instanceof InSet in) {
-            return InSetCompiler.compile(in);
+            return InSet.compile(in);
         }
         return compileCall((Call) expr);
     }
@@ -134,6 +137,65 @@ public final class ExprCompiler {
             return expr.type().kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE
                     || Exprs.children(expr).stream()
                             .anyMatch(child -> child.type().kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE);
+        }
+    }
+
+    /** A literal or the result of constant folding. */
+    private static final class ConstantEvaluator extends CompiledExpr {
+        private final Representation representation;
+        private final @Nullable Object value;
+
+        ConstantEvaluator(Expr source, Representation representation, @Nullable Object value) {
+            super(source);
+            this.representation = representation;
+            this.value = value;
+        }
+
+        @Nullable
+        Object value() {
+            return value;
+        }
+
+        @Override
+        public Representation representation() {
+            return representation;
+        }
+
+        @Override
+        boolean isConstant() {
+            return true;
+        }
+
+        @Override
+        public ColumnVector evaluate(Batch input, EvaluationContext context) {
+            return ColumnVector.constant(representation, value, input.positions());
+        }
+    }
+
+    /** An evaluator that computes a row-independent expression once per non-empty batch. */
+    private static final class PerBatchEvaluator extends CompiledExpr {
+
+        private final CompiledExpr node;
+
+        PerBatchEvaluator(CompiledExpr node) {
+            super(node.source());
+            this.node = node;
+        }
+
+        @Override
+        public Representation representation() {
+            return node.representation();
+        }
+
+        @Override
+        public ColumnVector evaluate(Batch input, EvaluationContext context) {
+            if (input.size() == 0) {
+                return ColumnVector.of(node.representation(), input.positions());
+            }
+            ColumnVector singleValue = node.evaluate(ONE_ROW, context);
+            return input.positions() == 1
+                    ? singleValue
+                    : ColumnVector.constant(singleValue.representation(), singleValue.get(0), input.positions());
         }
     }
 }

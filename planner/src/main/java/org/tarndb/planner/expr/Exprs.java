@@ -3,7 +3,10 @@ package org.tarndb.planner.expr;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
+import org.tarndb.planner.function.Function;
+import org.tarndb.storage.type.TypeKind;
 
 /** Utilities for traversing and rewriting expressions. */
 public final class Exprs {
@@ -70,7 +73,7 @@ public final class Exprs {
     }
 
     /** Returns a copy of an expression with its column references renumbered. */
-    public static Expr shiftColumns(Expr expr, java.util.function.IntUnaryOperator newIndex) {
+    public static Expr shiftColumns(Expr expr, IntUnaryOperator newIndex) {
         if (expr instanceof ColumnRef column) {
             return new ColumnRef(newIndex.applyAsInt(column.index()), column.type(), column.nullable());
         }
@@ -83,5 +86,54 @@ public final class Exprs {
             destination.set(column.index());
         }
         children(expr).forEach(child -> collectColumns(child, destination));
+    }
+
+    /**
+     * Returns whether an expression may depend on anything other than its input row, such as a parameter, the clock or
+     * the session time zone. The check is conservative: false guarantees that it does not.
+     */
+    public static boolean dependsOnSession(Expr expr) {
+        return nodeDependsOnSession(expr) || children(expr).stream().anyMatch(Exprs::dependsOnSession);
+    }
+
+    private static boolean nodeDependsOnSession(Expr expr) {
+        if (expr instanceof ParameterRef || expr instanceof CorrelationRef) {
+            return true;
+        }
+        if (expr instanceof CastExpr cast) {
+            return isZoned(cast) != isZoned(cast.operand());
+        }
+        if (expr instanceof Call call) {
+            return call.function().volatility() != Function.Volatility.IMMUTABLE || mixesZoned(valueArguments(call));
+        }
+        if (expr instanceof Case || expr instanceof Coalesce) {
+            return children(expr).stream()
+                    .anyMatch(child -> child.type().kind() != TypeKind.BOOLEAN
+                            && child.type().kind() != TypeKind.NULL
+                            && isZoned(child) != isZoned(expr));
+        }
+        return expr instanceof InSet && mixesZoned(children(expr));
+    }
+
+    /** Returns the arguments of a call, excluding a leading datetime field name. */
+    private static List<Expr> valueArguments(Call call) {
+        return switch (call.function()) {
+            case EXTRACT, DATE_TRUNC, TIMESTAMP_ADD, TIMESTAMP_DIFF ->
+                call.arguments().subList(1, call.arguments().size());
+            default -> call.arguments();
+        };
+    }
+
+    /** Returns whether a timestamp with time zone is mixed with a value that is converted using the session zone. */
+    private static boolean mixesZoned(List<Expr> exprs) {
+        return exprs.stream().anyMatch(Exprs::isZoned)
+                && exprs.stream().anyMatch(other -> switch (other.type().kind()) {
+                    case DATE, TIME, TIMESTAMP, CHAR, VARCHAR -> true;
+                    default -> false;
+                });
+    }
+
+    private static boolean isZoned(Expr expr) {
+        return expr.type().kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE;
     }
 }

@@ -99,7 +99,7 @@ public final class NormalForm {
         if (cast.operand().type().equals(cast.type())) {
             return cast.operand();
         }
-        if (!(cast.operand() instanceof Literal) || SessionUse.dependsOnSession(cast)) {
+        if (!(cast.operand() instanceof Literal) || Exprs.dependsOnSession(cast)) {
             return cast;
         }
         try {

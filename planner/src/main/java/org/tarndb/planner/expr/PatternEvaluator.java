@@ -1,6 +1,7 @@
 package org.tarndb.planner.expr;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function;
@@ -39,7 +40,7 @@ final class PatternEvaluator extends CompiledExpr {
             }
             String pattern = text(vectors[1], i);
             String option = vectors.length > optionArgument ? text(vectors[optionArgument], i) : null;
-            if (cached == null || !cached.pattern.equals(pattern) || !java.util.Objects.equals(option, cached.option)) {
+            if (cached == null || !cached.pattern.equals(pattern) || !Objects.equals(option, cached.option)) {
                 cached = new CachedPattern(pattern, option, TextPattern.compile(function, pattern, option));
             }
             String replacement = function == Function.REGEXP_REPLACE ? text(vectors[2], i) : "";

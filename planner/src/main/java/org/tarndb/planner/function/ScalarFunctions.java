@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** The lookup of scalar function implementations. */
 public final class ScalarFunctions {
@@ -22,17 +23,14 @@ public final class ScalarFunctions {
         return switch (resultType.representation()) {
             case LONG -> withIntegerResult(function, resultType);
             case DOUBLE -> withDoubleResult(function, resultType);
-            case OBJECT ->
-                resultType.kind() == org.tarndb.storage.type.TypeKind.DECIMAL
-                        ? withDecimalResult(function, resultType)
-                        : function;
+            case OBJECT -> resultType.kind() == TypeKind.DECIMAL ? withDecimalResult(function, resultType) : function;
             case BOOLEAN -> function;
         };
     }
 
     private static @Nullable ScalarFunction find(Function function, List<SqlType> types, SqlType type) {
         ScalarFunction found = TextFunctions.find(function, types);
-        found = found != null ? found : TextShaping.find(function);
+
         found = found != null ? found : NumberFunctions.find(function, types, type);
         found = found != null ? found : MathFunctions.find(function);
         found = found != null ? found : DateTimeFunctions.find(function, types, type);

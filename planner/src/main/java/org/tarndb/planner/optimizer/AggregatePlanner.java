@@ -9,20 +9,27 @@ import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AggregateCall;
+import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlAggFunction;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.calcite.schema.CatalogTable;
+import org.tarndb.planner.calcite.schema.TypeMapping;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.aggregate.AggregateFunction;
 import org.tarndb.planner.exec.scan.CountRows;
 import org.tarndb.planner.exec.sort.Limit;
+import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.optimizer.predicate.CorrelationScope;
 import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 
 /**
  * The planner for aggregation. It uses hash aggregation, with shortcuts for {@code count(*)} of a whole table and for
@@ -58,7 +65,7 @@ final class AggregatePlanner {
                 aggregate.getGroupSet().asList(),
                 groupingSets(aggregate),
                 aggregate.getAggCallList().stream()
-                        .map(AggregateCalls::convertCall)
+                        .map(AggregatePlanner::convertCall)
                         .toList(),
                 rows);
         double perRow =
@@ -83,7 +90,7 @@ final class AggregatePlanner {
         }
         AggregateCall call = aggregate.getAggCallList().get(0);
         RelNode input = aggregate.getInput();
-        while (input instanceof org.apache.calcite.rel.core.Project project && !project.containsOver()) {
+        while (input instanceof Project project && !project.containsOver()) {
             input = project.getInput();
         }
         boolean allRows = call.getAggregation().getKind() == SqlKind.COUNT
@@ -122,5 +129,71 @@ final class AggregatePlanner {
                 rex.makeExactLiteral(BigDecimal.ONE));
         Candidate candidate = planner.plan(first, RequiredProperties.NONE, scope);
         return candidate.plan() instanceof Limit ? hashAggregate(aggregate, candidate, true) : null;
+    }
+
+    static org.tarndb.planner.exec.aggregate.AggregateCall convertCall(AggregateCall call) {
+        return new org.tarndb.planner.exec.aggregate.AggregateCall(
+                convertFunction(call.getAggregation(), call.getArgList().size()),
+                call.getArgList(),
+                call.isDistinct(),
+                call.filterArg < 0 ? org.tarndb.planner.exec.aggregate.AggregateCall.NO_FILTER : call.filterArg,
+                sortKeys(call.getCollation().getFieldCollations()),
+                TypeMapping.fromCalcite(call.getType()));
+    }
+
+    static List<SortKey> sortKeys(List<RelFieldCollation> collations) {
+        return collations.stream().map(AggregatePlanner::sortKey).toList();
+    }
+
+    /** Converts a sort key. By default, NULL sorts above all other values. */
+    static SortKey sortKey(RelFieldCollation collation) {
+        boolean descending = collation.getDirection().isDescending();
+        boolean nullsFirst = switch (collation.nullDirection) {
+            case FIRST -> true;
+            case LAST -> false;
+            case UNSPECIFIED -> descending;
+        };
+        return new SortKey(collation.getFieldIndex(), descending, nullsFirst);
+    }
+
+    static AggregateFunction convertFunction(SqlAggFunction function, int arguments) {
+        return switch (function.getKind()) {
+            case COUNT -> arguments == 0 ? AggregateFunction.COUNT_STAR : AggregateFunction.COUNT;
+            case SUM -> AggregateFunction.SUM;
+            case SUM0 -> AggregateFunction.SUM0;
+            case AVG -> AggregateFunction.AVG;
+            case MIN -> isBooleanAggregate(function) ? AggregateFunction.EVERY : AggregateFunction.MIN;
+            case MAX -> isBooleanAggregate(function) ? AggregateFunction.ANY : AggregateFunction.MAX;
+            case STDDEV_POP -> AggregateFunction.STDDEV_POP;
+            case STDDEV_SAMP -> AggregateFunction.STDDEV_SAMP;
+            case VAR_POP -> AggregateFunction.VAR_POP;
+            case VAR_SAMP -> AggregateFunction.VAR_SAMP;
+            case SINGLE_VALUE -> AggregateFunction.SINGLE_VALUE;
+            case ANY_VALUE -> AggregateFunction.ANY_VALUE;
+            case LISTAGG -> AggregateFunction.LISTAGG;
+            case GROUPING -> AggregateFunction.GROUPING;
+            case GROUP_ID -> AggregateFunction.GROUP_ID;
+            default -> functionByName(function.getName());
+        };
+    }
+
+    /** Recognizes the boolean aggregates, which Calcite classifies as MIN and MAX. */
+    private static boolean isBooleanAggregate(SqlAggFunction function) {
+        return switch (function.getName()) {
+            case "EVERY", "SOME", "BOOL_AND", "BOOL_OR", "LOGICAL_AND", "LOGICAL_OR" -> true;
+            default -> false;
+        };
+    }
+
+    private static AggregateFunction functionByName(String name) {
+        return switch (name) {
+            case "EVERY", "BOOL_AND" -> AggregateFunction.EVERY;
+            case "SOME", "ANY", "BOOL_OR" -> AggregateFunction.ANY;
+            case "STDDEV" -> AggregateFunction.STDDEV_SAMP;
+            case "VARIANCE" -> AggregateFunction.VAR_SAMP;
+            default ->
+                throw new TarnException(
+                        ErrorCode.FEATURE_NOT_SUPPORTED, "aggregate function " + name + " is not supported");
+        };
     }
 }

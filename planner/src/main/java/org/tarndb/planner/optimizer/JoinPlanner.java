@@ -13,13 +13,16 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.calcite.schema.CatalogTable;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.join.HashJoin;
 import org.tarndb.planner.exec.join.JoinKind;
 import org.tarndb.planner.exec.join.NestedLoopJoin;
+import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.optimizer.predicate.CorrelationScope;
@@ -164,8 +167,7 @@ final class JoinPlanner {
                             .allMatch(key -> key.column() >= offset && key.column() < offset + count);
             if (canPushOrder) {
                 required = required.withOrder(task.required.order().stream()
-                        .map(key -> new org.tarndb.planner.exec.sort.SortKey(
-                                key.column() - offset, key.descending(), key.nullsFirst()))
+                        .map(key -> new SortKey(key.column() - offset, key.descending(), key.nullsFirst()))
                         .toList());
             } else {
                 required = RequiredProperties.NONE;
@@ -236,12 +238,12 @@ final class JoinPlanner {
     /** Rewrites a join condition as a filter on the inner input that reads the outer row from a variable. */
     private static RexNode toInnerFilter(Request task, RexNode conjunct, boolean swap, CorrelationId variable) {
         int leftFields = task.leftFields();
-        return conjunct.accept(new org.apache.calcite.rex.RexShuttle() {
+        return conjunct.accept(new RexShuttle() {
             @Override
-            public RexNode visitInputRef(org.apache.calcite.rex.RexInputRef input) {
+            public RexNode visitInputRef(RexInputRef input) {
                 boolean right = input.getIndex() >= leftFields;
                 int index = right ? input.getIndex() - leftFields : input.getIndex();
-                RexNode field = new org.apache.calcite.rex.RexInputRef(index, input.getType());
+                RexNode field = new RexInputRef(index, input.getType());
                 return right == swap ? Rels.toCorrelated(field, side(task, swap), variable) : field;
             }
         });

@@ -5,7 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Correlate;
+import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Intersect;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Minus;
@@ -17,6 +19,7 @@ import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.TableSpool;
 import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.core.Values;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.calcite.schema.TypeMapping;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.ValuesScan;
@@ -51,7 +54,7 @@ public final class PhysicalPlanner {
 
     private record Request(RelNode rel, RequiredProperties required, CorrelationScope scope) {
         @Override
-        public boolean equals(@org.jspecify.annotations.Nullable Object other) {
+        public boolean equals(@Nullable Object other) {
             return other instanceof Request that
                     && rel == that.rel
                     && scope == that.scope
@@ -110,7 +113,7 @@ public final class PhysicalPlanner {
     }
 
     private Candidate choose(RelNode rel, RequiredProperties required, CorrelationScope scope) {
-        if (rel instanceof Project || rel instanceof org.apache.calcite.rel.core.Filter || rel instanceof TableScan) {
+        if (rel instanceof Project || rel instanceof Filter || rel instanceof TableScan) {
             return projections.plan(rel, required, scope);
         }
         if (rel instanceof Join join) {
@@ -119,7 +122,7 @@ public final class PhysicalPlanner {
         if (rel instanceof Correlate correlate) {
             return joins.planCorrelate(correlate, required, scope);
         }
-        if (rel instanceof org.apache.calcite.rel.core.Aggregate aggregate) {
+        if (rel instanceof Aggregate aggregate) {
             return aggregates.plan(aggregate, required, scope);
         }
         if (rel instanceof Sort sort) {

@@ -25,7 +25,7 @@ final class SortPlanner {
     }
 
     Candidate plan(Sort sort, RequiredProperties required, CorrelationScope scope) {
-        List<SortKey> keys = AggregateCalls.sortKeys(sort.getCollation().getFieldCollations());
+        List<SortKey> keys = AggregatePlanner.sortKeys(sort.getCollation().getFieldCollations());
         double offset = estimateCount(sort.offset, 0);
         double fetch = estimateCount(sort.fetch, Double.POSITIVE_INFINITY);
         boolean limited = sort.offset != null || sort.fetch != null;

@@ -1,7 +1,9 @@
 package org.tarndb.planner.calcite;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.sql.Connection;
+import java.sql.Date;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -65,10 +67,10 @@ final class H2Reference implements AutoCloseable {
     /** Formats a value for comparison. Numbers are rounded to nine digits because division scales differ by engine. */
     static String format(@Nullable Object value) {
         if (value instanceof Number number) {
-            BigDecimal decimal = new BigDecimal(number.toString()).round(new java.math.MathContext(9));
+            BigDecimal decimal = new BigDecimal(number.toString()).round(new MathContext(9));
             return decimal.signum() == 0 ? "0" : decimal.stripTrailingZeros().toPlainString();
         }
-        if (value instanceof java.sql.Date date) {
+        if (value instanceof Date date) {
             return format(date.toLocalDate());
         }
         return value instanceof LocalDate date ? format(date.toEpochDay()) : String.valueOf(value);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -67,13 +68,13 @@ class ImplicationProverTest {
     private final CatalogSchema schema = new CatalogSchema(
             Catalog.empty().withSchema(Catalog.DEFAULT_SCHEMA).withTable(TABLE), new InformationSchema(null));
     private final TableTerms terms = TableTerms.ofColumns(TABLE);
-    private final ImplicationProver implication = new ImplicationProver(CorrelationScope.root(), terms);
+    private final ImplicationProver prover = new ImplicationProver(CorrelationScope.root(), terms);
     private final Batch rows = allRows();
     private final Map<String, List<RexNode>> converted = new HashMap<>();
     private final Map<String, BitSet> matchingRowsCache = new HashMap<>();
 
     private static Object decimal(String text) {
-        return new java.math.BigDecimal(text);
+        return new BigDecimal(text);
     }
 
     private static Batch allRows() {
@@ -93,9 +94,9 @@ class ImplicationProverTest {
     private List<RexNode> conjuncts(String condition) {
         return converted.computeIfAbsent(condition, sql -> {
             PlanContext context = PlanContext.of(VersionReadView.of(DatabaseVersion.empty()), Catalog.DEFAULT_SCHEMA);
-            QueryCompilation planning = new QueryCompilation(schema, context, TableTerms::ofColumns);
+            QueryCompilation compilation = new QueryCompilation(schema, context, TableTerms::ofColumns);
             Query query = (Query) new SqlParser().parse("SELECT TRUE FROM t WHERE " + sql);
-            RelNode rel = planning.toRel(compilation -> new QueryToSql(compilation).query(query));
+            RelNode rel = compilation.toRel(unused -> new QueryToSql(compilation).query(query));
             Filter filter = (Filter) ((Project) rel).getInput();
             return RelOptUtil.conjunctions(filter.getCondition());
         });
@@ -115,7 +116,7 @@ class ImplicationProverTest {
     }
 
     private boolean implies(String condition, String conclusion) {
-        return implication.implies(conjuncts(condition), conjuncts(conclusion));
+        return prover.implies(conjuncts(condition), conjuncts(conclusion));
     }
 
     @ParameterizedTest

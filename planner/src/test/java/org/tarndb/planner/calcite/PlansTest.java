@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -73,7 +74,7 @@ class PlansTest {
     }
 
     private static List<String> explain(String sql) {
-        return java.util.Objects.requireNonNull(tarn).explain(sql);
+        return Objects.requireNonNull(tarn).explain(sql);
     }
 
     private static List<Case> read() throws Exception {

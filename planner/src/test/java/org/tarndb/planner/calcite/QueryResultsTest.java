@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.optimizer.AccessPaths;
 
 /** Compares the results of the queries in a script with H2, with secondary indexes enabled and disabled. */
@@ -61,14 +63,14 @@ class QueryResultsTest {
     private static void compare(String sql) throws SQLException {
         boolean ordered = isOrdered(sql);
         List<List<String>> expected =
-                sortUnlessOrdered(java.util.Objects.requireNonNull(h2).rows(sql), ordered);
-        PlannerFixture queries = java.util.Objects.requireNonNull(tarn);
+                sortUnlessOrdered(Objects.requireNonNull(h2).rows(sql), ordered);
+        PlannerFixture queries = Objects.requireNonNull(tarn);
         for (AccessPaths access : AccessPaths.values()) {
             PlannedQuery plan = queries.plan(sql, access);
             assertEquals(
                     expected,
                     sortUnlessOrdered(formatRows(queries.rows(plan)), ordered),
-                    () -> sql + "\n" + String.join("\n", org.tarndb.planner.exec.Explainer.explain(plan.plan())));
+                    () -> sql + "\n" + String.join("\n", Explainer.explain(plan.plan())));
         }
     }
 

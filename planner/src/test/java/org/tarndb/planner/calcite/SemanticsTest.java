@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -259,9 +260,7 @@ class SemanticsTest {
     }
 
     private List<String> labels(String sql) {
-        return tarn.plan(sql).columns().stream()
-                .map(org.tarndb.planner.api.ResultColumn::label)
-                .toList();
+        return tarn.plan(sql).columns().stream().map(ResultColumn::label).toList();
     }
 
     @Test

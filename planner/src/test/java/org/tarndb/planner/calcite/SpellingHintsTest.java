@@ -19,6 +19,6 @@ class SpellingHintsTest {
             NAME | OTHER |
             """)
     void suggestsOnlySimilarNames(String name, String existingName, String hint) {
-        assertEquals(hint, SpellingHints.suggest(name, List.of(existingName)));
+        assertEquals(hint, ValidationErrors.suggest(name, List.of(existingName)));
     }
 }

@@ -4,6 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -30,8 +35,11 @@ import org.tarndb.planner.exec.sort.Limit;
 import org.tarndb.planner.exec.sort.Sort;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.exec.sort.TopN;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.function.Function;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -156,15 +164,14 @@ class SortAndSetTest {
             case REAL, DOUBLE_PRECISION ->
                 new double[] {0.0, -0.0, 1e300, -1e-300, Double.NaN, Double.NEGATIVE_INFINITY}[random.nextInt(6)];
             case DECIMAL ->
-                new java.math.BigDecimal(java.math.BigInteger.valueOf(small), 3)
-                        .add(new java.math.BigDecimal(wide ? "9007199254740993.000" : "0.000"));
+                new BigDecimal(BigInteger.valueOf(small), 3)
+                        .add(new BigDecimal(wide ? "9007199254740993.000" : "0.000"));
             case CHAR -> String.valueOf(Casts.cast(text, SqlType.VARCHAR, type));
             case VARCHAR -> text;
-            case BINARY, VARBINARY -> text.getBytes(java.nio.charset.StandardCharsets.UTF_8);
+            case BINARY, VARBINARY -> text.getBytes(StandardCharsets.UTF_8);
             case UUID -> new java.util.UUID(wide ? small << 62 : small, small);
             case TIMESTAMP_WITH_TIME_ZONE ->
-                java.time.Instant.ofEpochSecond(small, wide ? 1000 : 0)
-                        .atOffset(java.time.ZoneOffset.ofHours(random.nextInt(5)));
+                Instant.ofEpochSecond(small, wide ? 1000 : 0).atOffset(ZoneOffset.ofHours(random.nextInt(5)));
             default -> wide ? small + Long.MAX_VALUE - 2 : small;
         };
     }
@@ -257,16 +264,10 @@ class SortAndSetTest {
     @Test
     void recursionEndsAfterEmptyIteration() {
         List<SqlType> types = List.of(SqlType.BIGINT);
-        Expr column = new org.tarndb.planner.expr.ColumnRef(0, SqlType.BIGINT, false);
+        Expr column = new ColumnRef(0, SqlType.BIGINT, false);
         Plan next = Project.of(
-                new WorkTableScan(1, types, 1),
-                List.of(org.tarndb.planner.expr.Call.of(
-                        org.tarndb.planner.function.Function.ADD, SqlType.BIGINT, column, number(1))));
-        Plan step = Filter.of(
-                next,
-                org.tarndb.planner.expr.Call.of(
-                        org.tarndb.planner.function.Function.LESS_OR_EQUAL, SqlType.BOOLEAN, column, number(5)),
-                1);
+                new WorkTableScan(1, types, 1), List.of(Call.of(Function.ADD, SqlType.BIGINT, column, number(1))));
+        Plan step = Filter.of(next, Call.of(Function.LESS_OR_EQUAL, SqlType.BOOLEAN, column, number(5)), 1);
         Plan seed = ValuesScan.of(List.of(List.of(number(1)), List.of(number(2))), types);
         assertEquals(
                 List.of("[1]", "[2]", "[2]", "[3]", "[3]", "[4]", "[4]", "[5]", "[5]"),

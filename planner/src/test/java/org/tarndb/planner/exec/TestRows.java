@@ -18,11 +18,6 @@ public record TestRows(List<SqlType> outputTypes, List<@Nullable Object[]> rows,
     }
 
     @Override
-    public List<Plan> inputs() {
-        return List.of();
-    }
-
-    @Override
     public String describe() {
         return "TestRows";
     }

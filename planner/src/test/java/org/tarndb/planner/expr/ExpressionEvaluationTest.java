@@ -3,6 +3,7 @@ package org.tarndb.planner.expr;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.math.BigDecimal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -120,7 +121,7 @@ class ExpressionEvaluationTest {
     @Test
     void inListUsesThreeValuedLogic() {
         Literal nullLiteral = Literal.ofNull(SqlType.INTEGER);
-        Literal two = new Literal(SqlType.decimal(5, 1), new java.math.BigDecimal("2.0"));
+        Literal two = new Literal(SqlType.decimal(5, 1), new BigDecimal("2.0"));
         assertEquals("TRUE FALSE NULL", evaluate(new InSet(X, List.of(ONE, ZERO)), rows(1L, 7L, null)));
         assertEquals("TRUE NULL NULL", evaluate(new InSet(X, List.of(ONE, nullLiteral)), rows(1L, 7L, null)));
         assertEquals("TRUE TRUE FALSE", evaluate(new InSet(X, List.of(ONE, two)), rows(1L, 2L, 3L)));

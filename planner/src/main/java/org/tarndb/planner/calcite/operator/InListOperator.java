@@ -7,6 +7,8 @@ import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.type.ReturnTypes;
+import org.apache.calcite.sql.type.SqlTypeFamily;
+import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.apache.calcite.sql.validate.SqlValidator;
 import org.apache.calcite.sql.validate.SqlValidatorScope;
 
@@ -37,7 +39,7 @@ public final class InListOperator extends SqlFunction {
     public boolean checkOperandTypes(SqlCallBinding binding, boolean throwOnFailure) {
         RelDataType first = binding.getOperandType(0);
         for (int i = 1; i < binding.getOperandCount(); i++) {
-            if (!Comparability.comparable(first, binding.getOperandType(i))) {
+            if (!comparable(first, binding.getOperandType(i))) {
                 if (throwOnFailure) {
                     throw binding.newValidationSignatureError();
                 }
@@ -45,5 +47,26 @@ public final class InListOperator extends SqlFunction {
             }
         }
         return true;
+    }
+
+    /** Returns whether {@code =} accepts two types. A string can be compared with any type. */
+    private static boolean comparable(RelDataType a, RelDataType b) {
+        if (!OperandSignature.isKnown(a)
+                || !OperandSignature.isKnown(b)
+                || SqlTypeUtil.inCharFamily(a)
+                || SqlTypeUtil.inCharFamily(b)) {
+            return true;
+        }
+        if (SqlTypeUtil.isNumeric(a) || SqlTypeUtil.isNumeric(b)) {
+            return SqlTypeUtil.isNumeric(a) && SqlTypeUtil.isNumeric(b);
+        }
+        if (SqlTypeUtil.isDatetime(a) && SqlTypeUtil.isDatetime(b)) {
+            return isTime(a) == isTime(b);
+        }
+        return a.getFamily().equals(b.getFamily());
+    }
+
+    private static boolean isTime(RelDataType type) {
+        return type.getFamily() == SqlTypeFamily.TIME;
     }
 }

@@ -1,11 +1,16 @@
 package org.tarndb.planner.exec.aggregate;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.vector.Batch;
+import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -62,5 +67,113 @@ public record Aggregate(
     @Override
     public Operator open(ExecutionContext context) {
         return new AggregateOperator(this, context);
+    }
+
+    /** An operator that aggregates all grouping sets in one pass over the input and then emits each set in turn. */
+    private static final class AggregateOperator implements Operator {
+        private final Aggregate plan;
+        private final ExecutionContext context;
+        private final Operator input;
+        private final List<GroupTable> tables = new ArrayList<>();
+        private boolean inputConsumed;
+        private int currentSet;
+        private int nextGroup;
+
+        AggregateOperator(Aggregate plan, ExecutionContext context) {
+            this.plan = plan;
+            this.context = context;
+            for (List<Integer> set : plan.groupingSets()) {
+                tables.add(new GroupTable(plan, set, context.memory()));
+            }
+            this.input = plan.input().open(context);
+        }
+
+        @Override
+        public @Nullable Batch next() {
+            if (!inputConsumed) {
+                inputConsumed = true;
+                readInput();
+            }
+            while (currentSet < tables.size()) {
+                context.cancellation().throwIfCancelled();
+                GroupTable table = tables.get(currentSet);
+                int count = Math.min(Batch.CAPACITY, table.groups() - nextGroup);
+                if (count > 0) {
+                    Batch batch = batch(table, count);
+                    nextGroup += count;
+                    return batch;
+                }
+                currentSet++;
+                nextGroup = 0;
+            }
+            return null;
+        }
+
+        private void readInput() {
+            Batch batch;
+            while ((batch = input.next()) != null) {
+                context.cancellation().throwIfCancelled();
+                for (GroupTable table : tables) {
+                    table.add(batch);
+                }
+            }
+        }
+
+        private Batch batch(GroupTable table, int count) {
+            List<Integer> set = plan.groupingSets().get(currentSet);
+            int groupColumns = plan.groupColumns().size();
+            ColumnVector[] columns =
+                    new ColumnVector[groupColumns + plan.calls().size()];
+            for (int i = 0; i < columns.length; i++) {
+                columns[i] = ColumnVector.of(plan.outputTypes().get(i).representation(), count);
+                if (i >= groupColumns) {
+                    writeCall(table, i - groupColumns, count, columns[i]);
+                } else if (set.contains(i)) {
+                    table.writeKeyColumn(set.indexOf(i), nextGroup, count, columns[i]);
+                } else {
+                    columns[i].setAllNull();
+                }
+            }
+            return Batch.of(columns, count);
+        }
+
+        private void writeCall(GroupTable table, int index, int count, ColumnVector destination) {
+            AggregateCall call = plan.calls().get(index);
+            switch (call.function()) {
+                case GROUPING -> Arrays.fill(longs(destination), grouping(call));
+                case GROUP_ID -> Arrays.fill(longs(destination), groupId());
+                default -> table.writeResults(index, nextGroup, count, destination);
+            }
+        }
+
+        private static long[] longs(ColumnVector vector) {
+            return ((LongVector) vector).values();
+        }
+
+        /** Computes GROUPING: a bit is set if its column is not in the current set. The last argument is the lowest bit. */
+        private long grouping(AggregateCall call) {
+            List<Integer> set = plan.groupingSets().get(currentSet);
+            long bits = 0;
+            for (int column : call.arguments()) {
+                int position = plan.groupColumns().indexOf(column);
+                bits = bits << 1 | (set.contains(position) ? 0 : 1);
+            }
+            return bits;
+        }
+
+        /** Computes GROUP_ID: the number of earlier grouping sets that equal the current one. */
+        private long groupId() {
+            List<List<Integer>> sets = plan.groupingSets();
+            return sets.subList(0, currentSet).stream()
+                    .filter(sets.get(currentSet)::equals)
+                    .count();
+        }
+
+        @Override
+        public void close() {
+            input.close();
+            tables.forEach(GroupTable::close);
+            tables.clear();
+        }
     }
 }

@@ -1,9 +1,12 @@
 package org.tarndb.planner.exec.join;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -26,7 +29,7 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
 
     @Override
     public List<SqlType> outputTypes() {
-        return JoinTypes.outputTypes(kind, left, right);
+        return kind.outputTypes(left, right);
     }
 
     @Override
@@ -37,5 +40,113 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
     @Override
     public Operator open(ExecutionContext context) {
         return new CorrelateOperator(this, context);
+    }
+
+    private static final class CorrelateOperator implements Operator {
+        private final Correlate plan;
+        private final ExecutionContext context;
+        private final Operator left;
+        private final int leftColumns;
+        private final BatchBuilder output;
+        private @Nullable Batch leftBatch;
+        private int leftRow;
+        private @Nullable Operator right;
+        private @Nullable Batch rightBatch;
+        private int rightRow;
+        private boolean matched;
+
+        CorrelateOperator(Correlate plan, ExecutionContext context) {
+            this.plan = plan;
+            this.context = context;
+            this.left = plan.left().open(context);
+            this.leftColumns = plan.left().outputTypes().size();
+            this.output = new BatchBuilder(plan.outputTypes(), Batch.CAPACITY);
+        }
+
+        @Override
+        public @Nullable Batch next() {
+            while (!output.isFull()) {
+                context.cancellation().throwIfCancelled();
+                if (right == null && !startRow()) {
+                    break;
+                }
+                advance();
+            }
+            return output.isEmpty() ? null : output.build();
+        }
+
+        /** Binds the next left row and opens the right input. Returns false if the left input is exhausted. */
+        private boolean startRow() {
+            while (leftBatch == null || leftRow >= leftBatch.size()) {
+                leftBatch = left.next();
+                leftRow = 0;
+                if (leftBatch == null) {
+                    return false;
+                }
+            }
+            context.bind(plan.correlationId(), leftBatch.row(leftRow));
+            right = plan.right().open(context);
+            rightBatch = null;
+            matched = false;
+            return true;
+        }
+
+        /** Reads matches for the current left row until there are no more or the output batch is full. */
+        private void advance() {
+            while (!output.isFull()) {
+                if (rightBatch == null || rightRow >= rightBatch.size()) {
+                    rightBatch = right == null ? null : right.next();
+                    rightRow = 0;
+                    if (rightBatch == null) {
+                        finishRow();
+                        return;
+                    }
+                }
+                matched = true;
+                if (!plan.kind().outputsRight()) {
+                    finishRow();
+                    return;
+                }
+                addLeft();
+                output.copyColumns(leftColumns, rightBatch, rightBatch.position(rightRow++));
+                output.endRow();
+            }
+        }
+
+        private void finishRow() {
+            boolean emitLeft = switch (plan.kind()) {
+                case LEFT, ANTI -> !matched;
+                case SEMI -> matched;
+                default -> false;
+            };
+            if (emitLeft) {
+                addLeft();
+                for (int i = leftColumns; i < plan.outputTypes().size(); i++) {
+                    output.set(i, null);
+                }
+                output.endRow();
+            }
+            closeRight();
+            leftRow++;
+        }
+
+        private void addLeft() {
+            if (leftBatch != null) {
+                output.copyColumns(0, leftBatch, leftBatch.position(leftRow));
+            }
+        }
+
+        private void closeRight() {
+            if (right != null) {
+                right.close();
+                right = null;
+            }
+        }
+
+        @Override
+        public void close() {
+            closeRight();
+            left.close();
+        }
     }
 }

@@ -56,7 +56,7 @@ public record HashJoin(
 
     @Override
     public List<SqlType> outputTypes() {
-        return JoinTypes.outputTypes(kind, left, right);
+        return kind.outputTypes(left, right);
     }
 
     @Override
@@ -66,6 +66,6 @@ public record HashJoin(
 
     @Override
     public Operator open(ExecutionContext context) {
-        return JoinOpening.open(this, context);
+        return JoinOperator.open(this, context);
     }
 }

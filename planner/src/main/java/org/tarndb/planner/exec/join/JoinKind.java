@@ -1,5 +1,10 @@
 package org.tarndb.planner.exec.join;
 
+import java.util.ArrayList;
+import java.util.List;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.storage.type.SqlType;
+
 /** The join types. Semi and anti joins output only the left columns. */
 public enum JoinKind {
     INNER,
@@ -19,5 +24,15 @@ public enum JoinKind {
 
     boolean preservesRight() {
         return this == RIGHT || this == FULL;
+    }
+
+    List<SqlType> outputTypes(Plan left, Plan right) {
+        return outputsRight() ? concatTypes(left, right) : left.outputTypes();
+    }
+
+    static List<SqlType> concatTypes(Plan left, Plan right) {
+        List<SqlType> types = new ArrayList<>(left.outputTypes());
+        types.addAll(right.outputTypes());
+        return List.copyOf(types);
     }
 }

@@ -31,7 +31,7 @@ public record NestedLoopJoin(
 
     @Override
     public List<SqlType> outputTypes() {
-        return JoinTypes.outputTypes(kind, left, right);
+        return kind.outputTypes(left, right);
     }
 
     @Override
@@ -41,6 +41,6 @@ public record NestedLoopJoin(
 
     @Override
     public Operator open(ExecutionContext context) {
-        return JoinOpening.open(this, context);
+        return JoinOperator.open(this, context);
     }
 }

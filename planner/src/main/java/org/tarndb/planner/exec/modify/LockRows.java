@@ -8,12 +8,17 @@ import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Project;
+import org.tarndb.planner.exec.RowBuffer;
 import org.tarndb.planner.exec.sort.Limit;
-import org.tarndb.planner.exec.sort.RowCount;
 import org.tarndb.planner.exec.sort.Sort;
 import org.tarndb.planner.exec.sort.TopN;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.vector.Batch;
+import org.tarndb.planner.vector.BooleanVector;
+import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.planner.vector.DoubleVector;
+import org.tarndb.planner.vector.LongVector;
+import org.tarndb.planner.vector.ObjectVector;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
@@ -90,10 +95,10 @@ public record LockRows(
      * @throws TarnException if evaluation or locking fails; OUT_OF_MEMORY if the result exceeds the memory budget
      */
     public Rows run(RowLocker locker, List<ResultColumn> columns, ExecutionContext context) {
-        long toSkip = RowCount.evaluateOffset(offset, context);
-        long remaining = RowCount.evaluateFetch(fetch, context);
+        long toSkip = Limit.evaluateOffset(offset, context);
+        long remaining = Limit.evaluateFetch(fetch, context);
         BufferedRows locked = new BufferedRows(columns, outputTypes(), context);
-        context.setRowGoal(RowCount.saturatedAdd(toSkip, remaining));
+        context.setRowGoal(Limit.saturatedAdd(toSkip, remaining));
         try (Operator rows = input.open(context)) {
             for (Batch batch; remaining > 0 && (batch = rows.next()) != null; ) {
                 for (int i = 0; i < batch.size() && remaining > 0; i++) {
@@ -123,5 +128,97 @@ public record LockRows(
             }
         }
         return true;
+    }
+
+    /** A callback that acquires row locks. */
+    @FunctionalInterface
+    public interface RowLocker {
+        /**
+         * Locks a row that the query has read.
+         *
+         * @param table an index into the list of locked tables
+         * @return false if the row must be skipped
+         */
+        boolean lock(int table, byte[] key, byte[] row);
+    }
+
+    /** A fully materialized query result. */
+    private static final class BufferedRows implements Rows {
+        private final List<ResultColumn> columns;
+        private final RowBuffer rows;
+        private int current = -1;
+
+        BufferedRows(List<ResultColumn> columns, List<SqlType> types, ExecutionContext context) {
+            this.columns = columns;
+            this.rows = new RowBuffer(types, context.memory(), "LockRows");
+        }
+
+        /** Appends a row, dropping any columns beyond the result columns. */
+        void add(Batch batch, int position) {
+            rows.append(batch, position);
+        }
+
+        @Override
+        public List<ResultColumn> columns() {
+            return columns;
+        }
+
+        @Override
+        public boolean next() {
+            if (current < rows.size()) {
+                current++;
+            }
+            return current < rows.size();
+        }
+
+        private ColumnVector vector(int column) {
+            if (current < 0 || current >= rows.size()) {
+                throw TarnException.internal("result is not positioned on a row");
+            }
+            return rows.vector(current, column);
+        }
+
+        private int position() {
+            return RowBuffer.position(current);
+        }
+
+        @Override
+        public boolean isNull(int column) {
+            return vector(column).isNull(position());
+        }
+
+        @Override
+        public boolean getBoolean(int column) {
+            return ((BooleanVector) vector(column)).values()[position()];
+        }
+
+        @Override
+        public long getLong(int column) {
+            return ((LongVector) vector(column)).values()[position()];
+        }
+
+        @Override
+        public double getDouble(int column) {
+            return ((DoubleVector) vector(column)).values()[position()];
+        }
+
+        @Override
+        public Object getObject(int column) {
+            Object value = ((ObjectVector) vector(column)).values()[position()];
+            if (value == null) {
+                throw TarnException.internal("column " + column + " is unexpectedly null");
+            }
+            return value;
+        }
+
+        @Override
+        public @Nullable Object get(int column) {
+            return vector(column).get(position());
+        }
+
+        @Override
+        public void close() {
+            rows.close();
+        }
     }
 }

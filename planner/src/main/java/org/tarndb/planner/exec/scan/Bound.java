@@ -1,6 +1,17 @@
 package org.tarndb.planner.exec.scan;
 
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.Numbers;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.Values;
 
 /**
  * One end of an interval of key values.
@@ -23,7 +34,145 @@ record Bound(Kind kind, @Nullable Object value, boolean inclusive) {
         EMPTY
     }
 
+    /** Evaluates one end of an interval. A missing expression is unbounded, and a NULL value matches nothing. */
+    static Bound evaluate(
+            SqlType part, @Nullable CompiledExpr expr, boolean inclusive, boolean isLower, EvaluationContext context) {
+        if (expr == null) {
+            return OPEN;
+        }
+        Object value = expr.value(context);
+        if (value == null) {
+            return EMPTY;
+        }
+        SqlType from = expr.source().type();
+        return isLower ? lower(part, from, value, inclusive) : upper(part, from, value, inclusive);
+    }
+
     static Bound at(Object value, boolean inclusive) {
         return new Bound(Kind.LIMITED, value, inclusive);
+    }
+
+    /** Converts a value of type {@code from} to the equal value of the key part's type. Returns null if none exists. */
+    static @Nullable Object equal(SqlType part, SqlType from, Object value) {
+        Bound lower = lower(part, from, value, true);
+        Bound upper = upper(part, from, value, true);
+        if (lower.kind() != Bound.Kind.LIMITED || upper.kind() != Bound.Kind.LIMITED) {
+            return null;
+        }
+        Object low = Objects.requireNonNull(lower.value());
+        Object high = Objects.requireNonNull(upper.value());
+        boolean singleValue = lower.inclusive() && upper.inclusive() && Values.compare(low, high) == 0;
+        return singleValue ? low : null;
+    }
+
+    /** Returns the bound for {@code key >= value} or {@code key > value}. */
+    static Bound lower(SqlType part, SqlType from, Object value, boolean inclusive) {
+        if (isExact(part)) {
+            return fromUnits(part, firstMatchingUnit(part, from, value, inclusive), true);
+        }
+        if (part.kind() == TypeKind.CHAR) {
+            return ofPadded(part.precision(), (String) value, inclusive, true);
+        }
+        return at(convertInexact(part, value), inclusive);
+    }
+
+    /** Returns the bound for {@code key <= value} or {@code key < value}. */
+    static Bound upper(SqlType part, SqlType from, Object value, boolean inclusive) {
+        if (isExact(part)) {
+            BigInteger firstAbove = firstMatchingUnit(part, from, value, !inclusive);
+            return fromUnits(part, firstAbove.subtract(BigInteger.ONE), false);
+        }
+        if (part.kind() == TypeKind.CHAR) {
+            return ofPadded(part.precision(), (String) value, inclusive, false);
+        }
+        return at(convertInexact(part, value), inclusive);
+    }
+
+    private static boolean isExact(SqlType part) {
+        return part.kind().isInteger()
+                || part.kind() == TypeKind.DECIMAL
+                || part.kind() == TypeKind.DATE
+                || part.kind() == TypeKind.TIMESTAMP;
+    }
+
+    /**
+     * Returns the smallest key value that satisfies a lower bound. The result is a count of the key type's smallest
+     * unit: its last decimal digit, a day or a microsecond.
+     */
+    private static BigInteger firstMatchingUnit(SqlType part, SqlType from, Object value, boolean inclusive) {
+        if (value instanceof Double number && !Double.isFinite(number)) {
+            // NaN sorts above all other numbers.
+            return number < 0
+                    ? minUnits(part).subtract(BigInteger.ONE)
+                    : maxUnits(part).add(BigInteger.ONE);
+        }
+        BigDecimal units = units(part, from, value);
+        return inclusive
+                ? units.setScale(0, RoundingMode.CEILING).toBigInteger()
+                : units.setScale(0, RoundingMode.FLOOR).toBigInteger().add(BigInteger.ONE);
+    }
+
+    private static BigDecimal units(SqlType part, SqlType from, Object value) {
+        BigDecimal number = value instanceof Long integer
+                ? BigDecimal.valueOf(integer)
+                : value instanceof Double real ? new BigDecimal(real) : (BigDecimal) value;
+        if (part.kind() == TypeKind.DATE && from.kind() == TypeKind.TIMESTAMP) {
+            BigInteger[] days = number.toBigInteger().divideAndRemainder(BigInteger.valueOf(DateTimes.MICROS_PER_DAY));
+            // The caller rounds to whole days, so only the sign of the remainder matters.
+            return new BigDecimal(days[0])
+                    .add(new BigDecimal(BigInteger.valueOf(days[1].signum()), 0).movePointLeft(1));
+        }
+        if (part.kind() == TypeKind.TIMESTAMP && from.kind() == TypeKind.DATE) {
+            return number.multiply(BigDecimal.valueOf(DateTimes.MICROS_PER_DAY));
+        }
+        return part.kind() == TypeKind.DECIMAL ? number.movePointRight(part.scale()) : number;
+    }
+
+    private static Bound fromUnits(SqlType part, BigInteger units, boolean lower) {
+        BigInteger min = minUnits(part);
+        BigInteger max = maxUnits(part);
+        if (units.compareTo(min) < 0) {
+            return lower ? Bound.OPEN : Bound.EMPTY;
+        }
+        if (units.compareTo(max) > 0) {
+            return lower ? Bound.EMPTY : Bound.OPEN;
+        }
+        return at(
+                part.kind() == TypeKind.DECIMAL ? new BigDecimal(units, part.scale()) : (Object) units.longValueExact(),
+                true);
+    }
+
+    private static BigInteger minUnits(SqlType part) {
+        return part.kind() == TypeKind.DECIMAL
+                ? maxUnits(part).negate()
+                : BigInteger.valueOf(part.kind() == TypeKind.DATE ? Integer.MIN_VALUE : Numbers.min(part.kind()));
+    }
+
+    private static BigInteger maxUnits(SqlType part) {
+        return part.kind() == TypeKind.DECIMAL
+                ? BigInteger.TEN.pow(part.precision()).subtract(BigInteger.ONE)
+                : BigInteger.valueOf(part.kind() == TypeKind.DATE ? Integer.MAX_VALUE : Numbers.max(part.kind()));
+    }
+
+    private static Object convertInexact(SqlType part, Object value) {
+        return part.kind().isApproximate() ? (Object) ((Number) value).doubleValue() : value;
+    }
+
+    /**
+     * Returns a bound for a CHAR(n) key. CHAR values compare as if padded with spaces, so a longer value is truncated
+     * to n characters, and the truncated part determines whether the bound is inclusive.
+     */
+    private static Bound ofPadded(int length, String value, boolean inclusive, boolean lower) {
+        int valueLength = value.codePointCount(0, value.length());
+        if (valueLength <= length) {
+            return at(value + " ".repeat(length - valueLength), inclusive);
+        }
+        int prefixEnd = value.offsetByCodePoints(0, length);
+        int tailOrder = 0;
+        for (int i = prefixEnd; i < value.length() && tailOrder == 0; i++) {
+            tailOrder = Character.compare(value.charAt(i), ' ');
+        }
+        boolean includesPrefix = tailOrder == 0 ? inclusive : lower == (tailOrder < 0);
+        return at(value.substring(0, prefixEnd), includesPrefix);
     }
 }

@@ -18,11 +18,6 @@ public record CountRows(TableDef table) implements Plan {
     }
 
     @Override
-    public List<Plan> inputs() {
-        return List.of();
-    }
-
-    @Override
     public List<SqlType> outputTypes() {
         return List.of(SqlType.BIGINT);
     }

@@ -53,11 +53,6 @@ public record IndexOnlyScan(
     }
 
     @Override
-    public List<Plan> inputs() {
-        return List.of();
-    }
-
-    @Override
     public List<SqlType> outputTypes() {
         return TableColumns.types(table, columns);
     }

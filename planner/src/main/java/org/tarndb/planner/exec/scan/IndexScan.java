@@ -55,11 +55,6 @@ public record IndexScan(
     }
 
     @Override
-    public List<Plan> inputs() {
-        return List.of();
-    }
-
-    @Override
     public List<SqlType> outputTypes() {
         return TableColumns.types(table, columns);
     }

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.codec.KeyCodec;
@@ -61,7 +60,7 @@ public final class KeyRanges {
                 Object rawValue = point.value().value(context);
                 Object value = rawValue == null
                         ? null
-                        : BoundValues.equal(
+                        : Bound.equal(
                                 codec.part(i).type(), point.value().source().type(), rawValue);
                 if (value == null
                         && !(rawValue == null
@@ -84,8 +83,8 @@ public final class KeyRanges {
 
     private void addInterval(
             List<byte[]> prefixes, KeyPart part, KeyBounds.Interval interval, List<KeyRange> destination) {
-        Bound lower = bound(part, interval.lower(), interval.lowerInclusive(), true);
-        Bound upper = bound(part, interval.upper(), interval.upperInclusive(), false);
+        Bound lower = Bound.evaluate(part.type(), interval.lower(), interval.lowerInclusive(), true, context);
+        Bound upper = Bound.evaluate(part.type(), interval.upper(), interval.upperInclusive(), false, context);
         if (lower.kind() == Bound.Kind.EMPTY || upper.kind() == Bound.Kind.EMPTY) {
             return;
         }
@@ -96,19 +95,6 @@ public final class KeyRanges {
                 destination.add(new KeyRange(from, true, to, false));
             }
         }
-    }
-
-    private Bound bound(KeyPart part, @Nullable CompiledExpr expr, boolean inclusive, boolean lower) {
-        if (expr == null) {
-            return Bound.OPEN;
-        }
-        Object value = expr.value(context);
-        if (value == null) {
-            return Bound.EMPTY;
-        }
-        return lower
-                ? BoundValues.lower(part.type(), expr.source().type(), value, inclusive)
-                : BoundValues.upper(part.type(), expr.source().type(), value, inclusive);
     }
 
     /** Returns the inclusive start key for a bound, or null if the bound is above all possible keys. */

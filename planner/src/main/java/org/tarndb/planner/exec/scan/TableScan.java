@@ -48,11 +48,6 @@ public record TableScan(
     }
 
     @Override
-    public List<Plan> inputs() {
-        return List.of();
-    }
-
-    @Override
     public List<SqlType> outputTypes() {
         return TableColumns.types(table, columns);
     }

@@ -1,12 +1,16 @@
 package org.tarndb.planner.exec.scan;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.vector.Batch;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -29,16 +33,6 @@ public record ValuesScan(List<List<CompiledExpr>> rows, List<SqlType> outputType
     }
 
     @Override
-    public List<Plan> inputs() {
-        return List.of();
-    }
-
-    @Override
-    public List<SqlType> outputTypes() {
-        return outputTypes;
-    }
-
-    @Override
     public String describe() {
         return rows.size() > 5 ? "Values (" + rows.size() + " rows)" : "Values " + rows;
     }
@@ -46,5 +40,50 @@ public record ValuesScan(List<List<CompiledExpr>> rows, List<SqlType> outputType
     @Override
     public Operator open(ExecutionContext context) {
         return new ValuesOperator(rows, outputTypes, context);
+    }
+
+    private static final class ValuesOperator implements Operator {
+        private final List<List<CompiledExpr>> rows;
+        private final List<SqlType> types;
+        private final ExecutionContext context;
+        private int nextRow;
+
+        ValuesOperator(List<List<CompiledExpr>> rows, List<SqlType> types, ExecutionContext context) {
+            this.rows = rows;
+            this.types = types;
+            this.context = context;
+        }
+
+        @Override
+        public @Nullable Batch next() {
+            int count = Math.min(Batch.CAPACITY, rows.size() - nextRow);
+            if (count == 0) {
+                return null;
+            }
+            context.cancellation().throwIfCancelled();
+            BatchBuilder builder = new BatchBuilder(types, count);
+            for (int i = 0; i < count; i++) {
+                builder.add(evaluate(rows.get(nextRow++)));
+            }
+            return builder.build();
+        }
+
+        private @Nullable Object[] evaluate(List<CompiledExpr> row) {
+            @Nullable Object[] values = new @Nullable Object[row.size()];
+            for (int i = 0; i < values.length; i++) {
+                CompiledExpr expr = row.get(i);
+                values[i] = Casts.cast(
+                        expr.value(context),
+                        expr.source().type(),
+                        types.get(i),
+                        context.session().zone());
+            }
+            return values;
+        }
+
+        @Override
+        public void close() {
+            nextRow = rows.size();
+        }
     }
 }

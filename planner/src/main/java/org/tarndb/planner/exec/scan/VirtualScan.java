@@ -1,10 +1,13 @@
 package org.tarndb.planner.exec.scan;
 
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
 /** A scan of rows that are computed on demand, such as those of a system view. */
@@ -22,16 +25,6 @@ public record VirtualScan(String name, List<SqlType> outputTypes, VirtualScan.So
     }
 
     @Override
-    public List<Plan> inputs() {
-        return List.of();
-    }
-
-    @Override
-    public List<SqlType> outputTypes() {
-        return outputTypes;
-    }
-
-    @Override
     public String describe() {
         return "VirtualScan " + name;
     }
@@ -39,5 +32,30 @@ public record VirtualScan(String name, List<SqlType> outputTypes, VirtualScan.So
     @Override
     public Operator open(ExecutionContext context) {
         return new VirtualScanOperator(source.rows(context).iterator(), outputTypes, context);
+    }
+
+    private static final class VirtualScanOperator implements Operator {
+        private final Iterator<@Nullable Object[]> rows;
+        private final List<SqlType> types;
+        private final ExecutionContext context;
+
+        VirtualScanOperator(Iterator<@Nullable Object[]> rows, List<SqlType> types, ExecutionContext context) {
+            this.rows = rows;
+            this.types = types;
+            this.context = context;
+        }
+
+        @Override
+        public @Nullable Batch next() {
+            context.cancellation().throwIfCancelled();
+            BatchBuilder builder = new BatchBuilder(types, Batch.CAPACITY);
+            while (rows.hasNext() && !builder.isFull()) {
+                builder.add(rows.next());
+            }
+            return builder.isEmpty() ? null : builder.build();
+        }
+
+        @Override
+        public void close() {}
     }
 }

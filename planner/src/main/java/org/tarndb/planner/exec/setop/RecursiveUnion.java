@@ -1,9 +1,13 @@
 package org.tarndb.planner.exec.setop;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.exec.KeyTable;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.RowBuffer;
+import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -33,5 +37,76 @@ public record RecursiveUnion(Plan seed, Plan step, int workTableId, boolean dist
     @Override
     public Operator open(ExecutionContext context) {
         return new RecursiveUnionOperator(this, context);
+    }
+
+    private static final class RecursiveUnionOperator implements Operator {
+        private static final String NAME = "RecursiveUnion";
+
+        private final RecursiveUnion plan;
+        private final ExecutionContext context;
+        private final @Nullable KeyTable seen;
+        private Operator iteration;
+        private RowBuffer collected;
+        private @Nullable RowBuffer workTable;
+
+        RecursiveUnionOperator(RecursiveUnion plan, ExecutionContext context) {
+            this.plan = plan;
+            this.context = context;
+            this.seen = plan.distinct()
+                    ? KeyTable.of(KeyTable.comparisonTypes(plan.outputTypes()), context.memory(), NAME)
+                    : null;
+            this.collected = newBuffer();
+            this.iteration = plan.seed().open(context);
+        }
+
+        private RowBuffer newBuffer() {
+            return new RowBuffer(plan.outputTypes(), context.memory(), NAME);
+        }
+
+        @Override
+        public @Nullable Batch next() {
+            while (true) {
+                context.cancellation().throwIfCancelled();
+                Batch batch = iteration.next();
+                if (batch == null) {
+                    if (!startIteration()) {
+                        return null;
+                    }
+                    continue;
+                }
+                Batch newRows = seen == null ? batch : seen.addAll(batch);
+                if (newRows.size() > 0) {
+                    collected.append(newRows);
+                    return newRows;
+                }
+            }
+        }
+
+        private boolean startIteration() {
+            if (collected.size() == 0) {
+                return false;
+            }
+            iteration.close();
+            if (workTable != null) {
+                workTable.close();
+            }
+            workTable = collected;
+            collected = newBuffer();
+            context.setWorkTable(plan.workTableId(), workTable);
+            iteration = plan.step().open(context);
+            return true;
+        }
+
+        @Override
+        public void close() {
+            iteration.close();
+            collected.close();
+            if (workTable != null) {
+                workTable.close();
+            }
+            if (seen != null) {
+                seen.close();
+            }
+        }
     }
 }

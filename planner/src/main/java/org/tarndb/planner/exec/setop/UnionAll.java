@@ -1,9 +1,12 @@
 package org.tarndb.planner.exec.setop;
 
+import java.util.Iterator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
 /** A node that concatenates its inputs, which must have the same column types. */
@@ -21,11 +24,6 @@ public record UnionAll(List<Plan> inputs) implements Plan {
     }
 
     @Override
-    public List<Plan> inputs() {
-        return inputs;
-    }
-
-    @Override
     public List<SqlType> outputTypes() {
         return inputs.get(0).outputTypes();
     }
@@ -38,5 +36,42 @@ public record UnionAll(List<Plan> inputs) implements Plan {
     @Override
     public Operator open(ExecutionContext context) {
         return new UnionAllOperator(inputs, context);
+    }
+
+    /** An operator that opens each input only after the previous one is exhausted. */
+    static final class UnionAllOperator implements Operator {
+        private final Iterator<Plan> inputs;
+        private final ExecutionContext context;
+        private @Nullable Operator current;
+
+        UnionAllOperator(List<Plan> inputs, ExecutionContext context) {
+            this.inputs = inputs.iterator();
+            this.context = context;
+        }
+
+        @Override
+        public @Nullable Batch next() {
+            while (true) {
+                if (current == null) {
+                    if (!inputs.hasNext()) {
+                        return null;
+                    }
+                    current = inputs.next().open(context);
+                }
+                Batch batch = current.next();
+                if (batch != null) {
+                    return batch;
+                }
+                close();
+            }
+        }
+
+        @Override
+        public void close() {
+            if (current != null) {
+                current.close();
+                current = null;
+            }
+        }
     }
 }

@@ -1,6 +1,8 @@
 package org.tarndb.planner.exec.sort;
 
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
@@ -8,6 +10,10 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.vector.Batch;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -43,14 +49,91 @@ public record Limit(
 
     @Override
     public Operator open(ExecutionContext context) {
-        long skipped = RowCount.evaluateOffset(offset, context);
-        long limit = RowCount.evaluateFetch(fetch, context);
+        long skipped = evaluateOffset(offset, context);
+        long limit = evaluateFetch(fetch, context);
         long outerGoal = context.rowGoal();
-        context.setRowGoal(RowCount.saturatedAdd(skipped, limit));
+        context.setRowGoal(saturatedAdd(skipped, limit));
         try {
             return new LimitOperator(input.open(context), skipped, limit);
         } finally {
             context.setRowGoal(outerGoal);
+        }
+    }
+
+    public static long evaluateOffset(@Nullable CompiledExpr expr, ExecutionContext context) {
+        return evaluateCount(expr, 0, "OFFSET", context);
+    }
+
+    public static long evaluateFetch(@Nullable CompiledExpr expr, ExecutionContext context) {
+        return evaluateCount(expr, Long.MAX_VALUE, "LIMIT", context);
+    }
+
+    private static long evaluateCount(
+            @Nullable CompiledExpr expr, long defaultValue, String clause, ExecutionContext context) {
+        Object value = expr == null ? null : expr.value(context);
+        if (expr == null || value == null) {
+            return defaultValue;
+        }
+        SqlType type = expr.source().type();
+        long count = value instanceof BigDecimal decimal
+                        && decimal.signum() > 0
+                        && decimal.precision() - decimal.scale() > 18
+                ? Long.MAX_VALUE
+                : (Long) Objects.requireNonNull(Casts.cast(value, type, SqlType.BIGINT));
+        if (count < 0) {
+            throw new TarnException(ErrorCode.INVALID_LIMIT, clause + " must not be negative");
+        }
+        return count;
+    }
+
+    /** Adds two non-negative counts, saturating at {@code Long.MAX_VALUE}. */
+    public static long saturatedAdd(long a, long b) {
+        return a > Long.MAX_VALUE - b ? Long.MAX_VALUE : a + b;
+    }
+
+    static final class LimitOperator implements Operator {
+        private final Operator input;
+        private long toSkip;
+        private long remaining;
+
+        LimitOperator(Operator input, long offset, long fetch) {
+            this.input = input;
+            this.toSkip = offset;
+            this.remaining = fetch;
+        }
+
+        @Override
+        public @Nullable Batch next() {
+            while (remaining > 0) {
+                Batch batch = input.next();
+                if (batch == null) {
+                    remaining = 0;
+                    return null;
+                }
+                if (toSkip >= batch.size()) {
+                    toSkip -= batch.size();
+                    continue;
+                }
+                int from = (int) toSkip;
+                int count = (int) Math.min(batch.size() - from, remaining);
+                toSkip = 0;
+                remaining -= count;
+                return count == batch.size() ? batch : slice(batch, from, count);
+            }
+            return null;
+        }
+
+        private static Batch slice(Batch batch, int from, int count) {
+            int[] selection = new int[count];
+            for (int i = 0; i < count; i++) {
+                selection[i] = batch.position(from + i);
+            }
+            return batch.select(selection, count);
+        }
+
+        @Override
+        public void close() {
+            input.close();
         }
     }
 }

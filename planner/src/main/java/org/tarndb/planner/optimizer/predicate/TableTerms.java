@@ -8,8 +8,8 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.NormalForm;
-import org.tarndb.planner.expr.SessionUse;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -80,7 +80,7 @@ public final class TableTerms {
         }
         termsByIndex.put(index.id(), partTerms);
         if (conditions.predicate().stream()
-                .noneMatch(conjunct -> SessionUse.dependsOnSession(normalize(conjunct, CorrelationScope.root())))) {
+                .noneMatch(conjunct -> Exprs.dependsOnSession(normalize(conjunct, CorrelationScope.root())))) {
             predicates.put(index.id(), List.copyOf(conditions.predicate()));
         }
     }
@@ -91,7 +91,7 @@ public final class TableTerms {
      */
     private int register(RexNode expression, SqlType keyType) {
         Expr expr = normalize(expression, CorrelationScope.root());
-        if (SessionUse.dependsOnSession(expr) || !isStoredUnchanged(expr.type(), keyType)) {
+        if (Exprs.dependsOnSession(expr) || !isStoredUnchanged(expr.type(), keyType)) {
             return NONE;
         }
         Integer existing = termsByExpression.get(expr);

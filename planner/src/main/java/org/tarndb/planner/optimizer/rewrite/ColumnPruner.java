@@ -86,13 +86,13 @@ public final class ColumnPruner {
     }
 
     private static int[] compactMapping(int count, ImmutableBitSet used) {
-        int[] places = new int[count];
-        Arrays.fill(places, -1);
+        int[] newIndexes = new int[count];
+        Arrays.fill(newIndexes, -1);
         int nextIndex = 0;
         for (int field : used) {
-            places[field] = nextIndex++;
+            newIndexes[field] = nextIndex++;
         }
-        return places;
+        return newIndexes;
     }
 
     private static PruneResult scan(RelNode scan, ImmutableBitSet used) {
@@ -137,13 +137,13 @@ public final class ColumnPruner {
                 join.getRight(),
                 needed.except(ImmutableBitSet.range(leftFields)).shift(-leftFields));
         int newLeftFields = left.rel.getRowType().getFieldCount();
-        int[] places = Arrays.copyOf(left.mapping, leftFields + rightFields);
+        int[] newIndexes = Arrays.copyOf(left.mapping, leftFields + rightFields);
         for (int i = 0; i < rightFields; i++) {
-            places[leftFields + i] = right.newIndex(i) < 0 ? -1 : newLeftFields + right.newIndex(i);
+            newIndexes[leftFields + i] = right.newIndex(i) < 0 ? -1 : newLeftFields + right.newIndex(i);
         }
-        RexNode condition = Rels.remapFields(join.getCondition(), field -> places[field]);
+        RexNode condition = Rels.remapFields(join.getCondition(), field -> newIndexes[field]);
         RelNode pruned = Rels.join(left.rel, right.rel, condition, join.getJoinType());
-        return new PruneResult(pruned, join.getJoinType().projectsRight() ? places : left.mapping);
+        return new PruneResult(pruned, join.getJoinType().projectsRight() ? newIndexes : left.mapping);
     }
 
     /** Removes unused aggregate calls. Grouping columns are always kept. */

@@ -18,6 +18,7 @@ import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.function.Function;
 import org.tarndb.storage.type.SqlType;
@@ -61,8 +62,8 @@ class JoinModelTest {
         return Call.of(
                 Function.EQUAL,
                 SqlType.BOOLEAN,
-                Call.of(Function.MODULO, SqlType.BIGINT, sum, new org.tarndb.planner.expr.Literal(SqlType.BIGINT, 2L)),
-                new org.tarndb.planner.expr.Literal(SqlType.BIGINT, 0L));
+                Call.of(Function.MODULO, SqlType.BIGINT, sum, new Literal(SqlType.BIGINT, 2L)),
+                new Literal(SqlType.BIGINT, 0L));
     }
 
     /** Evaluates the join condition in the model. Returns null for UNKNOWN. */

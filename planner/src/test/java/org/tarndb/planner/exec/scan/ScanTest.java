@@ -24,6 +24,7 @@ import org.tarndb.planner.exec.PlanRunner;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.InSet;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
@@ -168,10 +169,7 @@ class ScanTest {
         assertAgree(table, to(value, false), compare(Function.LESS, type, value));
         assertAgree(
                 table,
-                new KeyBounds(
-                        List.of(List.of(
-                                new KeyBounds.Point(org.tarndb.planner.expr.ExprCompiler.compile(value), true))),
-                        List.of()),
+                new KeyBounds(List.of(List.of(new KeyBounds.Point(ExprCompiler.compile(value), true))), List.of()),
                 compare(Function.IS_NOT_DISTINCT_FROM, type, value));
     }
 
