@@ -1,6 +1,9 @@
 /**
- * SQL over a database: sessions, prepared statements, their results, and the plan cache in front of the parser. This is
- * all that the JDBC driver sees.
+ * The SQL engine. Clients use the interfaces in {@code api}, which {@code session} implements.
+ *
+ * <p>A parsed statement goes to {@code analyzer}, which plans simple statements directly. Other queries pass through
+ * {@code calcite} and {@code optimizer}. Both routes produce plans for {@code exec}. DDL and utility statements are
+ * handled by {@code command}. See {@code docs/internals/query-processing.md}.
  */
 @NullMarked
 package org.tarndb.planner;

@@ -1,43 +1,82 @@
 package org.tarndb.planner;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 
+import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.testkit.ArchitectureSuite;
 
-/** What the packages of the planner may know. */
+/** Enforces the package layout described in {@code docs/internals/query-processing.md}. */
 class ArchitectureTest extends ArchitectureSuite {
+    private static final String ROOT = "org.tarndb.planner.";
+
+    /** The layers from top to bottom. A pattern that ends in ".." includes subpackages. */
+    private static final List<String> LAYERS = List.of(
+            "session",
+            "command..",
+            "constraint",
+            "calcite",
+            "analyzer..",
+            "optimizer..",
+            "system",
+            "calcite.operator",
+            "calcite.schema",
+            "exec..",
+            "expr",
+            "function",
+            "vector",
+            "api");
+
     ArchitectureTest() {
         // The registry creates and resolves a directory before any database environment exists.
         super("org.tarndb.planner", "org.tarndb.planner.session.DatabaseRegistry");
     }
 
     @Test
-    void whatRunsStatementsDoesNotKnowCalcite() {
+    void layersDependOnlyOnLowerLayers() {
+        LayeredArchitecture architecture = layeredArchitecture()
+                .consideringOnlyDependenciesInLayers()
+                .ensureAllClassesAreContainedInArchitectureIgnoring("org.tarndb.planner");
+        for (int i = 0; i < LAYERS.size(); i++) {
+            String layer = LAYERS.get(i);
+            String[] allowedCallers = LAYERS.subList(0, i + 1).toArray(String[]::new);
+            architecture = architecture
+                    .layer(layer)
+                    .definedBy(ROOT + layer)
+                    .whereLayer(layer)
+                    .mayOnlyBeAccessedByLayers(allowedCallers);
+        }
+        architecture.check(classes);
+    }
+
+    @Test
+    void onlyCalciteBridgeAndOptimizerUseCalcite() {
         noClasses()
                 .that()
-                .resideInAnyPackage(
-                        "org.tarndb.planner",
-                        "org.tarndb.planner.bind",
-                        "org.tarndb.planner.command",
-                        "org.tarndb.planner.ddl",
-                        "org.tarndb.planner.dml",
-                        "org.tarndb.planner.exec",
-                        "org.tarndb.planner.explain",
-                        "org.tarndb.planner.expr",
-                        "org.tarndb.planner.result",
-                        "org.tarndb.planner.simple",
-                        "org.tarndb.planner.statement",
-                        "org.tarndb.planner.vector")
+                .resideOutsideOfPackages(ROOT + "calcite..", ROOT + "optimizer..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.calcite..")
-                .because("Calcite is loaded by the first statement that needs it, not before")
+                .check(classes);
+    }
+
+    /** {@code WithoutCalciteTest} checks the same property at run time, with a class loader that rejects Calcite. */
+    @Test
+    void simpleStatementsDoNotReachCalcite() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(ROOT + "analyzer..", ROOT + "exec..")
+                .should()
+                .transitivelyDependOnClassesThat()
+                .resideInAPackage("org.apache.calcite..")
+                .because("simple statements must not pay for loading Calcite")
                 .check(classes);
     }
 
     @Test
-    void theDriverAndGeneratedCodeAreNotUsed() {
+    void doesNotUseJdbcAntlrOrCodeGeneration() {
         noClasses()
                 .should()
                 .dependOnClassesThat()

@@ -1,4 +1,4 @@
-/** Tests of sessions and statements. */
+/** Architecture tests for the planner module. */
 @NullMarked
 package org.tarndb.planner;
 
