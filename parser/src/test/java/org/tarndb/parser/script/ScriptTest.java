@@ -61,7 +61,7 @@ class ScriptTest {
                 "SELECT ';             | OPEN_STRING",
                 "SELECT X'00           | OPEN_STRING",
                 "SELECT 'it''          | OPEN_STRING",
-                "SELECT \"a;           | OPEN_NAME",
+                "SELECT \"a;           | OPEN_IDENTIFIER",
                 "SELECT 1; /* ;        | OPEN_COMMENT",
                 "SELECT 1 /* /* */ ;   | OPEN_COMMENT",
             })
@@ -74,8 +74,8 @@ class ScriptTest {
         String text = "SELECT year, \"a\" + 1.5 /*c*/ FROM t WHERE x = ? AND 'b' <> 12z --d";
         List<Highlighter.Span> spans = Highlighter.highlight(text);
         assertEquals(
-                "KEYWORD:SELECT SOFT_KEYWORD:year SIGN:, NAME:\"a\" SIGN:+ NUMBER:1.5 COMMENT:/*c*/ KEYWORD:FROM NAME:t"
-                        + " KEYWORD:WHERE NAME:x SIGN:= PARAMETER:? KEYWORD:AND STRING:'b' SIGN:<> MISTAKE:12z"
+                "KEYWORD:SELECT SOFT_KEYWORD:year SYMBOL:, IDENTIFIER:\"a\" SYMBOL:+ NUMBER:1.5 COMMENT:/*c*/ KEYWORD:FROM IDENTIFIER:t"
+                        + " KEYWORD:WHERE IDENTIFIER:x SYMBOL:= PARAMETER:? KEYWORD:AND STRING:'b' SYMBOL:<> ERROR:12z"
                         + " COMMENT:--d",
                 spans.stream()
                         .filter(span -> span.kind() != TokenClass.WHITESPACE)

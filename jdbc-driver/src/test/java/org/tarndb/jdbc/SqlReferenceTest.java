@@ -1,0 +1,59 @@
+package org.tarndb.jdbc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Executes the examples in the SQL reference. */
+class SqlReferenceTest {
+    /** Matches a table row whose first two cells are an expression and its result. */
+    private static final Pattern EXAMPLE = Pattern.compile("(?m)^\\| `([^`]+)` \\| `([^`]+)` \\|");
+
+    static Stream<Arguments> functionExamples() throws IOException {
+        return EXAMPLE.matcher(Files.readString(Path.of("../docs/reference/functions.md")))
+                .results()
+                .map(row -> Arguments.of(row.group(1), row.group(2)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("functionExamples")
+    void functionReturnsDocumentedResult(String expression, String expected) throws SQLException {
+        assertEquals(expected, queryValue("SELECT " + expression));
+    }
+
+    @Test
+    void syntaxErrorHasPositionDetailAndHint() {
+        SQLException error = assertThrows(SQLException.class, () -> queryValue("SELECT * FORM t"));
+        assertEquals("42601", error.getSQLState());
+        assertEquals("""
+                syntax error at or near "FORM" (line 1, column 10)
+                  Detail: Expected ",", FROM, WHERE, GROUP or ORDER.
+                  Hint: Did you mean FROM?""", error.getMessage());
+    }
+
+    private static String queryValue(String sql) throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:" + UUID.randomUUID());
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(sql)) {
+            assertTrue(rows.next());
+            return Objects.toString(rows.getObject(1), "NULL");
+        }
+    }
+}
