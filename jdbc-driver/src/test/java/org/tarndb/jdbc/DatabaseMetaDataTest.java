@@ -89,7 +89,7 @@ class DatabaseMetaDataTest {
                     parts.add(rows.getString("COLUMN_NAME") + " " + rows.getString("ASC_OR_DESC"));
                 }
             }
-            assertEquals(List.of("LOWER(b) D", "c A"), parts);
+            assertEquals(List.of("lower(b) D", "c A"), parts);
         }
     }
 

@@ -214,7 +214,7 @@ class ForeignKeyTest {
                 List.of("tarn public ck x > y"),
                 rows(connection, "SELECT * FROM information_schema.check_constraints"));
         assertEquals(
-                List.of("ck CHECK NO", "c_pkey PRIMARY KEY NO", "fk FOREIGN KEY YES"),
+                List.of("c_pkey PRIMARY KEY NO", "ck CHECK NO", "fk FOREIGN KEY YES"),
                 rows(
                         connection,
                         "SELECT constraint_name, constraint_type, initially_deferred"

@@ -281,7 +281,7 @@ class OnlineConstraintsTest {
                 run(connection, end);
                 SQLException e = failure(work);
                 assertEquals("57014", e.getSQLState());
-                assertTrue(String.valueOf(e.getMessage()).contains("c was canceled"), e::getMessage);
+                assertTrue(String.valueOf(e.getMessage()).contains("\"c\" was canceled"), e::getMessage);
                 assertUndoneAndRetryable(build);
                 run(connection, "ALTER TABLE t DROP CONSTRAINT c");
             }
@@ -292,8 +292,9 @@ class OnlineConstraintsTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "UNIQUE; INSERT INTO t VALUES (50, 3); 23505; c of table t, (id) = (50), (id) = (13), (v) = (3)",
-                "FOREIGN_KEY; INSERT INTO t VALUES (50, 77); 23503; foreign key c, table t, (id) = (50), (v) = (77), table p",
+                "UNIQUE; INSERT INTO t VALUES (50, 3); 23505; constraint \"c\", table \"t\", (id) = (50), (id) = (13), (v) = (3)",
+                "FOREIGN_KEY; INSERT INTO t VALUES (50, 77); 23503; foreign key constraint \"c\", table \"t\","
+                        + " (id) = (50), (v) = (77), table \"p\"",
             })
     void reportsViolatingRowInErrorAndView(BuildCase build, String violation, String state, String parts)
             throws SQLException {

@@ -325,7 +325,7 @@ class SynchronousTest {
             Sql.await(() -> !rows(observer, waits).isEmpty());
             assertEquals(
                     List.of(List.of(
-                            "row (id) = (7) of table t",
+                            "row (id) = (7) of table \"t\"",
                             "ROW",
                             "EXCLUSIVE",
                             waiterId,

@@ -219,9 +219,7 @@ class TimeTravelTest {
         assertTrue(String.valueOf(old.getMessage()).contains("goes back to CSN"), old.getMessage());
         assertEquals(1341, old.getErrorCode());
         SQLException future = assertState("72000", () -> column(connection, "SELECT * FROM t AS OF CSN " + (csn + 1)));
-        assertTrue(
-                String.valueOf(future.getMessage()).contains("newest confirmed version is " + csn),
-                future.getMessage());
+        assertTrue(String.valueOf(future.getMessage()).contains("newest confirmed CSN is " + csn), future.getMessage());
         assertState(
                 "72000",
                 () -> column(connection, "SELECT * FROM t FOR SYSTEM_TIME AS OF TIMESTAMP '2999-01-01 00:00:00'"));

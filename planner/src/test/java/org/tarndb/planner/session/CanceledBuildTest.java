@@ -1,10 +1,11 @@
 package org.tarndb.planner.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.env.SimulatedFileSystem;
@@ -83,21 +84,14 @@ class CanceledBuildTest {
         });
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"CREATE INDEX i ON t (v)"})
-    void reportsThatBuildMayResumeIfJournalFails(String build) {
-        TarnException[] closing = new TarnException[1];
-        try {
-            withDatabase(client -> {
-                startSlowBuild(client, build);
-                files.fail(Operation.FORCE, "**", 0, SimulatedFileSystem.ALWAYS, Fault.IO_ERROR);
-                TarnException e = assertThrows(TarnException.class, () -> client.run("ALTER INDEX i CANCEL BUILD"));
-                assertEquals(ErrorCode.DATABASE_READ_ONLY, e.code(), e::getMessage);
-                assertEquals(true, String.valueOf(e.getMessage()).contains("may go on"), e::getMessage);
-            });
-        } catch (TarnException e) {
-            closing[0] = e;
-        }
-        files.clearFaults();
+    @Test
+    void reportsThatBuildMayResumeIfJournalFails() {
+        withDatabase(client -> {
+            startSlowBuild(client, "CREATE INDEX i ON t (v)");
+            files.fail(Operation.FORCE, "**", 0, SimulatedFileSystem.ALWAYS, Fault.IO_ERROR);
+            TarnException e = client.fails(ErrorCode.DATABASE_READ_ONLY, "ALTER INDEX i CANCEL BUILD");
+            assertTrue(e.getMessage().contains("may resume"), e::getMessage);
+            files.heal();
+        });
     }
 }

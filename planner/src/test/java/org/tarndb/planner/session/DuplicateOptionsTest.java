@@ -52,6 +52,6 @@ class DuplicateOptionsTest {
     void rejectsDuplicateOption(String statement) {
         TarnException error = client.fails(ErrorCode.SYNTAX_ERROR, statement);
         assertEquals("42601", error.code().sqlState());
-        assertTrue(error.toString().contains("given twice"), error::toString);
+        assertTrue(error.toString().contains("specified more than once"), error::toString);
     }
 }

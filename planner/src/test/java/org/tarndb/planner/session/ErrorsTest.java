@@ -124,7 +124,8 @@ class ErrorsTest {
 
     @Test
     void messagesNameTheObject() {
-        assertMessage("t.n", ErrorCode.NOT_NULL_VIOLATION, "INSERT INTO t (id, n) VALUES (3, NULL)");
+        assertMessage(
+                "column \"n\" of table \"t\"", ErrorCode.NOT_NULL_VIOLATION, "INSERT INTO t (id, n) VALUES (3, NULL)");
         assertMessage("t.name", ErrorCode.STRING_TOO_LONG, "INSERT INTO t (id, n, name) VALUES (3, 1, 'toolong')");
         assertMessage("t.small", ErrorCode.NUMERIC_OUT_OF_RANGE, "UPDATE t SET small = 200 WHERE id = 1");
         assertMessage("t_u_key", ErrorCode.UNIQUE_VIOLATION, "UPDATE t SET u = 200 WHERE id = 1");
@@ -147,15 +148,15 @@ class ErrorsTest {
             delimiter = ';',
             quoteCharacter = '`',
             value = {
-                "INSERT INTO bare VALUES (-1); CHECK_VIOLATION; false for the row number ",
-                "INSERT INTO bare VALUES (7); FOREIGN_KEY_VIOLATION; the row number ",
-                "DELETE FROM t WHERE id = 1; FOREIGN_KEY_VIOLATION; since the row number ",
-                "CREATE UNIQUE INDEX i ON bare (a); UNIQUE_VIOLATION; the rows number "
+                "INSERT INTO bare VALUES (-1); CHECK_VIOLATION; false for row number ",
+                "INSERT INTO bare VALUES (7); FOREIGN_KEY_VIOLATION; of row number ",
+                "DELETE FROM t WHERE id = 1; FOREIGN_KEY_VIOLATION; from row number ",
+                "CREATE UNIQUE INDEX i ON bare (a); UNIQUE_VIOLATION; in rows number "
             })
-    void identifiesRowWithoutPrimaryKeyByNumber(String statement, ErrorCode code, String words) {
+    void identifiesRowWithoutPrimaryKeyByNumber(String statement, ErrorCode code, String expectedText) {
         client.run("CREATE TABLE bare (a INT REFERENCES t CHECK (a > 0))");
         client.run("INSERT INTO bare VALUES (1), (1)");
         String message = client.fails(code, statement).getMessage();
-        assertTrue(message != null && message.contains(words) && !message.contains("row row"), message);
+        assertTrue(message != null && message.contains(expectedText) && !message.contains("row row"), message);
     }
 }

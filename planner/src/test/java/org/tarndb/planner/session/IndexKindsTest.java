@@ -60,12 +60,12 @@ class IndexKindsTest {
     @ValueSource(strings = {"", " ONLINE"})
     void maintainsExpressionIndex(String mode) {
         client.run("CREATE UNIQUE INDEX i ON t (LOWER(name), (n + 1) DESC)" + mode);
-        assertEquals("LOWER(name)", shape("i").columns().get(0).expression());
+        assertEquals("lower(name)", shape("i").columns().get(0).expression());
         assertEquals("n + 1", shape("i").columns().get(1).expression());
         assertTrue(shape("i").columns().get(1).nullsFirst());
         assertEquals(4, entries("i"));
         TarnException e = client.fails(ErrorCode.UNIQUE_VIOLATION, "INSERT INTO t VALUES (5, 'ANN', NULL, 10)");
-        assertTrue(String.valueOf(e.getMessage()).contains("(LOWER(name), n + 1) = ('ann', 11)"), e::getMessage);
+        assertTrue(String.valueOf(e.getMessage()).contains("(lower(name), n + 1) = ('ann', 11)"), e::getMessage);
         client.run("INSERT INTO t VALUES (5, 'ANN', NULL, 11), (6, NULL, NULL, NULL)");
         client.run("UPDATE t SET name = 'ann', n = n + 1 WHERE id IN (1, 5)");
         assertEquals(6, entries("i"));
@@ -86,22 +86,22 @@ class IndexKindsTest {
     void rejectsSubqueryInDefinition(String sql) {
         client.run("CREATE TABLE u (v INT)");
         TarnException e = client.fails(ErrorCode.INVALID_DEFINITION, sql);
-        assertTrue(String.valueOf(e.getMessage()).contains("no sub-query"), e::getMessage);
+        assertTrue(String.valueOf(e.getMessage()).contains("cannot contain subqueries"), e::getMessage);
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
             value = {
-                "CREATE INDEX i ON information_schema.tables (table_name); can't have indexes",
-                "CREATE INDEX i ON information_schema.nothing (x) ONLINE; can't have indexes",
-                "REINDEX TABLE information_schema.tables; can't have indexes",
-                "REINDEX INDEX information_schema.i ONLINE; has none",
-                "DROP INDEX information_schema.i; has none",
-                "ALTER INDEX information_schema.i RENAME TO j; has none",
-                "REINDEX INDEX t_pkey; is the primary key of table t",
-                "REINDEX INDEX t_pkey ONLINE; is the primary key of table t",
-                "DROP INDEX t_pkey; is the primary key of table t"
+                "CREATE INDEX i ON information_schema.tables (table_name); cannot index system view",
+                "CREATE INDEX i ON information_schema.nothing (x) ONLINE; cannot index system view",
+                "REINDEX TABLE information_schema.tables; cannot index system view",
+                "REINDEX INDEX information_schema.i ONLINE; System views have no indexes",
+                "DROP INDEX information_schema.i; System views have no indexes",
+                "ALTER INDEX information_schema.i RENAME TO j; System views have no indexes",
+                "REINDEX INDEX t_pkey; is the primary key of table \"t\"",
+                "REINDEX INDEX t_pkey ONLINE; is the primary key of table \"t\"",
+                "DROP INDEX t_pkey; is the primary key of table \"t\""
             })
     void rejectsIndexDdlOnSystemViewsAndPrimaryKeys(String sql, String message) {
         TarnException e = client.fails(ErrorCode.WRONG_OBJECT_TYPE, sql);
@@ -236,7 +236,7 @@ class IndexKindsTest {
         client.run("INSERT INTO t VALUES (7, 'x', NULL, 7)");
         TarnException e = client.fails(ErrorCode.DIVISION_BY_ZERO, "INSERT INTO t VALUES (8, 'x', NULL, 0)");
         String message = String.valueOf(e.getMessage());
-        assertTrue(message.contains("index i") && message.contains("(id) = (8)"), message);
+        assertTrue(message.contains("index \"i\"") && message.contains("(id) = (8)"), message);
         client.run("COMMIT");
         client.fails(ErrorCode.DIVISION_BY_ZERO, "UPDATE t SET n = n - 7");
         assertEquals(5, entries("i"));
@@ -247,7 +247,7 @@ class IndexKindsTest {
         client.run("CREATE UNIQUE INDEX i ON t (LOWER(name)) INCLUDE (name) WHERE t.name <> 'x' AND status = 'open'");
         client.run("CREATE INDEX j ON t (n) WHERE status = 'open'");
         client.run("ALTER TABLE t RENAME COLUMN name TO \"Full name\"");
-        assertEquals("LOWER(\"Full name\")", shape("i").columns().get(0).expression());
+        assertEquals("lower(\"Full name\")", shape("i").columns().get(0).expression());
         assertEquals("\"Full name\" <> 'x' AND status = 'open'", shape("i").predicate());
         assertEquals("status = 'open'", shape("j").predicate());
         client.run("ALTER TABLE t RENAME TO v");
@@ -300,7 +300,7 @@ class IndexKindsTest {
         client.run("CREATE INDEX b2 ON b (EXTRACT(YEAR FROM d))");
         TarnException e =
                 client.fails(ErrorCode.DATATYPE_MISMATCH, "ALTER TABLE b ALTER COLUMN id TYPE DOUBLE PRECISION");
-        assertTrue(String.valueOf(e.getMessage()).contains("index b1"), e::getMessage);
+        assertTrue(String.valueOf(e.getMessage()).contains("index \"b1\""), e::getMessage);
         client.run("ALTER TABLE b ALTER COLUMN d TYPE TIMESTAMP");
     }
 
@@ -313,7 +313,7 @@ class IndexKindsTest {
                 client.text("SELECT index_name, nulls_distinct, filter_condition FROM information_schema.indexes"
                         + " WHERE table_name = 't' ORDER BY index_name"));
         assertEquals(
-                "[[1, null, LOWER(name), DESC, FIRST, NO], [2, n, null, ASC, LAST, NO],"
+                "[[1, null, lower(name), DESC, FIRST, NO], [2, n, null, ASC, LAST, NO],"
                         + " [3, status, null, null, null, YES]]",
                 client.text("SELECT ordinal_position, column_name, expression, ordering, null_ordering, is_included"
                         + " FROM information_schema.index_columns WHERE index_name = 'i' ORDER BY 1"));

@@ -105,7 +105,7 @@ class OnlineConstraintsTest {
         runBuild();
         adding.result();
         TarnException e = client.fails(ErrorCode.UNIQUE_VIOLATION, "INSERT INTO t VALUES (4, NULL, 4, 'd')");
-        assertTrue(String.valueOf(e.getMessage()).contains("c"), e.getMessage());
+        assertTrue(String.valueOf(e.getMessage()).contains("\"c\""), e.getMessage());
     }
 
     @Test
@@ -130,7 +130,7 @@ class OnlineConstraintsTest {
     void rejectsOnlinePrimaryKeyAndCheck() {
         client.run("CREATE TABLE k (a INT NOT NULL)");
         TarnException key = client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "ALTER TABLE k ADD PRIMARY KEY (a) ONLINE");
-        assertTrue(String.valueOf(key.getMessage()).contains("UNIQUE ... ONLINE"), key.getMessage());
+        assertTrue(String.valueOf(key.getMessage()).contains("unique constraint ONLINE"), key.getMessage());
         client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "ALTER TABLE k ADD CHECK (a > 0) ONLINE");
     }
 
@@ -276,7 +276,7 @@ class OnlineConstraintsTest {
         client.run("ALTER TABLE t RENAME CONSTRAINT f TO g");
         assertEquals("[[e, UNIQUE], [g, FOREIGN KEY], [pk, PRIMARY KEY]]", constraints());
         TarnException e = client.fails(ErrorCode.FOREIGN_KEY_VIOLATION, "UPDATE t SET w = 5 WHERE id = 1");
-        assertTrue(String.valueOf(e.getMessage()).contains("foreign key g"), e.getMessage());
+        assertTrue(String.valueOf(e.getMessage()).contains("foreign key constraint \"g\""), e.getMessage());
     }
 
     /** Indexes and foreign keys have separate namespaces, so they can share a name. */
@@ -332,7 +332,7 @@ class OnlineConstraintsTest {
         for (String[] nameAndKind : new String[][] {{"i", "index"}, {"c", "constraint"}, {"f", "foreign key"}}) {
             TarnException e =
                     client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "ALTER INDEX " + nameAndKind[0] + " CANCEL BUILD");
-            assertTrue(String.valueOf(e.getMessage()).startsWith("the " + nameAndKind[1] + " "), e.getMessage());
+            assertTrue(String.valueOf(e.getMessage()).startsWith(nameAndKind[1] + " "), e.getMessage());
         }
         TarnException e = client.fails(ErrorCode.WRONG_OBJECT_TYPE, "ALTER INDEX t_pkey PAUSE BUILD");
         assertTrue(String.valueOf(e.getMessage()).contains("is the primary key of table"), e.getMessage());

@@ -13,10 +13,12 @@ import org.junit.jupiter.api.TestInfo;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.DeterministicScheduler;
 
-/** CREATE, ALTER and DROP PUBLICATION, and what the view shows. When publications run is tested in txn. */
+/** Tests CREATE, ALTER and DROP PUBLICATION and the publication status view, on a simulated clock. */
 class PublicationCommandsTest {
-    private final InMemoryDatabase db = new InMemoryDatabase();
+    private final DeterministicScheduler scheduler = new DeterministicScheduler(1);
+    private final InMemoryDatabase db = new InMemoryDatabase(scheduler);
     private final Client client = db.connect();
     private String uri = "";
 
@@ -31,6 +33,7 @@ class PublicationCommandsTest {
     void close() {
         client.close();
         db.close();
+        scheduler.close();
     }
 
     private PublicationDef publication() {
@@ -40,32 +43,25 @@ class PublicationCommandsTest {
         return publication;
     }
 
-    /** Reads the view until it shows this; fails when it does not for long. */
-    private void awaitStatus(String columns, String expected) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        String shown = "";
-        while (!shown.equals(expected) && System.nanoTime() - deadline < 0) {
-            shown = client.text("SELECT " + columns + " FROM information_schema.tarn_publications");
-        }
-        assertEquals(expected, shown);
+    /** Runs the background threads until they are idle, then checks the status view. */
+    private void assertStatus(String columns, String expected) {
+        scheduler.runUntilIdle();
+        assertEquals(expected, client.text("SELECT " + columns + " FROM information_schema.tarn_publications"));
     }
 
-    private void awaitForgotten() {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (MemorySnapshots.at(uri).forgotten.isEmpty() && System.nanoTime() - deadline < 0) {
-            Thread.onSpinWait();
-        }
+    private void assertManifestRowsDeleted() {
+        scheduler.runUntilIdle();
         assertEquals(List.of("t"), MemorySnapshots.at(uri).forgotten);
     }
 
-    private void createPublication(String rest) {
-        client.run("CREATE PUBLICATION p FOR TABLE t TO '" + uri + "' " + rest);
+    private void createPublication(String options) {
+        client.run("CREATE PUBLICATION p FOR TABLE t TO '" + uri + "' " + options);
     }
 
     @Test
-    void publishesAtOnceAndShowsIt() {
+    void publishesImmediatelyAndReportsStatus() {
         createPublication("EVERY INTERVAL '5' MINUTE RETAIN 3 VERSIONS AND INTERVAL '7' DAY");
-        awaitStatus(
+        assertStatus(
                 "publication_name, tables, location, every_millis, retain_versions, retain_millis, state, last_rows,"
                         + " failures, error",
                 "[[p, t, " + uri + ", 300000, 3, 604800000, WAITING, 2, 0, null]]");
@@ -73,21 +69,21 @@ class PublicationCommandsTest {
     }
 
     @Test
-    void showsWhyItFails() {
+    void reportsFailure() {
         MemorySnapshots.at(uri).failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "no answer");
         createPublication("");
-        awaitStatus("state, failures > 0, error_code, sql_state, error", "[[RETRYING, true, 1605, 58030, no answer]]");
+        assertStatus("state, failures > 0, error_code, sql_state, error", "[[RETRYING, true, 1605, 58030, no answer]]");
     }
 
     @Test
-    void isPausedResumedAndSet() {
+    void pausesResumesAndChangesOptions() {
         createPublication("EVERY INTERVAL '1' HOUR");
         client.run("ALTER PUBLICATION p PAUSE");
-        awaitStatus("state, due", "[[PAUSED, null]]");
+        assertStatus("state, due", "[[PAUSED, null]]");
         client.run("ALTER PUBLICATION p RESUME");
         client.run(
                 "ALTER PUBLICATION p SET (every = INTERVAL '2' HOUR, retain_versions = 5, retain_age = INTERVAL '1' DAY)");
-        awaitStatus("state, every_millis, retain_versions", "[[WAITING, 7200000, 5]]");
+        assertStatus("state, every_millis, retain_versions", "[[WAITING, 7200000, 5]]");
         assertEquals(86_400_000, publication().keepMillis());
         client.run("ALTER PUBLICATION p SET (every = DEFAULT, retain_versions = DEFAULT, retain_age = DEFAULT)");
         assertEquals(
@@ -99,7 +95,7 @@ class PublicationCommandsTest {
     }
 
     @Test
-    void retainsNothingWhereVersionsCantBeExpired() {
+    void rejectsRetentionIfFormatCannotExpire() {
         MemorySnapshots.at(uri).isExpirable = false;
         String create = "CREATE PUBLICATION p FOR TABLE t TO '" + uri + "' ";
         client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, create + "RETAIN 3 VERSIONS");
@@ -112,55 +108,56 @@ class PublicationCommandsTest {
     }
 
     @Test
-    void isDroppedWithItsTransactionOnly() {
+    void dropIsTransactional() {
         createPublication("");
         client.run("BEGIN");
         client.run("DROP PUBLICATION p");
         client.run("ROLLBACK");
         assertNotNull(publication());
         client.run("DROP PUBLICATION p");
-        awaitStatus("publication_name", "[]");
+        assertStatus("publication_name", "[]");
         client.run("DROP PUBLICATION IF EXISTS p");
         client.fails(ErrorCode.UNDEFINED_OBJECT, "DROP PUBLICATION p");
     }
 
     @Test
-    void itsRowsAreDeletedAfterTheCommit() {
+    void deletesManifestRowsAfterDropCommits() {
         createPublication("");
         client.run("BEGIN");
         client.run("DROP PUBLICATION p");
         assertEquals(List.of(), MemorySnapshots.at(uri).forgotten);
         client.run("COMMIT");
-        awaitForgotten();
+        assertManifestRowsDeleted();
     }
 
     @Test
-    void isDroppedByForceWhereItsStoreDoesNotAnswer() {
+    void forceDropsWhenManifestStoreIsUnavailable() {
         createPublication("");
-        awaitStatus("state", "[[WAITING]]");
+        assertStatus("state", "[[WAITING]]");
         MemorySnapshots.at(uri).failure = new TarnException(ErrorCode.MANIFEST_STORE_FAILED, "no answer");
         TarnException e = client.fails(ErrorCode.MANIFEST_STORE_FAILED, "DROP PUBLICATION p");
         assertTrue(String.valueOf(e.getMessage()).contains("DROP PUBLICATION p FORCE"), e.getMessage());
         assertNotNull(publication());
         client.run("DROP PUBLICATION p FORCE");
         assertTrue(db.database().confirmedVersion().catalog().publications().isEmpty());
-        awaitStatus("state, failures > 0, sql_state", "[[DROPPING, true, 58030]]");
+        assertStatus("state, failures > 0, sql_state", "[[DROPPING, true, 58030]]");
         MemorySnapshots.at(uri).failure = null;
-        awaitForgotten();
-        awaitStatus("state", "[]");
+        scheduler.advance(TimeUnit.MINUTES.toNanos(1)); // Past the retry delay.
+        assertManifestRowsDeleted();
+        assertStatus("state", "[]");
     }
 
     @Test
-    void aPublishedTableIsDroppedWithCascadeOnly() {
+    void droppingPublishedTableRequiresCascade() {
         createPublication("");
         client.fails(ErrorCode.DEPENDENT_OBJECTS, "DROP TABLE t");
         client.run("DROP TABLE t CASCADE");
-        awaitForgotten();
-        awaitStatus("publication_name", "[]");
+        assertManifestRowsDeleted();
+        assertStatus("publication_name", "[]");
     }
 
     @Test
-    void whatIsWrongIsNamed() {
+    void rejectsInvalidStatements() {
         createPublication("");
         client.fails(ErrorCode.DUPLICATE_OBJECT, "CREATE PUBLICATION p FOR TABLE t TO 'memory:x'");
         client.run("CREATE PUBLICATION IF NOT EXISTS p FOR TABLE t TO 'memory:x'");

@@ -139,7 +139,7 @@ class SnapshotCommandsTest {
         client.run("INSERT INTO t VALUES (3, 'three')");
         TarnException e = client.fails(ErrorCode.ACTIVE_TRANSACTION, "PUBLISH TABLE t TO '" + uri + "'");
         assertEquals("25001", e.code().sqlState());
-        assertMessageContains("commit or roll back first", e);
+        assertMessageContains("Commit or roll back the transaction first", e);
         client.run("ROLLBACK");
         client.run("BEGIN");
         client.run("CREATE TABLE u (a INT)");
@@ -158,9 +158,9 @@ class SnapshotCommandsTest {
         client.run("CREATE SCHEMA s");
         client.run("CREATE TABLE s.t (a INT)");
         e = client.fails(ErrorCode.INVALID_PARAMETER_VALUE, "PUBLISH TABLE t, s.t TO '" + uri + "'");
-        assertMessageContains("t and s.t", e);
+        assertMessageContains("\"t\" and \"s.t\"", e);
         e = client.fails(ErrorCode.INVALID_PARAMETER_VALUE, "PUBLISH TABLE t, t TO '" + uri + "'");
-        assertMessageContains("twice", e);
+        assertMessageContains("more than once", e);
         assertTrue(MemorySnapshots.at(uri).versions.isEmpty());
     }
 
@@ -320,7 +320,7 @@ class SnapshotCommandsTest {
         publish();
         String expire = "EXPIRE SNAPSHOTS FROM '" + uri + "' RETAIN ";
         TarnException e = client.fails(ErrorCode.INVALID_PARAMETER_VALUE, expire + "INTERVAL '1' MONTH");
-        assertMessageContains("days", e);
+        assertMessageContains("INTERVAL '30' DAY", e);
         client.fails(ErrorCode.INVALID_PARAMETER_VALUE, expire + "INTERVAL '1-6' YEAR TO MONTH");
         client.fails(ErrorCode.INVALID_PARAMETER_VALUE, expire + "INTERVAL '-1' DAY");
         client.fails(ErrorCode.INVALID_DATETIME, expire + "INTERVAL 'soon' DAY");

@@ -172,7 +172,7 @@ class SnapshotTableTest {
         TarnException e = client.fails(
                 ErrorCode.FEATURE_NOT_SUPPORTED,
                 "SELECT t.id FROM t JOIN " + snapshot + " s ON s.id = t.id FOR UPDATE OF s");
-        assertMessageContains("function in FROM", e);
+        assertMessageContains("subquery, view or function", e);
     }
 
     @Test
@@ -489,7 +489,7 @@ class SnapshotTableTest {
                 List.of(COLUMNS.get(0), COLUMNS.get(1), new SnapshotColumn("b", SqlType.VARCHAR, true));
         table.add(Instant.EPOCH, columns, List.<@Nullable Object[]>of(new @Nullable Object[] {1L, large, large}), 1);
         TarnException e = client.fails(ErrorCode.OUT_OF_MEMORY, "SELECT name, b FROM " + snapshot);
-        assertMessageContains("a scan of a published table", e);
+        assertMessageContains("SnapshotScan", e);
         assertNothingIsOpen();
         assertEquals("[[1]]", client.text("SELECT id FROM " + snapshot));
     }
@@ -511,7 +511,7 @@ class SnapshotTableTest {
     void reportsNullInRequiredColumnAsCorruption() {
         table.add(Instant.EPOCH, COLUMNS, List.<@Nullable Object[]>of(new @Nullable Object[] {null, "x", 1L}), 1);
         TarnException e = client.fails(ErrorCode.SNAPSHOT_CORRUPTED, "SELECT id FROM " + snapshot);
-        assertMessageContains("column id", e);
+        assertMessageContains("column \"id\"", e);
         assertEquals("[[x]]", client.text("SELECT name FROM " + snapshot));
     }
 
