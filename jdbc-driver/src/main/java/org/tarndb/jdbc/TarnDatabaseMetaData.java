@@ -26,8 +26,8 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
             "CHAR_LENGTH,CONCAT,LCASE,LENGTH,LOCATE,LOWER,LTRIM,REPLACE,RTRIM,SUBSTRING,UCASE,UPPER";
     private static final String SYSTEM_FUNCTIONS = "DATABASE,IFNULL,USER";
     private static final String TIME_DATE_FUNCTIONS =
-            "CURDATE,CURRENT_DATE,CURRENT_TIME,CURRENT_TIMESTAMP,CURTIME,DAYOFMONTH,HOUR,MINUTE,MONTH,NOW,QUARTER,SECOND,"
-                    + "WEEK,YEAR";
+            "CURDATE,CURRENT_DATE,CURRENT_TIME,CURRENT_TIMESTAMP,CURTIME,DAYOFMONTH,HOUR,MINUTE,MONTH,NOW,QUARTER,"
+                    + "SECOND,WEEK,YEAR";
 
     private final TarnConnection connection;
 

@@ -10,6 +10,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.jdbc.metadata.MetadataColumns;
@@ -32,6 +33,8 @@ import org.tarndb.storage.error.TarnException;
 class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher {
     private static final long NO_UPDATE_COUNT = -1;
     private static final Parameters NO_PARAMETERS = new Parameters(0);
+    private static final IndexBuildListener IGNORE_PROGRESS = progress -> {};
+    private static final Consumer<String> IGNORE_WARNINGS = message -> {};
 
     private final List<String> batch = new ArrayList<>();
 
@@ -98,6 +101,9 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher {
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             throw SqlErrors.of(e);
         } finally {
+            // An idle session must not keep this statement and its rows reachable.
+            connection.session().setBuildListener(IGNORE_PROGRESS);
+            connection.session().setWarningListener(IGNORE_WARNINGS);
             connection.unlockSession();
         }
     }

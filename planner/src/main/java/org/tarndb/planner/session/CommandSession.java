@@ -175,7 +175,7 @@ final class CommandSession implements SessionControl {
 
     /** Returns the weakest supported level that satisfies the requested one, or null if none was requested. */
     private static @Nullable IsolationLevel isolation(TransactionModes modes) {
-        org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel requested = modes.isolation();
+        TransactionModes.IsolationLevel requested = modes.isolation();
         if (requested == null) {
             return null;
         }

@@ -91,7 +91,7 @@ class CanceledBuildTest {
             files.fail(Operation.FORCE, "**", 0, SimulatedFileSystem.ALWAYS, Fault.IO_ERROR);
             TarnException e = client.fails(ErrorCode.DATABASE_READ_ONLY, "ALTER INDEX i CANCEL BUILD");
             assertTrue(e.getMessage().contains("may resume"), e::getMessage);
-            files.heal();
+            files.clearFaults();
         });
     }
 }
