@@ -1,4 +1,4 @@
-package org.tarndb.storage.env;
+package org.tarndb.storage.error;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,9 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.tarndb.storage.error.Cancellation;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 
 class CancellationTest {
     private final TarnException canceled = new TarnException(ErrorCode.QUERY_CANCELED, "stop");
