@@ -9,7 +9,7 @@
   </parent>
   <artifactId>tarn-txn</artifactId>
   <name>Tarn transactions</name>
-  <description>Transactions, limbo, online index builds</description>
+  <description>Transactions, locking, recovery and online index builds</description>
   <dependencies>
     <dependency>
       <groupId>org.tarndb</groupId>
@@ -27,7 +27,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Apart from the test classes, which other modules have on their class paths beside the planner. -->
+          <!-- Kept out of the test jar, where the stub expression compiler would clash with the planner's. -->
           <additionalClasspathElements>
             <additionalClasspathElement>${project.basedir}/src/test/services</additionalClasspathElement>
           </additionalClasspathElements>

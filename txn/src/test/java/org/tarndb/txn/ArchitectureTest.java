@@ -1,33 +1,30 @@
 package org.tarndb.txn;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import org.junit.jupiter.api.Test;
+import org.tarndb.storage.journal.FileJournal;
 import org.tarndb.storage.testkit.ArchitectureSuite;
+import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.lock.LockTable;
+import org.tarndb.txn.recovery.Checkpointer;
+import org.tarndb.txn.recovery.RecoveredDatabase;
+import org.tarndb.txn.recovery.Recovery;
 
-/** What txn may know. */
+/** Enforces the dependencies and the package layout described in docs/internals/transactions.md. */
 class ArchitectureTest extends ArchitectureSuite {
+    private static final String ROOT = "org.tarndb.txn";
+
     ArchitectureTest() {
-        super("org.tarndb.txn");
+        super(ROOT);
     }
 
     @Test
-    void ofOursOnlyStorageIsUsed() {
-        noClasses()
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(
-                        "org.tarndb.parser..",
-                        "org.tarndb.planner..",
-                        "org.tarndb.jdbc..",
-                        "org.tarndb.replication..",
-                        "org.tarndb.snapshots..")
-                .because("txn stands on storage alone, and nothing in it may assume where the journal is")
-                .check(classes);
-    }
-
-    @Test
-    void nothingButTheJdkAndStorageIsUsed() {
+    void dependsOnlyOnJdkAndStorage() {
         noClasses()
                 .should()
                 .dependOnClassesThat()
@@ -41,11 +38,88 @@ class ArchitectureTest extends ArchitectureSuite {
     }
 
     @Test
-    void jdbcIsKnownToTheDriverAlone() {
+    void doesNotUseJdbc() {
         noClasses()
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.sql..", "javax.sql..")
+                .check(classes);
+    }
+
+    @Test
+    void subpackagesDoNotDependOnApi() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(ROOT)
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(ROOT)
+                .check(classes);
+    }
+
+    @Test
+    void rowWriterIsIndependentOfDdl() {
+        noClasses()
+                .that()
+                .belongToAnyOf(RowWriter.class, UniqueChecks.class)
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("..txn.schema", "..txn.ddl")
+                .check(classes);
+    }
+
+    @Test
+    void rootPackageDoesNotImplementDdl() {
+        noClasses()
+                .that()
+                .resideInAPackage(ROOT)
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(CatalogChange.class)
+                .check(classes);
+    }
+
+    @Test
+    void commitPipelineDoesNotImplementSorting() {
+        noClasses()
+                .that()
+                .resideInAPackage("..txn.commit")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("..storage.sort", "..txn.memory")
+                .check(classes);
+    }
+
+    @Test
+    void indexLoadingIsIndependentOfTransactions() {
+        noClasses()
+                .that()
+                .resideInAPackage("..txn.index")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("..txn.commit", "..txn.statement", "..txn.lock")
+                .check(classes);
+    }
+
+    @Test
+    void recoveryDoesNotStartWriter() {
+        noClasses()
+                .that()
+                .belongToAnyOf(Recovery.class, RecoveredDatabase.class)
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(CommitPipeline.class, FileJournal.class, Checkpointer.class)
+                .check(classes);
+    }
+
+    @Test
+    void onlyRuntimeWiresComponents() {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(DatabaseRuntime.class, CommitPipeline.class)
+                .should()
+                .callConstructorWhere(
+                        target(owner(belongToAnyOf(CommitPipeline.class, Checkpointer.class, LockTable.class))))
                 .check(classes);
     }
 }

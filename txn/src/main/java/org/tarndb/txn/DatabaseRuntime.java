@@ -1,0 +1,249 @@
+package org.tarndb.txn;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.Waits;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.FileJournal;
+import org.tarndb.storage.journal.Journal;
+import org.tarndb.storage.journal.JournalOptions;
+import org.tarndb.storage.sort.SortFiles;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.commit.ConfirmedState;
+import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.commit.QuorumOptions;
+import org.tarndb.txn.ddl.CatalogLocks;
+import org.tarndb.txn.history.VersionHistory;
+import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.indexbuild.IndexBuilds;
+import org.tarndb.txn.indexbuild.RunningBuilds;
+import org.tarndb.txn.lock.LockTable;
+import org.tarndb.txn.memory.MemoryAccount;
+import org.tarndb.txn.publication.PublicationScheduler;
+import org.tarndb.txn.publication.PublicationStateFile;
+import org.tarndb.txn.publication.PublishedVersionCache;
+import org.tarndb.txn.quorum.Quorum;
+import org.tarndb.txn.recovery.Checkpointer;
+import org.tarndb.txn.recovery.RecoveredDatabase;
+import org.tarndb.txn.recovery.Recovery;
+import org.tarndb.txn.snapshot.PublishListener;
+import org.tarndb.txn.snapshot.PublishRequest;
+import org.tarndb.txn.snapshot.SnapshotCall;
+import org.tarndb.txn.snapshot.SnapshotLocation;
+import org.tarndb.txn.snapshot.Snapshots;
+import org.tarndb.txn.statement.TransactionContext;
+
+/** The components of a running {@link Database}, with the order in which they start and stop. Thread-safe. */
+final class DatabaseRuntime {
+    final String name;
+    final Env env;
+    final MemoryAccount memory;
+    final VersionHistory history;
+    final CommitPipeline pipeline;
+    final TransactionContext context;
+    final IndexBuilds builds;
+    final PublicationScheduler publications;
+    private final PublishedVersionCache published;
+    /** The persistent database ID, or a random one for an in-memory database. */
+    private final UUID id;
+
+    final @Nullable Journal journal;
+    private final @Nullable Quorum quorum;
+    final @Nullable Checkpointer checkpointer;
+    final @Nullable DatabaseFiles files;
+    final List<String> recoveryWarnings;
+
+    @GuardedBy("this")
+    private boolean closed;
+
+    private DatabaseRuntime(
+            String name,
+            Env env,
+            DatabaseOptions options,
+            BuildOptions buildOptions,
+            @Nullable Journal journal,
+            @Nullable RecoveredDatabase stored,
+            long epoch) {
+        ConfirmedState initial = stored == null
+                ? ConfirmedState.of(DatabaseVersion.empty())
+                : stored.recovered().state();
+        List<Long> undecided = stored == null ? List.of() : stored.recovered().undecided();
+        DatabaseVersion version = initial.version();
+        this.name = name;
+        this.env = env;
+        this.journal = journal;
+        this.files = stored == null ? null : stored.files();
+        this.recoveryWarnings = stored == null ? List.of() : stored.warnings();
+        this.memory = new MemoryAccount(options.memoryLimitBytes());
+        this.history = new VersionHistory(version, env.clock(), memory, VersionHistory::retentionMicros);
+        this.quorum = options.quorum();
+        QuorumOptions quorumOptions =
+                new QuorumOptions(quorum, options.limboTimeout().toNanos(), env.clock());
+        RunningBuilds running = new RunningBuilds();
+        this.id = files == null ? env.entropy().nextUuid() : files.databaseId();
+        this.published = files == null
+                ? PublishedVersionCache.inMemory()
+                : PublishedVersionCache.open(new PublicationStateFile(env.files(), files.directory()), version.csn());
+        memory.setCache(published);
+        this.publications =
+                new PublicationScheduler(name, env, this::confirmedVersion, Snapshots::provider, this::publishRequest);
+        this.pipeline = new CommitPipeline(initial, journal, quorumOptions, confirmed -> {
+            history.onConfirmed(confirmed);
+            running.onConfirmed(confirmed);
+            publications.confirmed(confirmed);
+        });
+
+        if (quorum != null) { // Started first, so that nothing needs stopping if it fails.
+            quorum.start(pipeline::acknowledge);
+        }
+        if (journal != null) {
+            journal.start(pipeline);
+        }
+        if (!undecided.isEmpty()) {
+            pipeline.rollBackUndecided(undecided.get(0), initial.lastCsn());
+        }
+        this.checkpointer = journal == null || stored == null
+                ? null
+                : new Checkpointer(env, pipeline, stored.checkpoints(), journal, options.checkpointJournalBytes());
+        LockTable locks = new LockTable(
+                env.clock(),
+                env.waits(),
+                key -> CatalogLocks.describe(pipeline.tip().catalog(), key));
+        SortSpace sorts = new SortSpace(
+                files == null
+                        ? SortFiles.inSystemDirectory(env.files(), env.entropy()::nextUuid)
+                        : SortFiles.in(env.files(), files.temporaryDirectory()),
+                memory);
+        this.context = new TransactionContext(
+                env, epoch, pipeline, locks, options.lockTimeout().toNanos(), memory, sorts, history, checkpointer);
+        this.builds = new IndexBuilds(pipeline, locks, env, buildOptions, sorts, context::nextObjectId, running);
+        builds.resumeAll();
+        publications.start();
+    }
+
+    /** Starts an empty database without files. */
+    static DatabaseRuntime startInMemory(
+            String name, Env env, DatabaseOptions options, BuildOptions buildOptions, @Nullable Journal journal) {
+        return new DatabaseRuntime(name, env, options, buildOptions, journal, null, 1);
+    }
+
+    /**
+     * Starts a recovered database as its writer: begins a new transaction ID epoch, opens the journal for appending,
+     * rolls back undecided commits, and resumes background work. On success the runtime owns the directory lock.
+     */
+    static DatabaseRuntime startWriter(
+            RecoveredDatabase stored, Env env, DatabaseOptions options, BuildOptions buildOptions) {
+        DatabaseFiles files = stored.files();
+        Recovery.RecoveredState recovered = stored.recovered();
+        stored.checkpoints().removeLeftovers();
+        long epoch = files.incrementOpenCount(
+                env.files(), recovered.state().outcomes().lastEpoch());
+        Journal journal = FileJournal.open(
+                env,
+                files.journalDirectory(),
+                files.databaseId(),
+                JournalOptions.of(options.sync(), options.checkpointJournalBytes()),
+                recovered.journalEnd());
+        return new DatabaseRuntime(files.directory().toString(), env, options, buildOptions, journal, stored, epoch);
+    }
+
+    /** Stops background work and new commits first, then the checkpointer and the journal that they depend on. */
+    void close() {
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            closed = true;
+        }
+        boolean journalHealthy = pipeline.writeError() == null;
+        try {
+            builds.close();
+            publications.close();
+            TarnException reason = new TarnException(ErrorCode.DATABASE_CLOSED, "database \"" + name + "\" is closed");
+            pipeline.close(reason);
+            awaitPrepared();
+            closeCheckpointer(journalHealthy);
+        } finally {
+            try (files;
+                    quorum) {
+                closeJournal(journalHealthy);
+            } finally {
+                Snapshots.release(env);
+            }
+        }
+    }
+
+    private void awaitPrepared() {
+        PendingCommit last = pipeline.lastPendingUpTo(pipeline.tip().csn());
+        while (last != null && !last.isDecided()) {
+            try {
+                env.waits().await(last.decided(), Waits.NO_DEADLINE);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return; // Closing the journal still makes the prepared commits durable.
+            }
+        }
+    }
+
+    private void closeCheckpointer(boolean journalHealthy) {
+        if (checkpointer == null) {
+            return;
+        }
+        try {
+            if (journalHealthy) {
+                checkpointer.checkpointBeforeClose();
+            }
+        } finally {
+            checkpointer.close();
+        }
+    }
+
+    /** Closes the journal. Ignores errors if it had already failed, because that failure has been reported. */
+    private void closeJournal(boolean journalHealthy) {
+        if (journal == null) {
+            return;
+        }
+        try {
+            journal.close();
+        } catch (TarnException e) {
+            if (journalHealthy) {
+                throw e;
+            }
+        }
+    }
+
+    private PublishRequest publishRequest(
+            SnapshotCall call,
+            DatabaseVersion version,
+            List<TableDef> tables,
+            SnapshotLocation to,
+            PublishListener listener) {
+        return new PublishRequest(
+                call,
+                id.toString(),
+                publishingDirectory(),
+                version,
+                tables,
+                to,
+                listener,
+                () -> pipeline.tip().csn(),
+                published);
+    }
+
+    private Path publishingDirectory() {
+        return files != null ? files.temporaryDirectory() : Path.of(System.getProperty("java.io.tmpdir"));
+    }
+
+    private DatabaseVersion confirmedVersion() {
+        return pipeline.confirmed();
+    }
+}

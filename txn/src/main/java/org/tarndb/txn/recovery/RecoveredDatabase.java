@@ -1,0 +1,46 @@
+package org.tarndb.txn.recovery;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.tarndb.storage.checkpoint.CheckpointStore;
+import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.sort.SortFiles;
+
+/**
+ * A locked database directory with its recovered state. Recovering starts no threads and changes neither the journal
+ * nor the checkpoints; that happens only when the database is started as the writer.
+ *
+ * @param warnings harmless findings, such as a torn journal tail
+ */
+public record RecoveredDatabase(
+        DatabaseFiles files, CheckpointStore checkpoints, Recovery.RecoveredState recovered, List<String> warnings)
+        implements AutoCloseable {
+    /**
+     * Locks a directory, creates an empty database if there is none, and recovers the confirmed state.
+     *
+     * @throws TarnException DATABASE_IN_USE, CANNOT_CONNECT, FILE_FORMAT_UNKNOWN, FILE_CORRUPTED or IO_ERROR
+     */
+    public static RecoveredDatabase open(Env env, Path directory) {
+        DatabaseFiles files = DatabaseFiles.open(env, directory);
+        try {
+            CheckpointStore checkpoints = CheckpointStore.open(env, files.checkpointDirectory(), files.databaseId());
+            List<String> warnings = new ArrayList<>(SortFiles.deleteLeftovers(env.files(), files.temporaryDirectory()));
+            SortFiles sorts = SortFiles.in(env.files(), files.temporaryDirectory());
+            Recovery.RecoveredState recovered = Recovery.run(env, files, checkpoints, sorts);
+            recovered.journalEnd().tornTail().ifPresent(tail -> warnings.add(tail.describe()));
+            return new RecoveredDatabase(files, checkpoints, recovered, List.copyOf(warnings));
+        } catch (RuntimeException | Error e) {
+            files.close();
+            throw e;
+        }
+    }
+
+    /** Releases the directory lock. */
+    @Override
+    public void close() {
+        files.close();
+    }
+}
