@@ -356,9 +356,9 @@ public final class CatalogCodec {
             writeValue(writer.putVarint(column.id()), column.type(), column.missingValue());
         }
         writer.putVarint(schemas.oldSchemas().size());
-        for (RowSchemas.OldSchema earlier : schemas.oldSchemas()) {
-            writer.putVarint(earlier.schemaId()).putVarint(earlier.columns().size());
-            for (RowSchemas.StoredColumn column : earlier.columns()) {
+        for (RowSchemas.OldSchema schema : schemas.oldSchemas()) {
+            writer.putVarint(schema.schemaId()).putVarint(schema.columns().size());
+            for (RowSchemas.StoredColumn column : schema.columns()) {
                 writeType(writer.putVarint(column.id()), column.type());
             }
         }
@@ -376,15 +376,15 @@ public final class CatalogCodec {
         for (SqlType type : types) {
             columns.add(new RowSchemas.Column(reader.getInt(), type, readValue(reader, type)));
         }
-        List<RowSchemas.OldSchema> earlier = new ArrayList<>();
+        List<RowSchemas.OldSchema> oldSchemas = new ArrayList<>();
         for (int i = reader.getCount(); i > 0; i--) {
-            int earlierId = reader.getInt();
+            int oldSchemaId = reader.getInt();
             List<RowSchemas.StoredColumn> stored = new ArrayList<>();
             for (int n = reader.getCount(); n > 0; n--) {
                 stored.add(new RowSchemas.StoredColumn(reader.getInt(), readType(reader)));
             }
-            earlier.add(new RowSchemas.OldSchema(earlierId, stored));
+            oldSchemas.add(new RowSchemas.OldSchema(oldSchemaId, stored));
         }
-        return new RowSchemas(schemaId, lastColumnId, columns, earlier);
+        return new RowSchemas(schemaId, lastColumnId, columns, oldSchemas);
     }
 }

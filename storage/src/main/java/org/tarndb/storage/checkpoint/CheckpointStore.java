@@ -51,17 +51,17 @@ public final class CheckpointStore {
         // A killed process may have renamed the latest manifest without syncing the directory. Make the rename durable
         // before anything depends on it, such as the deletion of journal segments.
         files.syncDirectory(directory);
-        Path newestPath = null;
-        long newestSequence = -1;
+        Path latestPath = null;
+        long latestSequence = -1;
         for (Path path : files.list(directory)) {
             OptionalLong sequence = CheckpointNames.manifestSequence(path);
-            if (sequence.isPresent() && sequence.getAsLong() > newestSequence) {
-                newestSequence = sequence.getAsLong();
-                newestPath = path;
+            if (sequence.isPresent() && sequence.getAsLong() > latestSequence) {
+                latestSequence = sequence.getAsLong();
+                latestPath = path;
             }
         }
-        Checkpoint newest = newestPath == null ? null : read(files, newestPath, newestSequence, databaseId);
-        return new CheckpointStore(files, directory, databaseId, newest);
+        Checkpoint latest = latestPath == null ? null : read(files, latestPath, latestSequence, databaseId);
+        return new CheckpointStore(files, directory, databaseId, latest);
     }
 
     private static Checkpoint read(FileSystem files, Path path, long sequence, UUID databaseId) {
@@ -148,15 +148,15 @@ public final class CheckpointStore {
      * may have left a renamed manifest, which must not outlive its runs.
      */
     void deleteObsoleteFiles(@Nullable Checkpoint needed) {
-        List<Path> unneeded = obsoleteFiles(needed);
-        List<Path> manifests = unneeded.stream()
+        List<Path> obsolete = obsoleteFiles(needed);
+        List<Path> manifests = obsolete.stream()
                 .filter(path -> CheckpointNames.manifestSequence(path).isPresent())
                 .toList();
         if (!manifests.isEmpty()) {
             manifests.forEach(files::delete);
             files.syncDirectory(directory);
         }
-        unneeded.stream().filter(path -> !manifests.contains(path)).forEach(files::delete);
+        obsolete.stream().filter(path -> !manifests.contains(path)).forEach(files::delete);
     }
 
     /** Returns the files that {@link #removeLeftovers} would delete. */

@@ -10,8 +10,8 @@ import org.tarndb.storage.format.FileSection;
 import org.tarndb.storage.format.SectionType;
 
 /**
- * The identity file, which marks a directory as a database. It is one {@link FileSection} that holds the 16-byte database
- * ID. Its format version is the version of the database as a whole.
+ * The identity file, which marks a directory as a database. It is one {@link FileSection} that holds the 16-byte
+ * database ID. Its format version is the version of the database as a whole.
  */
 final class DatabaseIdentity {
     /** Version 1 folded unquoted identifiers to upper case, so its names and stored SQL would no longer resolve. */

@@ -151,8 +151,8 @@ public final class RowLayout implements RowReader {
     }
 
     /**
-     * A reader that presents rows of an old schema as rows of the current schema. It skips dropped columns and supplies the
-     * recorded value for added columns. Immutable.
+     * A reader that presents rows of an old schema as rows of the current schema. It skips dropped columns and supplies
+     * the recorded value for added columns. Immutable.
      */
     static final class OldSchemaReader implements RowReader {
         private final RowFormat stored;

@@ -223,9 +223,9 @@ public final class JournalReader implements AutoCloseable {
     }
 
     private void finish(SegmentReader last) {
-        long cutBytes = last.size() - offset;
+        long tornBytes = last.size() - offset;
         Optional<TornTail> torn =
-                cutBytes > 0 ? Optional.of(new TornTail(last.name().path(), offset, cutBytes)) : Optional.empty();
+                tornBytes > 0 ? Optional.of(new TornTail(last.name().path(), offset, tornBytes)) : Optional.empty();
         end = new JournalEnd(
                 Math.max(lastCsn, afterCsn), finished, last.header().salt(), forcedTo, torn);
         segment = null;

@@ -289,7 +289,8 @@ final class JournalWorker {
             cause.addSuppressed(e);
             String reason = e instanceof TarnException error ? error.primaryMessage() : e.toString();
             return cause.wrap(ErrorCode.OUTCOME_UNKNOWN, "journal failed: " + cause.primaryMessage())
-                    .withDetail("The failed write could not be undone (" + reason + "). " + OUTCOME_UNKNOWN_DETAIL);
+                    .withDetail("The failed write could not be undone (" + reason + "). " + OUTCOME_UNKNOWN_DETAIL)
+                    .withHint("Fix the disk problem, reopen the database and check the transaction's outcome.");
         }
     }
 }

@@ -96,8 +96,8 @@ public final class DiffCursor<V> {
     }
 
     /**
-     * The traversal state of one tree. The position is an unopened node, an entry or the end, and all earlier entries have
-     * been processed.
+     * The traversal state of one tree. The position is an unopened node, an entry or the end, and all earlier entries
+     * have been processed.
      */
     private static final class DiffSide {
         private static final int ENTRY = -1;
@@ -205,7 +205,9 @@ public final class DiffCursor<V> {
             }
         }
 
-        /** Returns whether the parent's separator proves that all keys in the current child are less than {@code end}. */
+        /**
+         * Returns whether the parent's separator proves that all keys in the current child are less than {@code end}.
+         */
         private boolean isBefore(byte[] end) {
             if (depth == 0) {
                 return false;

@@ -236,14 +236,14 @@ class FileJournalTest {
                 end = reader.end();
             }
             FileJournal journal = FileJournal.open(env, temporary, database, JournalFixture.ONE_SEGMENT, end);
-            RecordingListener fate = new RecordingListener();
-            journal.start(fate);
+            RecordingListener recorder = new RecordingListener();
+            journal.start(recorder);
             for (long csn = 1 + round * 10; csn <= 10 + round * 10; csn++) {
                 JournalFixture.enqueue(journal, csn, new byte[] {(byte) csn});
             }
             journal.close();
             assertTrue(Thread.interrupted());
-            assertEquals(10 + round * 10, fate.durableCsn());
+            assertEquals(10 + round * 10, recorder.durableCsn());
             assertEquals(round * 10, csns.size());
             assertFalse(end.tornTail().isPresent());
         }

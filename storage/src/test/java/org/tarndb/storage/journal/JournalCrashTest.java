@@ -27,9 +27,9 @@ class JournalCrashTest {
         long releasedCsn;
         long rejectedFrom = Long.MAX_VALUE;
 
-        void recordOutcomes(RecordingListener fate) {
-            durableCsn = Math.max(durableCsn, fate.durableCsn());
-            rejectedFrom = fate.rejectedFrom();
+        void recordOutcomes(RecordingListener recorder) {
+            durableCsn = Math.max(durableCsn, recorder.durableCsn());
+            rejectedFrom = recorder.rejectedFrom();
         }
 
         /** Verifies the recovered records, then removes the lost records from the model. */

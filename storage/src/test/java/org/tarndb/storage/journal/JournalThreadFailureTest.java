@@ -30,6 +30,8 @@ class JournalThreadFailureTest {
     /** A CSN above any that the tests append. The number of appends depends on thread scheduling. */
     private static final long UNUSED_CSN = 1L << 40;
 
+    private static final String INJECTED = "injected error";
+
     /** A {@link Waits} implementation that throws an injected error at the end of a wait. */
     private static final class FailingWaits implements Waits {
         private final Waits real = Waits.parking(Clock.system());
@@ -77,13 +79,27 @@ class JournalThreadFailureTest {
     }
 
     private static List<Error> errors() {
-        return List.of(new OutOfMemoryError("test"), new StackOverflowError("test"), new AssertionError("test"));
+        return List.of(new OutOfMemoryError(INJECTED), new StackOverflowError(INJECTED), new AssertionError(INJECTED));
+    }
+
+    /** Starts a thread that does not print a stack trace when an injected error terminates it. */
+    private static Threads.Handle startQuietly(String name, Runnable body) {
+        return Threads.daemon().start(name, () -> {
+            try {
+                body.run();
+            } catch (Error e) {
+                if (!INJECTED.equals(e.getMessage())) {
+                    throw e;
+                }
+            }
+        });
     }
 
     private static FileJournal open(SimulatedFileSystem files, Env env, Journal.Listener listener) {
+        Env quietEnv = new Env(files, env.clock(), env.waits(), JournalThreadFailureTest::startQuietly, env.entropy());
         JournalEnd end = JournalFixture.read(files, 0).end();
         FileJournal journal = FileJournal.open(
-                env, JournalFixture.DIRECTORY, JournalFixture.DATABASE, JournalFixture.ONE_SEGMENT, end);
+                quietEnv, JournalFixture.DIRECTORY, JournalFixture.DATABASE, JournalFixture.ONE_SEGMENT, end);
         journal.start(listener);
         return journal;
     }
@@ -94,21 +110,21 @@ class JournalThreadFailureTest {
             SimulatedFileSystem files = JournalFixture.newFiles();
             FailingWaits waits = new FailingWaits();
             Env env = new Env(files, Clock.system(), waits, Threads.daemon(), new Random(1)::nextLong);
-            RecordingListener fate = new RecordingListener();
-            FileJournal journal = open(files, env, fate);
+            RecordingListener recorder = new RecordingListener();
+            FileJournal journal = open(files, env, recorder);
             JournalFixture.enqueue(journal, 1, new byte[10]);
-            assertTrue(fate.awaitDurable(1));
+            assertTrue(recorder.awaitDurable(1));
             waits.next.set(error);
             // The thread can pick up a record without waiting, so keep appending until it hits the error.
-            for (long csn = 2; fate.failures().isEmpty(); csn++) {
+            for (long csn = 2; recorder.failures().isEmpty(); csn++) {
                 if (!tryAppend(journal, csn)) {
                     break;
                 }
-                boolean durable = fate.awaitDurable(csn);
-                assertTrue(durable || fate.awaitFailure(0).fromCsn() == csn);
+                boolean durable = recorder.awaitDurable(csn);
+                assertTrue(durable || recorder.awaitFailure(0).fromCsn() == csn);
             }
-            assertTrue(fate.awaitFailure(0).permanent());
-            assertTerminated(journal, fate, files);
+            assertTrue(recorder.awaitFailure(0).permanent());
+            assertTerminated(journal, recorder, files);
         }
     }
 
@@ -153,13 +169,13 @@ class JournalThreadFailureTest {
     }
 
     /** Closes the journal, which joins its thread, and asserts that appends fail and no files remain open. */
-    private static void assertTerminated(FileJournal journal, RecordingListener fate, SimulatedFileSystem files) {
+    private static void assertTerminated(FileJournal journal, RecordingListener recorder, SimulatedFileSystem files) {
         journal.close();
-        int failures = fate.failures().size();
+        int failures = recorder.failures().size();
         assertThrows(TarnException.class, () -> JournalFixture.enqueue(journal, UNUSED_CSN, new byte[1]));
-        assertEquals(failures, fate.failures().size());
+        assertEquals(failures, recorder.failures().size());
         assertEquals(0, files.openHandles());
-        assertFalse(fate.durableCsn() >= UNUSED_CSN);
+        assertFalse(recorder.durableCsn() >= UNUSED_CSN);
     }
 
     private static boolean tryAppend(FileJournal journal, long csn) {
