@@ -167,6 +167,7 @@ public enum Function {
     public enum NullPolicy {
         /** Returns NULL if and only if an argument is NULL. */
         STRICT,
+        /** Never returns NULL, even for NULL arguments. */
         NEVER_NULL,
         /** May return NULL for any arguments. The implementation handles NULL arguments itself. */
         NULLABLE
@@ -174,6 +175,7 @@ public enum Function {
 
     /** The function volatility categories, as in PostgreSQL. */
     public enum Volatility {
+        /** Always returns the same result for the same arguments. */
         IMMUTABLE,
         /** Returns the same result for the same arguments within one statement. */
         STABLE,

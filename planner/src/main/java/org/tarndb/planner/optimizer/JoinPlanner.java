@@ -59,28 +59,28 @@ final class JoinPlanner {
     }
 
     Candidate planJoin(Join join, RequiredProperties required, CorrelationScope scope) {
-        Request task = new Request(
+        Request request = new Request(
                 join,
                 JoinCondition.of(join),
                 required,
                 scope,
                 planner.estimator().rows(join));
         List<Candidate> candidates = new ArrayList<>();
-        JoinKind kind = task.condition.kind();
+        JoinKind kind = request.condition.kind();
         JoinKind swapped = swapSides(kind);
-        if (task.condition.keys().isEmpty()) {
-            candidates.add(nestedLoop(task));
+        if (request.condition.keys().isEmpty()) {
+            candidates.add(nestedLoop(request));
         } else {
-            candidates.add(hash(task, false, kind));
+            candidates.add(hash(request, false, kind));
             if (swapped != null) {
-                candidates.add(hash(task, true, swapped));
+                candidates.add(hash(request, true, swapped));
             }
         }
         if (supportsCorrelation(kind)) {
-            addLookup(task, false, kind, candidates);
+            addLookup(request, false, kind, candidates);
         }
         if (swapped != null && supportsCorrelation(swapped)) {
-            addLookup(task, true, swapped, candidates);
+            addLookup(request, true, swapped, candidates);
         }
         return cheapest(candidates, required);
     }
@@ -119,54 +119,56 @@ final class JoinPlanner {
     }
 
     /** Plans a hash join that builds on the right input, or on the left input if {@code swap} is true. */
-    private Candidate hash(Request task, boolean swap, JoinKind kind) {
-        Candidate outer = planOuter(task, swap, preservesOrder(kind));
-        Candidate inner = planner.plan(side(task, !swap), RequiredProperties.NONE, task.scope);
-        List<HashJoin.Key> keys = swap ? task.condition.swappedKeys() : task.condition.keys();
-        Plan plan = HashJoin.of(outer.plan(), inner.plan(), kind, keys, residual(task, swap), rows(task, outer, kind));
-        double probes = outer.rows() * task.fractionRead();
+    private Candidate hash(Request request, boolean swap, JoinKind kind) {
+        Candidate outer = planOuter(request, swap, preservesOrder(kind));
+        Candidate inner = planner.plan(side(request, !swap), RequiredProperties.NONE, request.scope);
+        List<HashJoin.Key> keys = swap ? request.condition.swappedKeys() : request.condition.keys();
+        Plan plan = HashJoin.of(
+                outer.plan(), inner.plan(), kind, keys, residual(request, swap), rows(request, outer, kind));
+        double probes = outer.rows() * request.fractionRead();
         double cost = outer.cost()
                 + inner.cost()
                 + inner.rows() * Cost.HASH_INSERT
                 + probes * Cost.HASH_PROBE
-                + plan.estimatedRows() * task.fractionRead() * Cost.EVALUATE;
-        return finish(task, swap, plan, cost, outer.ordered());
+                + plan.estimatedRows() * request.fractionRead() * Cost.EVALUATE;
+        return finish(request, swap, plan, cost, outer.ordered());
     }
 
-    private Candidate nestedLoop(Request task) {
-        JoinKind kind = task.condition.kind();
-        Candidate outer = planOuter(task, false, preservesOrder(kind));
-        Candidate inner = planner.plan(side(task, true), RequiredProperties.NONE, task.scope);
-        Plan plan = NestedLoopJoin.of(outer.plan(), inner.plan(), kind, residual(task, false), rows(task, outer, kind));
+    private Candidate nestedLoop(Request request) {
+        JoinKind kind = request.condition.kind();
+        Candidate outer = planOuter(request, false, preservesOrder(kind));
+        Candidate inner = planner.plan(side(request, true), RequiredProperties.NONE, request.scope);
+        Plan plan = NestedLoopJoin.of(
+                outer.plan(), inner.plan(), kind, residual(request, false), rows(request, outer, kind));
         double cost = outer.cost()
                 + inner.cost()
                 + inner.rows()
-                + outer.rows() * task.fractionRead() * Math.max(1, inner.rows()) * Cost.PAIR;
-        return finish(task, false, plan, cost, outer.ordered());
+                + outer.rows() * request.fractionRead() * Math.max(1, inner.rows()) * Cost.PAIR;
+        return finish(request, false, plan, cost, outer.ordered());
     }
 
-    private static double rows(Request task, Candidate outer, JoinKind kind) {
-        return kind.outputsRight() ? task.rows : Math.min(task.rows, Math.max(outer.rows(), 1));
+    private static double rows(Request request, Candidate outer, JoinKind kind) {
+        return kind.outputsRight() ? request.rows : Math.min(request.rows, Math.max(outer.rows(), 1));
     }
 
-    private static RelNode side(Request task, boolean right) {
-        return right ? task.join.getRight() : task.join.getLeft();
+    private static RelNode side(Request request, boolean right) {
+        return right ? request.join.getRight() : request.join.getLeft();
     }
 
     /** Plans the streamed input, passing down the required order if it involves only that input's columns. */
-    private Candidate planOuter(Request task, boolean swap, boolean preservesOrder) {
-        RelNode side = side(task, swap);
+    private Candidate planOuter(Request request, boolean swap, boolean preservesOrder) {
+        RelNode side = side(request, swap);
         RequiredProperties required =
-                new RequiredProperties(List.of(), planner.estimator().rows(side) * task.fractionRead());
+                new RequiredProperties(List.of(), planner.estimator().rows(side) * request.fractionRead());
         boolean orderLost = false;
-        if (task.required.hasOrder()) {
-            int offset = swap ? task.leftFields() : 0;
+        if (request.required.hasOrder()) {
+            int offset = swap ? request.leftFields() : 0;
             int count = side.getRowType().getFieldCount();
             boolean canPushOrder = preservesOrder
-                    && task.required.order().stream()
+                    && request.required.order().stream()
                             .allMatch(key -> key.column() >= offset && key.column() < offset + count);
             if (canPushOrder) {
-                required = required.withOrder(task.required.order().stream()
+                required = required.withOrder(request.required.order().stream()
                         .map(key -> new SortKey(key.column() - offset, key.descending(), key.nullsFirst()))
                         .toList());
             } else {
@@ -174,57 +176,57 @@ final class JoinPlanner {
                 orderLost = true;
             }
         }
-        Candidate outer = planner.plan(side, required, task.scope);
+        Candidate outer = planner.plan(side, required, request.scope);
         if (!outer.ordered() && required.rows() < outer.rows()) {
-            outer = planner.plan(side, RequiredProperties.NONE, task.scope);
+            outer = planner.plan(side, RequiredProperties.NONE, request.scope);
             orderLost = true;
         }
         return orderLost ? new Candidate(outer.plan(), outer.cost(), false) : outer;
     }
 
-    private static @Nullable Expr residual(Request task, boolean swap) {
-        if (task.condition.residual().isEmpty()) {
+    private static @Nullable Expr residual(Request request, boolean swap) {
+        if (request.condition.residual().isEmpty()) {
             return null;
         }
         IntUnaryOperator columns = swap
-                ? field -> field < task.leftFields() ? field + task.rightFields() : field - task.leftFields()
+                ? field -> field < request.leftFields() ? field + request.rightFields() : field - request.leftFields()
                 : IntUnaryOperator.identity();
-        return Logical.and(new RexToExpr(task.scope, columns).convertAll(task.condition.residual()));
+        return Logical.and(new RexToExpr(request.scope, columns).convertAll(request.condition.residual()));
     }
 
     /** Creates the candidate, restoring the original column order if the inputs were swapped. */
-    private static Candidate finish(Request task, boolean swap, Plan plan, double cost, boolean ordered) {
-        boolean inOrder = ordered || !task.required.hasOrder();
+    private static Candidate finish(Request request, boolean swap, Plan plan, double cost, boolean ordered) {
+        boolean inOrder = ordered || !request.required.hasOrder();
         if (!swap) {
             return new Candidate(plan, cost, inOrder);
         }
         List<Integer> columns = IntStream.concat(
-                        IntStream.range(task.rightFields(), task.rightFields() + task.leftFields()),
-                        IntStream.range(0, task.rightFields()))
+                        IntStream.range(request.rightFields(), request.rightFields() + request.leftFields()),
+                        IntStream.range(0, request.rightFields()))
                 .boxed()
                 .toList();
         Plan reordered = ProjectFilterPlanner.selectColumns(plan, columns);
-        return new Candidate(reordered, cost + plan.estimatedRows() * task.fractionRead() * Cost.EVALUATE, inOrder);
+        return new Candidate(reordered, cost + plan.estimatedRows() * request.fractionRead() * Cost.EVALUATE, inOrder);
     }
 
     /** Adds an index nested loop join, which searches the inner table once for each outer row. */
-    private void addLookup(Request task, boolean swap, JoinKind kind, List<Candidate> candidates) {
-        RelNode inner = side(task, !swap);
-        if (!isSearchable(inner) || task.join.getCondition().isAlwaysTrue()) {
+    private void addLookup(Request request, boolean swap, JoinKind kind, List<Candidate> candidates) {
+        RelNode inner = side(request, !swap);
+        if (!isSearchable(inner) || request.join.getCondition().isAlwaysTrue()) {
             return;
         }
-        CorrelationId variable = task.join.getCluster().createCorrel();
+        CorrelationId variable = request.join.getCluster().createCorrel();
         List<RexNode> conditions = new ArrayList<>();
-        for (RexNode conjunct : RelOptUtil.conjunctions(task.join.getCondition())) {
-            conditions.add(toInnerFilter(task, conjunct, swap, variable));
+        for (RexNode conjunct : RelOptUtil.conjunctions(request.join.getCondition())) {
+            conditions.add(toInnerFilter(request, conjunct, swap, variable));
         }
-        CorrelationScope scope = task.scope.bind(variable);
+        CorrelationScope scope = request.scope.bind(variable);
         Candidate matches = planner.plan(Rels.filter(inner, conditions), RequiredProperties.NONE, scope);
-        Candidate outer = planOuter(task, swap, true);
+        Candidate outer = planOuter(request, swap, true);
         Plan plan = new org.tarndb.planner.exec.join.Correlate(
-                outer.plan(), matches.plan(), kind, scope.id(), rows(task, outer, kind));
-        double cost = outer.cost() + outer.rows() * task.fractionRead() * (Cost.REOPEN + matches.cost());
-        candidates.add(finish(task, swap, plan, cost, outer.ordered()));
+                outer.plan(), matches.plan(), kind, scope.id(), rows(request, outer, kind));
+        double cost = outer.cost() + outer.rows() * request.fractionRead() * (Cost.REOPEN + matches.cost());
+        candidates.add(finish(request, swap, plan, cost, outer.ordered()));
     }
 
     private static boolean isSearchable(RelNode rel) {
@@ -236,15 +238,15 @@ final class JoinPlanner {
     }
 
     /** Rewrites a join condition as a filter on the inner input that reads the outer row from a variable. */
-    private static RexNode toInnerFilter(Request task, RexNode conjunct, boolean swap, CorrelationId variable) {
-        int leftFields = task.leftFields();
+    private static RexNode toInnerFilter(Request request, RexNode conjunct, boolean swap, CorrelationId variable) {
+        int leftFields = request.leftFields();
         return conjunct.accept(new RexShuttle() {
             @Override
             public RexNode visitInputRef(RexInputRef input) {
                 boolean right = input.getIndex() >= leftFields;
                 int index = right ? input.getIndex() - leftFields : input.getIndex();
                 RexNode field = new RexInputRef(index, input.getType());
-                return right == swap ? Rels.toCorrelated(field, side(task, swap), variable) : field;
+                return right == swap ? Rels.toCorrelated(field, side(request, swap), variable) : field;
             }
         });
     }

@@ -67,9 +67,9 @@ public final class PhysicalPlanner {
         }
     }
 
-    public PhysicalPlanner(TableStatistics statistics, RowEstimator estimator, AccessPaths choice) {
+    public PhysicalPlanner(TableStatistics statistics, RowEstimator estimator, AccessPaths allowedPaths) {
         this.estimator = estimator;
-        this.scans = new ScanPlanner(statistics, estimator, choice);
+        this.scans = new ScanPlanner(statistics, estimator, allowedPaths);
         this.snapshots = new SnapshotPlanner(estimator);
         this.projections = new ProjectFilterPlanner(this);
         this.joins = new JoinPlanner(this);

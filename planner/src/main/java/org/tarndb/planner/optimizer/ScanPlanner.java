@@ -44,13 +44,13 @@ final class ScanPlanner {
     private final TableStatistics statistics;
     private final KeyRangeEstimator keys;
     private final RowEstimator estimator;
-    private final AccessPaths choice;
+    private final AccessPaths allowedPaths;
 
-    ScanPlanner(TableStatistics statistics, RowEstimator estimator, AccessPaths choice) {
+    ScanPlanner(TableStatistics statistics, RowEstimator estimator, AccessPaths allowedPaths) {
         this.statistics = statistics;
         this.keys = new KeyRangeEstimator(statistics);
         this.estimator = estimator;
-        this.choice = choice;
+        this.allowedPaths = allowedPaths;
     }
 
     /** Returns the columns and indexed expressions of a table. */
@@ -64,7 +64,7 @@ final class ScanPlanner {
             TableDef table,
             TableTerms terms,
             ImplicationProver implication,
-            ScanConditions access,
+            ScanConditions conditions,
             List<Integer> fields,
             ImmutableBitSet used,
             List<Integer> columns,
@@ -101,7 +101,7 @@ final class ScanPlanner {
             RequiredProperties required,
             CorrelationScope scope) {
         TableTerms terms = statistics.terms(table.table());
-        ScanConditions access = ScanConditions.of(conjuncts, scope, terms);
+        ScanConditions conditions = ScanConditions.of(conjuncts, scope, terms);
         double resultRows = statistics.rows(table.table());
         for (RexNode conjunct : conjuncts) {
             resultRows *= estimator.selectivity(scan, conjunct);
@@ -111,7 +111,7 @@ final class ScanPlanner {
                 table.table(),
                 terms,
                 new ImplicationProver(scope, terms),
-                access,
+                conditions,
                 fields,
                 used,
                 fields.stream().map(table::column).toList(),
@@ -130,14 +130,14 @@ final class ScanPlanner {
         return paths.stream()
                 .sorted(Comparator.comparingInt(Path::boundParts).reversed())
                 .map(Path::candidate)
-                .filter(candidate -> choice.allows(candidate.plan()) || paths.size() == 1)
+                .filter(candidate -> allowedPaths.allows(candidate.plan()) || paths.size() == 1)
                 .toList();
     }
 
     private void addPath(Request request, @Nullable IndexDef index, List<Path> paths) {
         List<RexNode> predicate = index == null ? List.of() : request.terms.predicate(index);
         if (predicate == null
-                || !(predicate.isEmpty() || request.implication.implies(request.access.conjuncts(), predicate))) {
+                || !(predicate.isEmpty() || request.implication.implies(request.conditions.conjuncts(), predicate))) {
             return;
         }
         List<Sargable> bounds = new ArrayList<>();
@@ -146,7 +146,7 @@ final class ScanPlanner {
                 part < TableStatistics.keyColumns(request.table, index).size();
                 part++) {
             int term = index == null ? request.table.primaryKey().get(part) : request.terms.term(index, part);
-            ScanConditions.Bound bound = term == TableTerms.NONE ? null : request.access.bestBound(term);
+            ScanConditions.Bound bound = term == TableTerms.NONE ? null : request.conditions.bestBound(term);
             if (bound == null) {
                 break;
             }
@@ -171,7 +171,7 @@ final class ScanPlanner {
     private static List<ScanConditions.Condition> impliedBy(List<RexNode> predicate, Request request) {
         return predicate.isEmpty()
                 ? List.of()
-                : request.access.conditions().stream()
+                : request.conditions.conditions().stream()
                         .filter(condition -> request.implication.implies(predicate, List.of(condition.rex())))
                         .toList();
     }
@@ -196,7 +196,7 @@ final class ScanPlanner {
     }
 
     private static @Nullable Expr filter(Request request, List<ScanConditions.Condition> covered) {
-        List<RexNode> residual = request.access.remaining(covered);
+        List<RexNode> residual = request.conditions.remaining(covered);
         return residual.isEmpty() ? null : Logical.and(request.toExpr.convertAll(residual));
     }
 
@@ -222,7 +222,7 @@ final class ScanPlanner {
             plan = org.tarndb.planner.exec.scan.TableScan.of(
                     request.table, request.columns, keyBounds, descending, filter, result);
         } else {
-            List<Integer> used = request.columnsUsed(request.access.remaining(covered));
+            List<Integer> used = request.columnsUsed(request.conditions.remaining(covered));
             fetches = !covers(request.table, index, used);
             plan = fetches
                     ? IndexScan.of(request.table, index, request.columns, keyBounds, descending, filter, result)

@@ -57,10 +57,10 @@ final class SnapshotPlanner {
     private static List<SnapshotScan.ColumnBounds> bounds(
             SnapshotRelation table, List<RexNode> conjuncts, CorrelationScope scope) {
         TableTerms terms = TableTerms.ofColumns(table.columnTypes());
-        ScanConditions access = ScanConditions.of(conjuncts, scope, terms);
+        ScanConditions conditions = ScanConditions.of(conjuncts, scope, terms);
         List<SnapshotScan.ColumnBounds> bounds = new ArrayList<>();
         for (int column = 0; column < table.columnTypes().size(); column++) {
-            ScanConditions.Bound bound = access.bestBound(column);
+            ScanConditions.Bound bound = conditions.bestBound(column);
             if (bound != null) {
                 bounds.add(new SnapshotScan.ColumnBounds(column, Sargable.keyBounds(List.of(bound.sargable()))));
             }

@@ -48,13 +48,13 @@ class ImplicationProverTest {
     private static final int CONDITIONS = 90;
     private static final long SEED = 20240301;
 
-    private static final TableDef TABLE = TableDef.builder(1, new TableName(Catalog.DEFAULT_SCHEMA, "T"))
+    private static final TableDef TABLE = TableDef.builder(1, new TableName(Catalog.DEFAULT_SCHEMA, "t"))
             .columns(List.of(
-                    new ColumnDef("A", SqlType.INTEGER, true, null),
-                    new ColumnDef("B", SqlType.decimal(4, 1), true, null),
-                    new ColumnDef("S", SqlType.VARCHAR, true, null),
-                    new ColumnDef("C", SqlType.character(2), true, null),
-                    new ColumnDef("F", SqlType.BOOLEAN, true, null)))
+                    new ColumnDef("a", SqlType.INTEGER, true, null),
+                    new ColumnDef("b", SqlType.decimal(4, 1), true, null),
+                    new ColumnDef("s", SqlType.VARCHAR, true, null),
+                    new ColumnDef("c", SqlType.character(2), true, null),
+                    new ColumnDef("f", SqlType.BOOLEAN, true, null)))
             .build();
 
     private static final @Nullable Object[][] DOMAINS = {

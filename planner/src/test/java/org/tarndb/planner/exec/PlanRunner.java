@@ -55,7 +55,7 @@ public final class PlanRunner {
                 cancellation,
                 Instant.EPOCH,
                 new MemoryBudget(memoryBytes),
-                new SessionInfo("USER", "PUBLIC", "TEST", ZoneOffset.UTC, TransactionInfo.NONE),
+                new SessionInfo("USER", "public", "TEST", ZoneOffset.UTC, TransactionInfo.NONE),
                 new Random(1)::nextLong,
                 VersionResolver.CURRENT);
     }

@@ -81,8 +81,8 @@ public final class ReturnTypeRules {
     };
 
     /** Applies a function's null policy to its return type. */
-    static SqlReturnTypeInference nullability(SqlReturnTypeInference type, Function.NullPolicy nullness) {
-        return switch (nullness) {
+    static SqlReturnTypeInference nullability(SqlReturnTypeInference type, Function.NullPolicy nullPolicy) {
+        return switch (nullPolicy) {
             case STRICT -> type.andThen(SqlTypeTransforms.TO_NULLABLE);
             case NEVER_NULL -> type.andThen(SqlTypeTransforms.TO_NOT_NULLABLE);
             case NULLABLE -> type.andThen(SqlTypeTransforms.FORCE_NULLABLE);

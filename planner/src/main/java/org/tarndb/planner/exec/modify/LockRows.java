@@ -47,19 +47,24 @@ public record LockRows(
     }
 
     /** Adds locking on top of a plan, moving the plan's OFFSET and FETCH into the new node. */
-    public static LockRows above(Plan plan, int visible, List<String> tables) {
+    public static LockRows above(Plan plan, int resultColumnCount, List<String> tables) {
         if (plan instanceof Limit limit) {
-            return new LockRows(limit.input(), visible, tables, limit.offset(), limit.fetch());
+            return new LockRows(limit.input(), resultColumnCount, tables, limit.offset(), limit.fetch());
         }
         if (plan instanceof TopN top) {
-            return new LockRows(new Sort(top.input(), top.keys()), visible, tables, top.offset(), top.fetch());
+            return new LockRows(
+                    new Sort(top.input(), top.keys()), resultColumnCount, tables, top.offset(), top.fetch());
         }
         if (plan instanceof Project project) {
-            LockRows below = above(project.input(), visible, tables);
+            LockRows below = above(project.input(), resultColumnCount, tables);
             return new LockRows(
-                    new Project(below.input, project.expressions()), visible, tables, below.offset, below.fetch);
+                    new Project(below.input, project.expressions()),
+                    resultColumnCount,
+                    tables,
+                    below.offset,
+                    below.fetch);
         }
-        return new LockRows(plan, visible, tables, null, null);
+        return new LockRows(plan, resultColumnCount, tables, null, null);
     }
 
     @Override

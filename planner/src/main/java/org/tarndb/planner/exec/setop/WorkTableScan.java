@@ -22,7 +22,7 @@ public record WorkTableScan(int workTableId, List<SqlType> outputTypes, double e
         return new BufferOperator(context.workTable(workTableId));
     }
 
-    /** An operator that reads a buffer without taking ownership of it. */
+    /** An operator that reads a buffer owned by another operator. */
     private static final class BufferOperator implements Operator {
         private final RowBuffer rows;
         private int nextChunk;

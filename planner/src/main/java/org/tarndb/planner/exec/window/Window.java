@@ -148,9 +148,9 @@ public record Window(Plan input, List<Integer> partition, List<SortKey> order, L
             context.cancellation().throwIfCancelled();
             FrameBounds frames = new FrameBounds(call.frame(), partition, plan, context);
             if (call.aggregate() == null) {
-                WindowEvaluator evaluation = new WindowEvaluator(call, partition, frames);
+                WindowEvaluator evaluator = new WindowEvaluator(call, partition, frames);
                 for (int row = 0; row < partition.size(); row++) {
-                    evaluation.evaluate(row, destination, partition.sortedIndex(row));
+                    evaluator.evaluate(row, destination, partition.sortedIndex(row));
                 }
                 return;
             }

@@ -47,7 +47,7 @@ public final class Decorrelator {
     private final CorrelationId variable;
     private final RexBuilder rex;
 
-    /** An uncorrelated relation and the correlated conditions that were pulled out of it. */
+    /** An uncorrelated relation and the correlated conditions removed from its filters. */
     private record PullResult(RelNode rel, List<RexNode> conditions) {}
 
     private Decorrelator(Correlate correlate) {
@@ -58,9 +58,9 @@ public final class Decorrelator {
 
     /** Returns an equivalent uncorrelated join, or null if the rewrite does not apply. */
     public static @Nullable RelNode decorrelate(Correlate correlate) {
-        Decorrelator decorrelation = new Decorrelator(correlate);
-        RelNode scalar = decorrelation.decorrelateAggregate();
-        return scalar != null ? scalar : decorrelation.decorrelateFilter();
+        Decorrelator decorrelator = new Decorrelator(correlate);
+        RelNode scalar = decorrelator.decorrelateAggregate();
+        return scalar != null ? scalar : decorrelator.decorrelateFilter();
     }
 
     private @Nullable RelNode decorrelateFilter() {
@@ -235,7 +235,7 @@ public final class Decorrelator {
                 List.of(rex.makeCall(SqlStdOperatorTable.IS_NULL, value), rex.makeZeroLiteral(call.getType()), value));
     }
 
-    /** Applies the projects that were above the aggregate to its columns, which now follow the left fields. */
+    /** Applies the original projections to the aggregate's columns, which now follow the left fields. */
     private RelNode withProjects(RelNode joined, List<Project> projections) {
         int leftFields = fieldCount(correlate.getLeft());
         RelNode result = joined;
