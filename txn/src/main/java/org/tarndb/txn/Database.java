@@ -20,10 +20,10 @@ import org.tarndb.txn.indexbuild.IndexBuilds;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.memory.MemoryAccount;
-import org.tarndb.txn.publication.PublicationScheduler;
 import org.tarndb.txn.recovery.BackupResult;
 import org.tarndb.txn.recovery.BackupWriter;
 import org.tarndb.txn.recovery.RecoveredDatabase;
+import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.status.TransactionId;
@@ -220,8 +220,8 @@ public final class Database implements AutoCloseable {
         return runtime.builds;
     }
 
-    /** The tables that are published again and again, and how that goes. */
-    public PublicationScheduler publications() {
+    /** Returns the service that publishes table snapshots. */
+    public PublicationService publications() {
         return runtime.publications;
     }
 

@@ -3,9 +3,7 @@ package org.tarndb.txn;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Waits;
@@ -28,17 +26,11 @@ import org.tarndb.txn.indexbuild.IndexBuilds;
 import org.tarndb.txn.indexbuild.RunningBuilds;
 import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.memory.MemoryAccount;
-import org.tarndb.txn.publication.PublicationScheduler;
-import org.tarndb.txn.publication.PublicationStateFile;
-import org.tarndb.txn.publication.PublishedVersionCache;
 import org.tarndb.txn.quorum.Quorum;
 import org.tarndb.txn.recovery.Checkpointer;
 import org.tarndb.txn.recovery.RecoveredDatabase;
 import org.tarndb.txn.recovery.Recovery;
-import org.tarndb.txn.snapshot.PublishListener;
-import org.tarndb.txn.snapshot.PublishRequest;
-import org.tarndb.txn.snapshot.SnapshotCall;
-import org.tarndb.txn.snapshot.SnapshotLocation;
+import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.snapshot.Snapshots;
 import org.tarndb.txn.statement.TransactionContext;
 
@@ -51,10 +43,7 @@ final class DatabaseRuntime {
     final CommitPipeline pipeline;
     final TransactionContext context;
     final IndexBuilds builds;
-    final PublicationScheduler publications;
-    private final PublishedVersionCache published;
-    /** The persistent database ID, or a random one for an in-memory database. */
-    private final UUID id;
+    final PublicationService publications;
 
     final @Nullable Journal journal;
     private final @Nullable Quorum quorum;
@@ -89,17 +78,20 @@ final class DatabaseRuntime {
         QuorumOptions quorumOptions =
                 new QuorumOptions(quorum, options.limboTimeout().toNanos(), env.clock());
         RunningBuilds running = new RunningBuilds();
-        this.id = files == null ? env.entropy().nextUuid() : files.databaseId();
-        this.published = files == null
-                ? PublishedVersionCache.inMemory()
-                : PublishedVersionCache.open(new PublicationStateFile(env.files(), files.directory()), version.csn());
-        memory.setCache(published);
-        this.publications =
-                new PublicationScheduler(name, env, this::confirmedVersion, Snapshots::provider, this::publishRequest);
+        this.publications = Snapshots.attach(new PublicationService.Source(
+                name,
+                files == null ? env.entropy().nextUuid() : files.databaseId(),
+                env,
+                files == null ? null : files.directory().resolve(PublicationService.Source.STATE_FILE_NAME),
+                files == null ? Path.of(System.getProperty("java.io.tmpdir")) : files.temporaryDirectory(),
+                version.csn(),
+                this::confirmedVersion,
+                this::tipCsn,
+                memory));
         this.pipeline = new CommitPipeline(initial, journal, quorumOptions, confirmed -> {
             history.onConfirmed(confirmed);
             running.onConfirmed(confirmed);
-            publications.confirmed(confirmed);
+            publications.onConfirmed(confirmed);
         });
 
         if (quorum != null) { // Started first, so that nothing needs stopping if it fails.
@@ -127,7 +119,7 @@ final class DatabaseRuntime {
                 env, epoch, pipeline, locks, options.lockTimeout().toNanos(), memory, sorts, history, checkpointer);
         this.builds = new IndexBuilds(pipeline, locks, env, buildOptions, sorts, context::nextObjectId, running);
         builds.resumeAll();
-        publications.start();
+        publications.onConfirmed(confirmedVersion());
     }
 
     /** Starts an empty database without files. */
@@ -221,26 +213,8 @@ final class DatabaseRuntime {
         }
     }
 
-    private PublishRequest publishRequest(
-            SnapshotCall call,
-            DatabaseVersion version,
-            List<TableDef> tables,
-            SnapshotLocation to,
-            PublishListener listener) {
-        return new PublishRequest(
-                call,
-                id.toString(),
-                publishingDirectory(),
-                version,
-                tables,
-                to,
-                listener,
-                () -> pipeline.tip().csn(),
-                published);
-    }
-
-    private Path publishingDirectory() {
-        return files != null ? files.temporaryDirectory() : Path.of(System.getProperty("java.io.tmpdir"));
+    private long tipCsn() {
+        return pipeline.tip().csn();
     }
 
     private DatabaseVersion confirmedVersion() {

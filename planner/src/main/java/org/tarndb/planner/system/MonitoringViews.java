@@ -29,9 +29,8 @@ import org.tarndb.txn.commit.LimboEntry;
 import org.tarndb.txn.indexbuild.BuildSettings;
 import org.tarndb.txn.indexbuild.BuildStatus;
 import org.tarndb.txn.lock.LockOwner;
-import org.tarndb.txn.publication.PublicationStatus;
-import org.tarndb.txn.publication.RunStatus;
-import org.tarndb.txn.snapshot.PublishProgress;
+import org.tarndb.txn.snapshot.PublicationStatus;
+import org.tarndb.txn.snapshot.RunStatus;
 import org.tarndb.txn.status.TransactionId;
 
 /**
@@ -345,7 +344,7 @@ final class MonitoringViews {
             List<@Nullable Object[]> rows = new ArrayList<>();
             if (database != null) {
                 ZoneId zone = context.session().zone();
-                database.publications().publisher().runs().forEach(status -> rows.add(publicationRunRow(status, zone)));
+                database.publications().runs().forEach(status -> rows.add(publicationRunRow(status, zone)));
             }
             return rows;
         });
@@ -361,7 +360,7 @@ final class MonitoringViews {
             status.location(),
             status.phase().name(),
             status.rowsDone(),
-            status.rowsTotal() == PublishProgress.UNKNOWN ? null : status.rowsTotal(),
+            status.rowsTotal() == RunStatus.UNKNOWN ? null : status.rowsTotal(),
             status.rowsPerSecond() == 0 ? null : status.rowsPerSecond(),
             status.bytesWritten(),
             time(status.started(), zone),

@@ -13,9 +13,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.snapshot.ExpiredSnapshots;
-import org.tarndb.txn.snapshot.PublishPhase;
-import org.tarndb.txn.snapshot.PublishProgress;
-import org.tarndb.txn.snapshot.PublishRequest;
+import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.snapshot.PublishedTable;
 import org.tarndb.txn.snapshot.RetentionPolicy;
 import org.tarndb.txn.snapshot.SnapshotCall;
@@ -48,38 +46,44 @@ public final class MemorySnapshots implements SnapshotProvider {
     }
 
     @Override
-    public List<PublishedTable> publish(PublishRequest request) {
-        access(request.location()).requireNotOlder(request.version().csn());
+    public PublicationService attach(PublicationService.Source source) {
+        return (tables, location, call) -> {
+            DatabaseVersion version = source.confirmed().get();
+            return publish(call, version, tables.apply(version.catalog()), location);
+        };
+    }
+
+    private static List<PublishedTable> publish(
+            SnapshotCall call, DatabaseVersion version, List<TableDef> tables, SnapshotLocation location) {
+        access(location);
         List<PublishedTable> published = new ArrayList<>();
-        for (TableDef def : request.tables()) {
-            String uri = request.location().uri();
-            if (request.tables().size() > 1) {
+        for (TableDef def : tables) {
+            String uri = location.uri();
+            if (tables.size() > 1) {
                 uri += "/" + def.name().name().toLowerCase(Locale.ROOT);
             }
             MemoryTable table = at(uri);
             List<SnapshotColumn> columns = def.columns().stream()
                     .map(column -> new SnapshotColumn(column.name(), column.type(), column.nullable()))
                     .toList();
-            List<@Nullable Object[]> rows = rows(request, def, table);
-            MemoryTable.Version added = table.add(
-                    request.call().env(), columns, rows, request.version().csn());
+            List<@Nullable Object[]> rows = rows(call, version, def, table);
+            MemoryTable.Version added = table.add(call.env(), columns, rows, version.csn());
             published.add(new PublishedTable(
                     def.name().name(), uri, added.info().version(), 1, rows.size(), 10L * rows.size()));
         }
         return published;
     }
 
-    private static List<@Nullable Object[]> rows(PublishRequest request, TableDef def, MemoryTable table) {
-        DatabaseVersion version = request.version();
+    private static List<@Nullable Object[]> rows(
+            SnapshotCall call, DatabaseVersion version, TableDef def, MemoryTable table) {
+
         List<@Nullable Object[]> rows = new ArrayList<>();
         RowCursor cursor = VersionReadView.of(version).table(def).scan(KeyRange.all(), false);
-        long total = VersionReadView.of(version).table(def).count();
+
         while (cursor.next()) {
-            request.listener()
-                    .onProgress(
-                            new PublishProgress(def.id(), PublishPhase.WRITING, rows.size(), total, 10L * rows.size()));
+
             table.onRow.run();
-            request.call().cancellation().throwIfCancelled();
+            call.cancellation().throwIfCancelled();
             rows.add(def.layout().decode(cursor.row()));
         }
         return rows;
@@ -147,12 +151,6 @@ public final class MemorySnapshots implements SnapshotProvider {
     @Override
     public void finalizePending(SnapshotCall call, SnapshotLocation to, List<TableDef> tables) {
         access(to);
-    }
-
-    @Override
-    public void unregister(SnapshotCall call, SnapshotLocation to, List<TableDef> tables) {
-        MemoryTable table = access(to);
-        tables.forEach(def -> table.forgotten.add(def.name().name()));
     }
 
     static TarnException notFound(String location) {

@@ -5,11 +5,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
-import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Values;
 import org.tarndb.txn.snapshot.ColumnRange;
@@ -45,17 +43,11 @@ final class MemoryTable {
     /** If set, every call throws this error. */
     @Nullable
     TarnException failure;
-    /** A hook that runs before each publish. */
-    Runnable onPublish = () -> {};
-    /** The CSN of the newest published version. Tests set it to simulate a concurrent publisher. */
-    long publishedCsn;
+
     /** A hook that runs before each row is read or published. */
     Runnable onRow = () -> {};
     /** Whether scans also return rows outside the requested ranges, which the provider contract allows. */
     boolean ignoresRanges;
-
-    /** The tables whose manifest rows the engine asked to delete. */
-    final List<String> forgotten = new CopyOnWriteArrayList<>();
 
     int openTables;
     int openScans;
@@ -70,13 +62,6 @@ final class MemoryTable {
     void throwFailure() {
         if (failure != null) {
             throw failure;
-        }
-    }
-
-    void requireNotOlder(long csn) {
-        onPublish.run();
-        if (publishedCsn > csn) {
-            throw new TarnException(ErrorCode.PUBLICATION_OUTDATED, publishedCsn + " is newer than " + csn);
         }
     }
 

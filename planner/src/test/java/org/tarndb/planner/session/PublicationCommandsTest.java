@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -13,12 +12,10 @@ import org.junit.jupiter.api.TestInfo;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.testkit.DeterministicScheduler;
 
-/** Tests CREATE, ALTER and DROP PUBLICATION and the publication status view, on a simulated clock. */
+/** Tests the catalog changes of CREATE, ALTER and DROP PUBLICATION. The snapshots module tests the runs. */
 class PublicationCommandsTest {
-    private final DeterministicScheduler scheduler = new DeterministicScheduler(1);
-    private final InMemoryDatabase db = new InMemoryDatabase(scheduler);
+    private final InMemoryDatabase db = new InMemoryDatabase();
     private final Client client = db.connect();
     private String uri = "";
 
@@ -33,7 +30,6 @@ class PublicationCommandsTest {
     void close() {
         client.close();
         db.close();
-        scheduler.close();
     }
 
     private PublicationDef publication() {
@@ -43,47 +39,20 @@ class PublicationCommandsTest {
         return publication;
     }
 
-    /** Runs the background threads until they are idle, then checks the status view. */
-    private void assertStatus(String columns, String expected) {
-        scheduler.runUntilIdle();
-        assertEquals(expected, client.text("SELECT " + columns + " FROM information_schema.tarn_publications"));
-    }
-
-    private void assertManifestRowsDeleted() {
-        scheduler.runUntilIdle();
-        assertEquals(List.of("t"), MemorySnapshots.at(uri).forgotten);
-    }
-
     private void createPublication(String options) {
         client.run("CREATE PUBLICATION p FOR TABLE t TO '" + uri + "' " + options);
-    }
-
-    @Test
-    void publishesImmediatelyAndReportsStatus() {
-        createPublication("EVERY INTERVAL '5' MINUTE RETAIN 3 VERSIONS AND INTERVAL '7' DAY");
-        assertStatus(
-                "publication_name, tables, location, every_millis, retain_versions, retain_millis, state, last_rows,"
-                        + " failures, error",
-                "[[p, t, " + uri + ", 300000, 3, 604800000, WAITING, 2, 0, null]]");
-        assertEquals(1, MemorySnapshots.at(uri).versions.size());
-    }
-
-    @Test
-    void reportsFailure() {
-        MemorySnapshots.at(uri).failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "no answer");
-        createPublication("");
-        assertStatus("state, failures > 0, error_code, sql_state, error", "[[RETRYING, true, 1605, 58030, no answer]]");
     }
 
     @Test
     void pausesResumesAndChangesOptions() {
         createPublication("EVERY INTERVAL '1' HOUR");
         client.run("ALTER PUBLICATION p PAUSE");
-        assertStatus("state, due", "[[PAUSED, null]]");
+        assertTrue(publication().paused());
         client.run("ALTER PUBLICATION p RESUME");
         client.run(
                 "ALTER PUBLICATION p SET (every = INTERVAL '2' HOUR, retain_versions = 5, retain_age = INTERVAL '1' DAY)");
-        assertStatus("state, every_millis, retain_versions", "[[WAITING, 7200000, 5]]");
+        assertEquals(7_200_000, publication().everyMillis());
+        assertEquals(5, publication().keepVersions());
         assertEquals(86_400_000, publication().keepMillis());
         client.run("ALTER PUBLICATION p SET (every = DEFAULT, retain_versions = DEFAULT, retain_age = DEFAULT)");
         assertEquals(
@@ -115,36 +84,20 @@ class PublicationCommandsTest {
         client.run("ROLLBACK");
         assertNotNull(publication());
         client.run("DROP PUBLICATION p");
-        assertStatus("publication_name", "[]");
+        assertTrue(db.database().confirmedVersion().catalog().publications().isEmpty());
         client.run("DROP PUBLICATION IF EXISTS p");
         client.fails(ErrorCode.UNDEFINED_OBJECT, "DROP PUBLICATION p");
     }
 
     @Test
-    void deletesManifestRowsAfterDropCommits() {
-        createPublication("");
-        client.run("BEGIN");
-        client.run("DROP PUBLICATION p");
-        assertEquals(List.of(), MemorySnapshots.at(uri).forgotten);
-        client.run("COMMIT");
-        assertManifestRowsDeleted();
-    }
-
-    @Test
     void forceDropsWhenManifestStoreIsUnavailable() {
         createPublication("");
-        assertStatus("state", "[[WAITING]]");
-        MemorySnapshots.at(uri).failure = new TarnException(ErrorCode.MANIFEST_STORE_FAILED, "no answer");
+        MemorySnapshots.at(uri).failure = new TarnException(ErrorCode.MANIFEST_STORE_FAILED, "no response");
         TarnException e = client.fails(ErrorCode.MANIFEST_STORE_FAILED, "DROP PUBLICATION p");
         assertTrue(String.valueOf(e.getMessage()).contains("DROP PUBLICATION p FORCE"), e.getMessage());
         assertNotNull(publication());
         client.run("DROP PUBLICATION p FORCE");
         assertTrue(db.database().confirmedVersion().catalog().publications().isEmpty());
-        assertStatus("state, failures > 0, sql_state", "[[DROPPING, true, 58030]]");
-        MemorySnapshots.at(uri).failure = null;
-        scheduler.advance(TimeUnit.MINUTES.toNanos(1)); // Past the retry delay.
-        assertManifestRowsDeleted();
-        assertStatus("state", "[]");
     }
 
     @Test
@@ -152,8 +105,7 @@ class PublicationCommandsTest {
         createPublication("");
         client.fails(ErrorCode.DEPENDENT_OBJECTS, "DROP TABLE t");
         client.run("DROP TABLE t CASCADE");
-        assertManifestRowsDeleted();
-        assertStatus("publication_name", "[]");
+        assertTrue(db.database().confirmedVersion().catalog().publications().isEmpty());
     }
 
     @Test

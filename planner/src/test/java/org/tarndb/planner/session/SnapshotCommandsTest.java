@@ -11,11 +11,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,49 +67,6 @@ class SnapshotCommandsTest {
         assertEquals(
                 db.database().confirmedVersion().csn(),
                 MemorySnapshots.at(uri).versions.get(2).info().csn());
-    }
-
-    /** Simulates other sessions publishing newer versions after this statement has chosen its version. */
-    @Test
-    void retriesWithNewerVersionAfterConflict() {
-        MemoryTable table = MemorySnapshots.at(uri);
-        try (Client other = db.connect()) {
-            Iterator<Integer> ids = List.of(3, 4, 5).iterator();
-            table.onPublish = () -> {
-                if (ids.hasNext()) {
-                    other.run("INSERT INTO t VALUES (" + ids.next() + ", NULL)");
-                    table.publishedCsn = db.database().confirmedVersion().csn();
-                }
-            };
-            assertEquals("[[t, " + uri + ", 1, 1, 5, 50]]", publish());
-        }
-        assertEquals(table.publishedCsn, table.versions.get(0).info().csn());
-        assertEquals("[[DONE, null]]", runs(), "retries must be reported as one run");
-    }
-
-    private String runs() {
-        return client.text("SELECT phase, sql_state FROM information_schema.tarn_publication_runs ORDER BY id");
-    }
-
-    @Test
-    void rejectsDatabaseOlderThanPublishedVersion() {
-        MemoryTable table = MemorySnapshots.at(uri);
-        AtomicInteger attempts = new AtomicInteger();
-        table.onPublish = attempts::incrementAndGet;
-        table.publishedCsn = db.database().confirmedVersion().csn() + 1;
-        TarnException e = client.fails(ErrorCode.PUBLICATION_OUTDATED, "PUBLISH TABLE t TO '" + uri + "'");
-        assertEquals("40001", e.code().sqlState());
-        assertEquals(1, attempts.get(), "must not retry without a newer version");
-        try (Client other = db.connect()) {
-            table.onPublish = () -> {
-                attempts.incrementAndGet();
-                other.run("UPDATE t SET name = 'x'");
-                table.publishedCsn = db.database().confirmedVersion().csn() + 1;
-            };
-            client.fails(ErrorCode.PUBLICATION_OUTDATED, "PUBLISH TABLE t TO '" + uri + "'");
-        }
-        assertEquals(21, attempts.get(), "retries must be bounded");
-        assertEquals("[[FAILED, 40001], [FAILED, 40001]]", runs(), "one for each statement");
     }
 
     @Test
@@ -352,29 +307,6 @@ class SnapshotCommandsTest {
         MemorySnapshots.at(uri).onRow = client::cancel;
         client.fails(ErrorCode.QUERY_CANCELED, "PUBLISH TABLE t TO '" + uri + "'");
         assertTrue(MemorySnapshots.at(uri).versions.isEmpty());
-    }
-
-    @Test
-    void reportsProgress() {
-        String columns =
-                "publication_name, table_schema, table_name, location, phase, rows_done, rows_total, bytes_written";
-        List<String> seen = new ArrayList<>();
-        try (Client other = db.connect()) {
-            MemorySnapshots.at(uri).onRow =
-                    () -> seen.add(other.text("SELECT " + columns + " FROM information_schema.tarn_publication_runs"));
-            publish();
-        }
-        assertEquals(
-                List.of(
-                        "[[null, public, t, " + uri + ", WRITING, 0, 2, 0]]",
-                        "[[null, public, t, " + uri + ", WRITING, 1, 2, 10]]"),
-                seen);
-        MemorySnapshots.at(uri).failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "no answer");
-        client.fails(ErrorCode.OBJECT_STORE_FAILED, "PUBLISH TABLE t TO '" + uri + "'");
-        assertEquals(
-                "[[DONE, true, true, null, null], [FAILED, true, true, 58030, no answer]]",
-                client.text("SELECT phase, ended >= started, estimated_end IS NULL, sql_state, error"
-                        + " FROM information_schema.tarn_publication_runs ORDER BY id"));
     }
 
     @Test

@@ -16,10 +16,5 @@ public enum PublishPhase {
     COMMITTING,
     DONE,
     FAILED,
-    CANCELED;
-
-    /** Returns whether this is a terminal phase. */
-    public boolean isEnd() {
-        return this == DONE || this == FAILED || this == CANCELED;
-    }
+    CANCELED
 }

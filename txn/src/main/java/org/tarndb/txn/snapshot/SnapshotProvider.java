@@ -18,7 +18,8 @@ public interface SnapshotProvider {
     /** The default minimum age at which an unreferenced file is treated as an orphan. */
     Duration ORPHAN_AGE = Duration.ofDays(3);
 
-    List<PublishedTable> publish(PublishRequest request);
+    /** Creates the publication service of a database that is being opened. Must not contact a store. */
+    PublicationService attach(PublicationService.Source source);
 
     /**
      * Validates the location and its options against the tables without contacting a store.
@@ -26,7 +27,7 @@ public interface SnapshotProvider {
      * @throws org.tarndb.storage.error.TarnException if they are invalid, for example UNDEFINED_COLUMN or
      *     INVALID_PARAMETER_VALUE
      */
-    default void check(List<TableDef> tables, SnapshotLocation to) {}
+    default void check(List<TableDef> tables, SnapshotLocation location) {}
 
     /**
      * Checks that the location's table format supports expiry, without contacting a store.
@@ -81,10 +82,8 @@ public interface SnapshotProvider {
      * Finalizes versions that are claimed in a manifest store but not yet at their final path, so that readers can find
      * them without that store. Does nothing if the location has no manifest store.
      */
-    void finalizePending(SnapshotCall call, SnapshotLocation to, List<TableDef> tables);
+    void finalizePending(SnapshotCall call, SnapshotLocation location, List<TableDef> tables);
 
     /** Closes the store clients cached for an environment. Called when a database is closed. */
     default void release(Env env) {}
-
-    void unregister(SnapshotCall call, SnapshotLocation to, List<TableDef> tables);
 }

@@ -15,13 +15,13 @@ import org.lance.Transaction;
 import org.lance.operation.Overwrite;
 import org.tarndb.snapshots.format.TableExport;
 import org.tarndb.snapshots.manifest.ManifestLocation;
+import org.tarndb.snapshots.publication.PublishProgress;
 import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.snapshot.PublishPhase;
-import org.tarndb.txn.snapshot.PublishProgress;
 import org.tarndb.txn.snapshot.PublishedTable;
 
 /**

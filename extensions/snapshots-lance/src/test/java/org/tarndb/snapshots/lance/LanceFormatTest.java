@@ -30,6 +30,7 @@ import org.tarndb.snapshots.manifest.ManifestTable;
 import org.tarndb.snapshots.manifest.ObjectStoreOnlyLog;
 import org.tarndb.snapshots.manifeststore.DirectoryManifestStore;
 import org.tarndb.snapshots.objectstore.LocalObjectStore;
+import org.tarndb.snapshots.publication.PublishListener;
 import org.tarndb.snapshots.testkit.FaultyManifestStore;
 import org.tarndb.snapshots.testkit.SampleDatabase;
 import org.tarndb.snapshots.testkit.SampleTables;
@@ -45,7 +46,6 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.snapshot.PublishListener;
 import org.tarndb.txn.snapshot.PublishedTable;
 import org.tarndb.txn.snapshot.SnapshotCall;
 

@@ -3,9 +3,9 @@ package org.tarndb.snapshots.format;
 import java.util.UUID;
 import org.tarndb.snapshots.manifest.ManifestLog;
 import org.tarndb.snapshots.manifest.ManifestTable;
+import org.tarndb.snapshots.publication.PublishListener;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.snapshot.PublishListener;
 import org.tarndb.txn.snapshot.SnapshotCall;
 
 /**

@@ -22,6 +22,9 @@ import org.tarndb.snapshots.manifest.ManifestTable;
 import org.tarndb.snapshots.manifest.OrphanCollector;
 import org.tarndb.snapshots.manifeststore.ManifestStores;
 import org.tarndb.snapshots.objectstore.ObjectStores;
+import org.tarndb.snapshots.publication.PublicationBackend;
+import org.tarndb.snapshots.publication.PublicationScheduler;
+import org.tarndb.snapshots.publication.PublishRequest;
 import org.tarndb.snapshots.schema.FileSchema;
 import org.tarndb.snapshots.table.PublishJob;
 import org.tarndb.snapshots.table.PublishOptions;
@@ -32,7 +35,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.snapshot.ExpiredSnapshots;
-import org.tarndb.txn.snapshot.PublishRequest;
+import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.snapshot.PublishedTable;
 import org.tarndb.txn.snapshot.RetentionPolicy;
 import org.tarndb.txn.snapshot.SnapshotCall;
@@ -43,11 +46,16 @@ import org.tarndb.txn.snapshot.SnapshotTable;
 import org.tarndb.txn.snapshot.VersionSelector;
 
 /** The entry point of this module, through which the engine publishes and reads table snapshots. Thread-safe. */
-public final class DefaultSnapshotProvider implements SnapshotProvider {
+public final class DefaultSnapshotProvider implements SnapshotProvider, PublicationBackend {
     private final Map<Env, StoreCache> stores = new ConcurrentHashMap<>();
 
     private StoreCache stores(SnapshotCall call) {
         return stores.computeIfAbsent(call.env(), StoreCache::new);
+    }
+
+    @Override
+    public PublicationService attach(PublicationService.Source source) {
+        return new PublicationScheduler(source, this);
     }
 
     @Override

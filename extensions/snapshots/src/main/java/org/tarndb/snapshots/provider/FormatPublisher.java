@@ -7,7 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.tarndb.snapshots.format.TableExport;
 import org.tarndb.snapshots.format.TableFormat;
-import org.tarndb.txn.snapshot.PublishRequest;
+import org.tarndb.snapshots.publication.PublishRequest;
 import org.tarndb.txn.snapshot.PublishedTable;
 import org.tarndb.txn.snapshot.SnapshotCall;
 

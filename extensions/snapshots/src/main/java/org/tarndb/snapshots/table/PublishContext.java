@@ -1,10 +1,10 @@
 package org.tarndb.snapshots.table;
 
 import org.tarndb.snapshots.objectstore.ObjectStore;
+import org.tarndb.snapshots.publication.PublishListener;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.TimeSlice;
 import org.tarndb.storage.error.Cancellation;
-import org.tarndb.txn.snapshot.PublishListener;
 
 /**
  * The state shared by all tables of one run. Not thread-safe.

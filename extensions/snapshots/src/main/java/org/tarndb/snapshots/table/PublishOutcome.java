@@ -9,19 +9,19 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.tarndb.snapshots.iceberg.MetadataLog.Outcome;
+import org.tarndb.snapshots.publication.PublishedVersionCache;
 import org.tarndb.snapshots.table.PublishJob.Target;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.snapshot.PublishedVersions;
 
 /** The outcome of each table in a run, accumulated across attempts. Not thread-safe. */
 final class PublishOutcome {
     private final List<Target> targets;
     private final URI store;
-    private final PublishedVersions cache;
+    private final PublishedVersionCache cache;
     private final Map<Target, PublishResult> done = new HashMap<>();
     private final Set<Target> unknown = new HashSet<>();
 
-    PublishOutcome(List<Target> targets, URI store, PublishedVersions cache) {
+    PublishOutcome(List<Target> targets, URI store, PublishedVersionCache cache) {
         this.targets = targets;
         this.store = store;
         this.cache = cache;

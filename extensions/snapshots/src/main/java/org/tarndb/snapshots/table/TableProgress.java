@@ -1,11 +1,12 @@
 package org.tarndb.snapshots.table;
 
 import java.util.function.LongSupplier;
+import org.tarndb.snapshots.publication.PublishListener;
+import org.tarndb.snapshots.publication.PublishProgress;
 import org.tarndb.storage.env.TimeSlice;
 import org.tarndb.storage.error.Cancellation;
-import org.tarndb.txn.snapshot.PublishListener;
 import org.tarndb.txn.snapshot.PublishPhase;
-import org.tarndb.txn.snapshot.PublishProgress;
+import org.tarndb.txn.snapshot.RunStatus;
 
 /** A progress reporter for one table that also checks for cancellation and yields the CPU. Not thread-safe. */
 final class TableProgress {
@@ -21,7 +22,7 @@ final class TableProgress {
     private int checks;
     private PublishPhase phase = PublishPhase.WAITING;
     private long rows;
-    private long total = PublishProgress.UNKNOWN;
+    private long total = RunStatus.UNKNOWN;
 
     TableProgress(long tableId, PublishContext context, LongSupplier bytesWritten) {
         this.tableId = tableId;
@@ -31,7 +32,7 @@ final class TableProgress {
         this.bytesWritten = bytesWritten;
     }
 
-    /** Starts a phase. {@code rowsTotal} may be {@link PublishProgress#UNKNOWN}. */
+    /** Starts a phase. {@code rowsTotal} may be {@link RunStatus#UNKNOWN}. */
     void begin(PublishPhase next, long rowsTotal) {
         rows = 0;
         total = rowsTotal;

@@ -7,14 +7,14 @@ import org.tarndb.snapshots.iceberg.IcebergErrors;
 import org.tarndb.snapshots.iceberg.MetadataLog;
 import org.tarndb.snapshots.iceberg.MetadataLog.Claim;
 import org.tarndb.snapshots.objectstore.ObjectStore;
+import org.tarndb.snapshots.publication.PublishListener;
+import org.tarndb.snapshots.publication.PublishedVersionCache;
 import org.tarndb.snapshots.table.PublishJob.Target;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.TimeSlice;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.snapshot.PublishListener;
-import org.tarndb.txn.snapshot.PublishedVersions;
 
 /**
  * A writer that publishes a confirmed database version as Iceberg snapshots.
@@ -27,12 +27,12 @@ public final class TableSnapshotWriter {
     private final ObjectStore store;
     private final MetadataLog log;
     private final PublishOptions options;
-    private final PublishedVersions cache;
+    private final PublishedVersionCache cache;
     private final LongSupplier newestCsn;
 
     /** Creates a writer that assumes the database is idle. */
     public TableSnapshotWriter(
-            Env env, ObjectStore store, MetadataLog log, PublishOptions options, PublishedVersions cache) {
+            Env env, ObjectStore store, MetadataLog log, PublishOptions options, PublishedVersionCache cache) {
         this(env, store, log, options, cache, () -> 0);
     }
 
@@ -42,7 +42,7 @@ public final class TableSnapshotWriter {
             ObjectStore store,
             MetadataLog log,
             PublishOptions options,
-            PublishedVersions cache,
+            PublishedVersionCache cache,
             LongSupplier newestCsn) {
         this.env = env;
         this.store = store;

@@ -14,6 +14,7 @@ import org.tarndb.snapshots.iceberg.MetadataLog.Claim;
 import org.tarndb.snapshots.iceberg.PublishedTableOperations;
 import org.tarndb.snapshots.iceberg.StagedTable;
 import org.tarndb.snapshots.layout.FileLayout;
+import org.tarndb.snapshots.publication.PublishedVersionCache;
 import org.tarndb.snapshots.schema.FileSchema;
 import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.snapshots.table.PublishResult.Kind;
@@ -24,7 +25,6 @@ import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.sort.SortOptions;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.snapshot.PublishPhase;
-import org.tarndb.txn.snapshot.PublishedVersions;
 
 /**
  * One attempt to build the next version of a published table. All files are uploaded before the {@link #claim} is
@@ -92,7 +92,7 @@ final class TableUpdate {
     }
 
     /** Writes the changes since the published version. */
-    void write(PublishedVersions cache) {
+    void write(PublishedVersionCache cache) {
         TableIdentity identity = new TableIdentity(publication.databaseId(), version.table(), schema);
         try (output) {
             if (base == null) {
@@ -109,7 +109,7 @@ final class TableUpdate {
         }
     }
 
-    private void writeNext(TableIdentity identity, TableMetadata previous, PublishedVersions cache) {
+    private void writeNext(TableIdentity identity, TableMetadata previous, PublishedVersionCache cache) {
         identity.requireSame(previous);
         identity.requireNotOlder(previous, publication.version().csn());
         boolean mustRewrite = identity.requiresRewrite(previous) || !layout.matches(previous);
@@ -130,7 +130,7 @@ final class TableUpdate {
     }
 
     private void writeRows(
-            FileChanges next, @Nullable Snapshot snapshot, boolean mustRewrite, PublishedVersions cache) {
+            FileChanges next, @Nullable Snapshot snapshot, boolean mustRewrite, PublishedVersionCache cache) {
         List<LiveFile> published = snapshot == null
                 ? List.of()
                 : files.list(staged.table(), snapshot.snapshotId(), Expressions.alwaysTrue());
@@ -206,7 +206,7 @@ final class TableUpdate {
     }
 
     /** Updates the cache and returns the result. Called after the claim succeeded or if no commit was needed. */
-    PublishResult finish(PublishedVersions cache) {
+    PublishResult finish(PublishedVersionCache cache) {
         TableMetadata metadata = staged.metadata();
         Snapshot snapshot = metadata == null ? null : metadata.currentSnapshot();
         if (snapshot == null) {

@@ -18,7 +18,7 @@ import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
 import org.tarndb.txn.snapshot.PublishPhase;
-import org.tarndb.txn.snapshot.PublishProgress;
+import org.tarndb.txn.snapshot.RunStatus;
 
 /**
  * Changes found by diffing two in-memory trees, in time proportional to the number of changes.
@@ -62,7 +62,7 @@ final class TreeDiffChanges implements Changes {
         this.changedPartitions = StructLikeSet.create(spec.partitionType());
         this.files = files;
         this.progress = progress;
-        progress.begin(PublishPhase.COMPARING, PublishProgress.UNKNOWN);
+        progress.begin(PublishPhase.COMPARING, RunStatus.UNKNOWN);
         this.differences = new Differences(before, after, progress::check);
         count();
     }

@@ -73,7 +73,7 @@ class LocationValidationSqlTest {
 
     /** The last statement names an unreachable server, which shows that validation does not connect. */
     @Test
-    void createPublicationValidatesOptions() throws SQLException {
+    void createPublicationValidatesOptions() throws Exception {
         String to = "CREATE PUBLICATION p FOR TABLE t TO '" + directory.resolve("t") + "' WITH (";
         for (String store : List.of("etcd:x", "nothing", "directory:", "jdbc:tarn:mem:", "jdbc:h2:mem:")) {
             client.fails("22023", to + "manifest_store = '" + store + "')");
@@ -83,6 +83,10 @@ class LocationValidationSqlTest {
         client.fails("22023", "CREATE PUBLICATION p FOR TABLE t TO 's3:x'");
         assertFalse(Files.exists(directory.resolve("t")), "nothing is written");
         client.run(to + "manifest_store = 'jdbc:postgresql://localhost:1/nobody')");
+        client.await(
+                "the first run to fail",
+                () -> client.query("SELECT state FROM information_schema.tarn_publications")
+                        .equals(List.of("RETRYING")));
     }
 
     @ParameterizedTest

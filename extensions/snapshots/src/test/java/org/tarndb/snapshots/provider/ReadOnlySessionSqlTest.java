@@ -42,6 +42,8 @@ class ReadOnlySessionSqlTest {
             for (String change : changes) {
                 client.run(change);
             }
+            // Let the background run finish before the directory is deleted.
+            client.awaitPublished(3);
         }
     }
 }

@@ -19,6 +19,7 @@ import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.snapshots.objectstore.ObjectReader;
 import org.tarndb.snapshots.parquet.ParquetOptions;
 import org.tarndb.snapshots.parquet.ParquetTableReader;
+import org.tarndb.snapshots.publication.PublishedVersionCache;
 import org.tarndb.snapshots.schema.ColumnPredicate;
 import org.tarndb.snapshots.table.PublishJob.Target;
 import org.tarndb.snapshots.testkit.ForwardingObjectStore;
@@ -32,7 +33,6 @@ import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.txn.publication.PublishedVersionCache;
 
 /** A fixture that publishes one table in small files and inspects their layout. */
 final class LayoutFixture {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.iceberg.MetadataLog;
 import org.tarndb.snapshots.iceberg.ProtocolMetadataLog;
 import org.tarndb.snapshots.parquet.ParquetOptions;
+import org.tarndb.snapshots.publication.PublishedVersionCache;
 import org.tarndb.snapshots.schema.ColumnPredicate;
 import org.tarndb.snapshots.schema.ColumnPredicate.IsNotNull;
 import org.tarndb.snapshots.schema.ColumnPredicate.IsNull;
@@ -31,7 +32,6 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
-import org.tarndb.txn.publication.PublishedVersionCache;
 
 /** Tests file pruning by column statistics. */
 class PruningTest {

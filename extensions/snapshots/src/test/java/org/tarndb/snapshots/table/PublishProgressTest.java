@@ -17,6 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.iceberg.ProtocolMetadataLog;
 import org.tarndb.snapshots.objectstore.ObjectInfo;
+import org.tarndb.snapshots.publication.PublishListener;
+import org.tarndb.snapshots.publication.PublishProgress;
+import org.tarndb.snapshots.publication.PublishedVersionCache;
 import org.tarndb.snapshots.table.PublishJob.Target;
 import org.tarndb.snapshots.testkit.CountingObjectStore;
 import org.tarndb.snapshots.testkit.SampleDatabase;
@@ -28,10 +31,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.txn.publication.PublishedVersionCache;
-import org.tarndb.txn.snapshot.PublishListener;
 import org.tarndb.txn.snapshot.PublishPhase;
-import org.tarndb.txn.snapshot.PublishProgress;
 
 /** Tests progress reporting and cancellation. */
 class PublishProgressTest {

@@ -29,6 +29,7 @@ import org.tarndb.snapshots.iceberg.MetadataLog;
 import org.tarndb.snapshots.iceberg.ProtocolMetadataLog;
 import org.tarndb.snapshots.manifest.ProtocolListener;
 import org.tarndb.snapshots.parquet.ParquetOptions;
+import org.tarndb.snapshots.publication.PublishedVersionCache;
 import org.tarndb.snapshots.schema.ColumnPredicate.Range;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.table.PublishJob.Target;
@@ -47,7 +48,6 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.txn.publication.PublishedVersionCache;
 
 class PublishingTest {
     private static final Target T = new Target(1, "public/t/");

@@ -16,6 +16,7 @@ import org.tarndb.snapshots.iceberg.ProtocolMetadataLog;
 import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.snapshots.parquet.ParquetOptions;
+import org.tarndb.snapshots.publication.PublishedVersionCache;
 import org.tarndb.snapshots.testkit.CountingObjectStore;
 import org.tarndb.snapshots.testkit.ForwardingObjectStore;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -30,7 +31,6 @@ import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
-import org.tarndb.txn.publication.PublishedVersionCache;
 
 /**
  * Commits transactions from the publishing thread between file uploads. The test would deadlock if publishing blocked

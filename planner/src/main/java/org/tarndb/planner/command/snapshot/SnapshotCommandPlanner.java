@@ -135,13 +135,10 @@ public final class SnapshotCommandPlanner {
             PublishTables node, String schema, SnapshotLocation location, SessionControl session) {
         return session.database()
                 .publications()
-                .publisher()
-                .publishLatest(
-                        null,
+                .publish(
                         catalog -> resolveTables(node.tables(), schema, catalog, location),
                         location,
-                        session.context().snapshotCall())
-                .tables();
+                        session.context().snapshotCall());
     }
 
     /** Rejects a transaction with uncommitted changes, because the table snapshot would silently omit them. */

@@ -11,6 +11,7 @@ import org.tarndb.snapshots.manifest.ProtocolListener;
 import org.tarndb.snapshots.objectstore.LocalObjectStore;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.snapshots.parquet.ParquetOptions;
+import org.tarndb.snapshots.publication.PublishedVersionCache;
 import org.tarndb.snapshots.table.PublishJob;
 import org.tarndb.snapshots.table.PublishJob.Target;
 import org.tarndb.snapshots.table.PublishOptions;
@@ -21,7 +22,6 @@ import org.tarndb.snapshots.testkit.SampleTables;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
-import org.tarndb.txn.publication.PublishedVersionCache;
 
 /** A test fixture that publishes a sample table to a directory. */
 final class PublishedDirectory {

@@ -1,14 +1,20 @@
-package org.tarndb.txn.publication;
+package org.tarndb.snapshots.publication;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
@@ -16,8 +22,14 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.publication.PublicationStatus.State;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.snapshot.PublicationStatus;
+import org.tarndb.txn.snapshot.PublicationStatus.LastRun;
+import org.tarndb.txn.snapshot.PublicationStatus.State;
+import org.tarndb.txn.snapshot.PublishedTable;
+import org.tarndb.txn.snapshot.RetentionPolicy;
 import org.tarndb.txn.snapshot.SnapshotCall;
+import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.SnapshotProvider;
 
 /**
@@ -27,11 +39,12 @@ import org.tarndb.txn.snapshot.SnapshotProvider;
  * Any thread may alter or stop the worker, which cancels the current run unless it has already claimed its versions.
  */
 final class PublicationWorker {
+
     private static final long COLLECTION_INTERVAL_NANOS = TimeUnit.DAYS.toNanos(1);
 
     private final Env env;
     private final Supplier<DatabaseVersion> confirmed;
-    private final Supplier<SnapshotProvider> provider;
+    private final PublicationBackend backend;
     private final Publisher publisher;
 
     @GuardedBy("this")
@@ -70,13 +83,13 @@ final class PublicationWorker {
     PublicationWorker(
             Env env,
             Supplier<DatabaseVersion> confirmed,
-            Supplier<SnapshotProvider> provider,
+            PublicationBackend backend,
             Publisher publisher,
             PublicationDef definition,
             List<TableDef> tables) {
         this.env = env;
         this.confirmed = confirmed;
-        this.provider = provider;
+        this.backend = backend;
         this.publisher = publisher;
         this.definition = definition;
         this.tables = tables;
@@ -175,7 +188,7 @@ final class PublicationWorker {
     private boolean unregister(Task task) {
         tracker.update(task.definition(), State.DROPPING, Waits.NO_DEADLINE);
         try {
-            new PublicationRun(provider.get(), publisher).unregister(task.definition(), task.tables(), call(task));
+            backend.unregister(call(task), SnapshotLocation.of(task.definition()), task.tables());
             return true;
         } catch (TarnException e) {
             if (e.code() == ErrorCode.FEATURE_NOT_SUPPORTED) {
@@ -225,8 +238,8 @@ final class PublicationWorker {
     private void publish(Task task) {
         PublicationDef publication = task.definition();
         long nowNanos = env.clock().nanoTime();
-        boolean isPublished = publication.options().equals(publishedOptions)
-                && PublicationRun.isUnchanged(publication, published, confirmed.get());
+        boolean isPublished =
+                publication.options().equals(publishedOptions) && isUnchanged(publication, published, confirmed.get());
         if (!isPublished) {
             tracker.update(publication, State.PUBLISHING, Waits.NO_DEADLINE);
             if (!publishLatest(task)) {
@@ -243,10 +256,7 @@ final class PublicationWorker {
         long nowNanos = env.clock().nanoTime();
         boolean collectOrphans = nowNanos - nextCollectionNanos >= 0;
         try {
-            PublicationRun.Result result = new PublicationRun(provider.get(), publisher)
-                    .run(task.definition(), call(task), collectOrphans ? SnapshotProvider.ORPHAN_AGE : null);
-            published = result.version();
-            tracker.recordSuccess(result.last());
+            publishAndExpire(task.definition(), call(task), collectOrphans ? SnapshotProvider.ORPHAN_AGE : null);
             nextCollectionNanos = collectOrphans ? nowNanos + COLLECTION_INTERVAL_NANOS : nextCollectionNanos;
             return true;
         } catch (TarnException e) {
@@ -257,5 +267,175 @@ final class PublicationWorker {
             tracker.recordFailure(new TarnException(ErrorCode.INTERNAL_ERROR, "publishing failed: " + e, e));
         }
         return false;
+    }
+
+    /**
+     * Publishes the latest confirmed version and expires versions outside the retention policy.
+     *
+     * @param orphansOlderThan the minimum age of orphan files to delete, or null to keep them
+     * @throws TarnException if publishing fails, or if expiry fails after the version was published
+     */
+    private void publishAndExpire(PublicationDef publication, SnapshotCall call, @Nullable Duration orphansOlderThan) {
+        SnapshotLocation location = SnapshotLocation.of(publication);
+        Instant time = call.env().clock().now();
+        Publisher.Published result =
+                publisher.publishLatest(publication.name(), catalog -> tables(publication, catalog), location, call);
+        long files = 0;
+        long rows = 0;
+        long bytes = 0;
+        for (PublishedTable table : result.tables()) {
+            files += table.files();
+            rows += table.rows();
+            bytes += table.bytes();
+            expire(publication, table, call, orphansOlderThan);
+        }
+        published = result.version();
+        tracker.recordSuccess(new LastRun(time, result.version().csn(), files, rows, bytes));
+    }
+
+    private void expire(
+            PublicationDef publication, PublishedTable table, SnapshotCall call, @Nullable Duration orphansOlderThan) {
+        if (publication.keepVersions() == 0 && publication.keepMillis() == 0) {
+            return;
+        }
+        RetentionPolicy policy = new RetentionPolicy(
+                Math.max(1, publication.keepVersions()),
+                publication.keepMillis() == 0 ? null : Duration.ofMillis(publication.keepMillis()));
+        backend.expire(call, new SnapshotLocation(table.uri(), publication.options()), policy, orphansOlderThan);
+    }
+
+    private static List<TableDef> tables(PublicationDef publication, Catalog catalog) {
+        List<TableDef> tables = new ArrayList<>();
+        for (long tableId : publication.tableIds()) {
+            TableDef table = catalog.table(tableId);
+            if (table == null) {
+                throw TarnException.internal("publication \"" + publication.name() + "\" refers to a missing table");
+            }
+            tables.add(table);
+        }
+        return tables;
+    }
+
+    /**
+     * Returns whether the published tables are identical in both versions. Comparing references is sufficient because
+     * versions share unmodified state.
+     */
+    private static boolean isUnchanged(
+            PublicationDef publication, @Nullable DatabaseVersion previous, DatabaseVersion current) {
+        if (previous == null) {
+            return false;
+        }
+        for (long tableId : publication.tableIds()) {
+            TableVersion before = previous.table(tableId);
+            TableVersion after = current.table(tableId);
+            if (previous.catalog().table(tableId) != current.catalog().table(tableId)
+                    || before == null
+                    || after == null
+                    || before.rows() != after.rows()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The mutable monitoring state of a worker. Thread-safe. */
+    private static final class StatusTracker {
+        private final Clock clock;
+
+        @GuardedBy("this")
+        private PublicationDef definition;
+
+        @GuardedBy("this")
+        private State state = State.WAITING;
+
+        @GuardedBy("this")
+        private @Nullable Instant due;
+
+        @GuardedBy("this")
+        private @Nullable LastRun last;
+
+        @GuardedBy("this")
+        private int failures;
+
+        @GuardedBy("this")
+        private @Nullable TarnException error;
+
+        @GuardedBy("this")
+        private long warnings;
+
+        @GuardedBy("this")
+        private @Nullable String lastWarning;
+
+        StatusTracker(Clock clock, PublicationDef definition) {
+            this.clock = clock;
+            this.definition = definition;
+            this.due = clock.now();
+        }
+
+        synchronized PublicationStatus status() {
+            return new PublicationStatus(definition, state, last, failures, error, warnings, lastWarning, due);
+        }
+
+        synchronized int failures() {
+            return failures;
+        }
+
+        /** Sets the state and the time of the next run, which is {@link Waits#NO_DEADLINE} if none is scheduled. */
+        synchronized void update(PublicationDef publication, State newState, long dueNanos) {
+            if (state == State.DROPPING && newState != State.DROPPING) {
+                return; // the worker thread has not noticed the drop yet
+            }
+            definition = publication;
+            state = newState;
+            due = dueNanos == Waits.NO_DEADLINE
+                    ? null
+                    : clock.now().plusNanos(Math.max(0, dueNanos - clock.nanoTime()));
+        }
+
+        /** Enters the terminal state. */
+        synchronized void markDropped() {
+            state = State.DROPPING;
+            due = null;
+        }
+
+        synchronized void recordSuccess(LastRun published) {
+            last = published;
+            failures = 0;
+            error = null;
+        }
+
+        synchronized void recordFailure(TarnException reason) {
+            failures++;
+            error = reason;
+        }
+
+        /** Clears the failures so that the next run starts without backoff. */
+        synchronized void resetFailures() {
+            failures = 0;
+            error = null;
+        }
+
+        synchronized void recordWarning(String message) {
+            warnings++;
+            lastWarning = message;
+        }
+    }
+
+    /** Exponential backoff with jitter for retrying a failed publication. */
+    static final class Backoff {
+        static final long FIRST_NANOS = TimeUnit.SECONDS.toNanos(1);
+        static final long MAX_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+        private Backoff() {}
+
+        /**
+         * Returns a random delay between half of the nominal delay and the full nominal delay.
+         *
+         * @param failures the number of consecutive failures, at least 1
+         */
+        static long nanos(int failures, Entropy entropy) {
+            long nominal = failures > 20 ? MAX_NANOS : Math.min(MAX_NANOS, FIRST_NANOS << (failures - 1));
+            return nominal / 2 + Long.remainderUnsigned(entropy.nextLong(), nominal / 2 + 1);
+        }
     }
 }

@@ -1,4 +1,4 @@
-package org.tarndb.txn.publication;
+package org.tarndb.snapshots.publication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -27,7 +27,8 @@ class PublishedVersionCacheTest {
             .withCsn(10);
 
     private PublishedVersionCache open(long csn) {
-        return PublishedVersionCache.open(new PublicationStateFile(FileSystem.local(), directory), csn);
+        return PublishedVersionCache.open(
+                new PublicationStateFile(FileSystem.local(), directory.resolve("tarn.published")), csn);
     }
 
     private void write(long tableId) {

@@ -1,8 +1,9 @@
-package org.tarndb.txn.publication;
+package org.tarndb.snapshots.publication;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.tarndb.storage.codec.ByteReader;
 import org.tarndb.storage.codec.ByteWriter;
 import org.tarndb.storage.env.FileHandle;
@@ -20,22 +21,20 @@ import org.tarndb.storage.format.SectionType;
  * elsewhere would be ambiguous, because a restored database reuses CSNs. See docs/internals/file-format.md for the
  * format.
  */
-public final class PublicationStateFile {
+final class PublicationStateFile {
     /** States that a snapshot contains the rows that a table had at {@code csn}. */
     record Entry(String location, long tableId, long csn, long snapshotId) {}
 
     private static final SectionType KIND = new SectionType("TARN-PUB", 1, "publication state");
-    private static final String NAME = "tarn.published";
 
     private final FileSystem files;
     private final Path directory;
     private final Path path;
 
-    /** Uses the file in the specified database directory. */
-    public PublicationStateFile(FileSystem files, Path directory) {
+    PublicationStateFile(FileSystem files, Path path) {
         this.files = files;
-        this.directory = directory;
-        this.path = directory.resolve(NAME);
+        this.directory = Objects.requireNonNull(path.getParent());
+        this.path = path;
     }
 
     /**
@@ -92,7 +91,7 @@ public final class PublicationStateFile {
                     .putVarint(entry.snapshotId());
         }
         byte[] section = FileSection.encode(KIND, writer.toBytes());
-        Path temporary = directory.resolve(NAME + ".tmp");
+        Path temporary = directory.resolve(path.getFileName() + ".tmp");
         try (FileHandle file = files.open(temporary, OpenMode.CREATE)) {
             file.write(0, section, 0, section.length);
         }

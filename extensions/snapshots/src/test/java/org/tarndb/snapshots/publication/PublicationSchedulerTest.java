@@ -1,9 +1,10 @@
-package org.tarndb.txn.publication;
+package org.tarndb.snapshots.publication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -12,12 +13,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.snapshots.publication.PublicationWorker.Backoff;
+import org.tarndb.snapshots.publication.Publisher.RunHistory;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -25,24 +29,24 @@ import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.snapshot.ExpiredSnapshots;
+import org.tarndb.txn.snapshot.PublicationService.Source;
+import org.tarndb.txn.snapshot.PublicationStatus;
 import org.tarndb.txn.snapshot.PublishPhase;
-import org.tarndb.txn.snapshot.PublishProgress;
-import org.tarndb.txn.snapshot.PublishRequest;
 import org.tarndb.txn.snapshot.PublishedTable;
 import org.tarndb.txn.snapshot.RetentionPolicy;
+import org.tarndb.txn.snapshot.RunStatus;
 import org.tarndb.txn.snapshot.SnapshotCall;
-import org.tarndb.txn.snapshot.SnapshotInfo;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.SnapshotProvider;
-import org.tarndb.txn.snapshot.SnapshotTable;
-import org.tarndb.txn.snapshot.VersionSelector;
 
 /** Tests publication scheduling with a virtual clock and a scripted backend. */
 class PublicationSchedulerTest {
@@ -54,26 +58,33 @@ class PublicationSchedulerTest {
 
     private final DeterministicScheduler scheduler = new DeterministicScheduler(1);
     private final Env env = new Env(FileSystem.local(), scheduler, scheduler, scheduler, () -> 0);
-    private final ScriptedProvider provider = new ScriptedProvider();
+    private final ScriptedBackend backend = new ScriptedBackend();
     private DatabaseVersion version = DatabaseVersion.empty()
             .withCatalog(DatabaseVersion.empty().catalog().withTable(TABLE))
             .withTable(1, TableVersion.empty());
     private final PublicationScheduler publications = new PublicationScheduler(
-            "test",
-            env,
-            () -> version,
-            () -> provider,
-            (call, at, tables, to, listener) -> new PublishRequest(
-                    call, "test", Path.of("tmp"), at, tables, to, listener, at::csn, PublishedVersionCache.inMemory()));
+            new Source(
+                    "test",
+                    new UUID(0, 0),
+                    env,
+                    null,
+                    Path.of("tmp"),
+                    0,
+                    () -> version,
+                    () -> version.csn(),
+                    new MemoryAccount(1 << 20)),
+            backend);
 
     /** A backend that records its calls. */
-    private final class ScriptedProvider implements SnapshotProvider {
+    private final class ScriptedBackend implements PublicationBackend {
         final List<Long> published = new ArrayList<>();
         final List<RetentionPolicy> policies = new ArrayList<>();
         final List<String> unregistered = new ArrayList<>();
 
         List<String> warnings = List.of();
         int collections;
+        int attempts;
+        Runnable onPublish = () -> {};
 
         @Nullable
         TarnException failure;
@@ -83,6 +94,8 @@ class PublicationSchedulerTest {
 
         @Override
         public List<PublishedTable> publish(PublishRequest request) {
+            attempts++;
+            onPublish.run();
             reportProgress(request, 0, 0);
             Signal currentGate = gate;
             if (currentGate != null) {
@@ -96,7 +109,7 @@ class PublicationSchedulerTest {
                 throw reason;
             }
             published.add(request.version().csn());
-            provider.warnings.forEach(request.call().warnings());
+            backend.warnings.forEach(request.call().warnings());
             return List.of(new PublishedTable("t", request.location().uri(), published.size(), 1, 10, 100));
         }
 
@@ -119,37 +132,12 @@ class PublicationSchedulerTest {
         }
 
         @Override
-        public void finalizePending(SnapshotCall call, SnapshotLocation to, List<TableDef> tables) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
         public void unregister(SnapshotCall call, SnapshotLocation to, List<TableDef> tables) {
             TarnException reason = failure;
             if (reason != null) {
                 throw reason;
             }
             tables.forEach(table -> unregistered.add(to.uri() + " " + table.name()));
-        }
-
-        @Override
-        public List<SnapshotInfo> list(SnapshotCall call, SnapshotLocation location) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public SnapshotTable open(SnapshotCall call, SnapshotLocation location, VersionSelector choice) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void tag(SnapshotCall call, SnapshotLocation location, String tag, VersionSelector choice) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void untag(SnapshotCall call, SnapshotLocation location, String tag, boolean ifExists) {
-            throw new UnsupportedOperationException();
         }
     }
 
@@ -166,7 +154,7 @@ class PublicationSchedulerTest {
 
     private void confirm(DatabaseVersion next) {
         version = next.withCsn(version.csn() + 1);
-        publications.confirmed(version);
+        publications.onConfirmed(version);
         scheduler.runUntilIdle();
     }
 
@@ -196,25 +184,25 @@ class PublicationSchedulerTest {
     @Test
     void publishesImmediatelyThenOnScheduleIfChanged() {
         define(everyMinute(false));
-        assertEquals(1, provider.published.size());
+        assertEquals(1, backend.published.size());
         write();
-        assertEquals(1, provider.published.size(), "not due yet");
+        assertEquals(1, backend.published.size(), "not due yet");
         advance(MINUTE - 1);
-        assertEquals(1, provider.published.size());
+        assertEquals(1, backend.published.size());
         advance(1);
-        assertEquals(2, provider.published.size());
-        assertEquals(version.csn(), provider.published.get(1));
+        assertEquals(2, backend.published.size());
+        assertEquals(version.csn(), backend.published.get(1));
         advance(3 * MINUTE);
-        assertEquals(2, provider.published.size(), "nothing has changed");
+        assertEquals(2, backend.published.size(), "nothing has changed");
         assertEquals(PublicationStatus.State.WAITING, status().state());
         assertEquals(
                 List.of(3, 3),
-                provider.policies.stream().map(RetentionPolicy::versions).toList());
+                backend.policies.stream().map(RetentionPolicy::versions).toList());
     }
 
     @Test
     void retriesWithExponentialBackoff() {
-        provider.failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "no response");
+        backend.failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "no response");
         define(everyMinute(false));
         PublicationStatus failed = status();
         assertEquals(PublicationStatus.State.RETRYING, failed.state());
@@ -229,15 +217,15 @@ class PublicationSchedulerTest {
             advance(1);
             assertEquals(failures + 1, status().failures());
         }
-        provider.failure = null;
+        backend.failure = null;
         advance(Backoff.MAX_NANOS);
         assertEquals(0, status().failures());
         assertNull(status().error());
-        assertEquals(1, provider.published.size());
+        assertEquals(1, backend.published.size());
     }
 
     private void failRepeatedly() {
-        provider.failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "no response");
+        backend.failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "no response");
         define(everyMinute(false));
         for (int i = 0; i < 12; i++) {
             advance(Backoff.MAX_NANOS);
@@ -248,11 +236,11 @@ class PublicationSchedulerTest {
     @Test
     void changingOptionsResetsBackoff() {
         failRepeatedly();
-        provider.failure = null;
+        backend.failure = null;
         define(everyMinute(false).withSchedule(120_000, 3, 0));
-        assertTrue(provider.published.isEmpty(), "a schedule change does not reset the backoff");
+        assertTrue(backend.published.isEmpty(), "a schedule change does not reset the backoff");
         define(everyMinute(false).withOptions(new TreeMap<>(Map.of("sort_by", "x"))));
-        assertEquals(1, provider.published.size());
+        assertEquals(1, backend.published.size());
     }
 
     @Test
@@ -263,16 +251,16 @@ class PublicationSchedulerTest {
         define(everyMinute(false));
         assertEquals(1, status().failures(), "retried with a reset failure count");
         define(everyMinute(true));
-        provider.failure = null;
+        backend.failure = null;
         define(everyMinute(false));
-        assertEquals(1, provider.published.size());
+        assertEquals(1, backend.published.size());
         assertEquals(0, status().failures());
     }
 
     @Test
     void pauseCancelsRunUntilResumed() {
         Signal gate = new Signal();
-        provider.gate = gate;
+        backend.gate = gate;
         define(everyMinute(false));
         assertEquals(PublicationStatus.State.PUBLISHING, status().state());
         define(everyMinute(true));
@@ -280,23 +268,23 @@ class PublicationSchedulerTest {
         scheduler.runUntilIdle();
         assertEquals(PublicationStatus.State.PAUSED, status().state());
         assertEquals(0, status().failures(), "pausing is not a failure");
-        assertTrue(provider.published.isEmpty());
+        assertTrue(backend.published.isEmpty());
         advance(10 * MINUTE);
-        assertTrue(provider.published.isEmpty());
-        provider.gate = null;
+        assertTrue(backend.published.isEmpty());
+        backend.gate = null;
         define(everyMinute(false));
-        assertEquals(1, provider.published.size());
+        assertEquals(1, backend.published.size());
     }
 
     private RunStatus run() {
-        List<RunStatus> all = publications.publisher().runs();
+        List<RunStatus> all = publications.runs();
         return all.get(all.size() - 1);
     }
 
     @Test
     void reportsRunProgress() {
         Signal gate = new Signal();
-        provider.gate = gate;
+        backend.gate = gate;
         define(everyMinute(false));
         RunStatus started = run();
         assertEquals("p", started.publication());
@@ -323,14 +311,14 @@ class PublicationSchedulerTest {
 
     @Test
     void reportsReasonOfFailedOrCanceledRun() {
-        provider.failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "no response");
+        backend.failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "no response");
         define(everyMinute(false));
         RunStatus failed = run();
         assertEquals(PublishPhase.FAILED, failed.phase());
-        assertEquals(provider.failure, failed.failure());
-        provider.failure = null;
+        assertEquals(backend.failure, failed.failure());
+        backend.failure = null;
         Signal gate = new Signal();
-        provider.gate = gate;
+        backend.gate = gate;
         advance(Backoff.MAX_NANOS);
         define(everyMinute(true));
         gate.set();
@@ -348,7 +336,7 @@ class PublicationSchedulerTest {
             write();
             advance(MINUTE);
         }
-        List<RunStatus> runs = publications.publisher().runs();
+        List<RunStatus> runs = publications.runs();
         assertEquals(RunHistory.MAX_FINISHED_RUNS, runs.size());
         assertEquals(7, runs.get(0).runId());
         assertEquals(RunHistory.MAX_FINISHED_RUNS + 6, run().runId());
@@ -356,15 +344,15 @@ class PublicationSchedulerTest {
 
     @Test
     void reportsWarningsWithoutBackoff() {
-        provider.warnings = List.of("first warning", "second warning");
+        backend.warnings = List.of("first warning", "second warning");
         define(everyMinute(false));
         assertEquals(0, status().failures());
         assertEquals(2, status().warnings());
         assertEquals("second warning", status().lastWarning());
-        provider.warnings = List.of();
+        backend.warnings = List.of();
         write();
         advance(MINUTE);
-        assertEquals(2, provider.published.size());
+        assertEquals(2, backend.published.size());
         assertEquals(2, status().warnings());
         assertEquals("second warning", status().lastWarning());
     }
@@ -374,22 +362,22 @@ class PublicationSchedulerTest {
         define(everyMinute(false));
         write();
         Signal gate = new Signal();
-        provider.gate = gate;
+        backend.gate = gate;
         advance(MINUTE);
         assertEquals(PublicationStatus.State.PUBLISHING, status().state());
         define(everyMinute(true));
         gate.set();
         scheduler.runUntilIdle();
-        provider.gate = null;
+        backend.gate = null;
         advance(SECOND);
-        assertEquals(1, provider.published.size());
+        assertEquals(1, backend.published.size());
         define(everyMinute(false));
-        assertEquals(2, provider.published.size(), "the overdue run starts immediately");
+        assertEquals(2, backend.published.size(), "the overdue run starts immediately");
         write();
         advance(MINUTE - 1);
-        assertEquals(2, provider.published.size());
+        assertEquals(2, backend.published.size());
         advance(1);
-        assertEquals(3, provider.published.size(), "one minute after the completed run");
+        assertEquals(3, backend.published.size(), "one minute after the completed run");
     }
 
     @Test
@@ -399,8 +387,8 @@ class PublicationSchedulerTest {
         assertTrue(publications.statuses().isEmpty());
         write();
         advance(10 * MINUTE);
-        assertEquals(1, provider.published.size());
-        assertEquals(List.of("file:///t t"), provider.unregistered);
+        assertEquals(1, backend.published.size());
+        assertEquals(List.of("file:///t t"), backend.unregistered);
     }
 
     private void drop() {
@@ -410,28 +398,28 @@ class PublicationSchedulerTest {
     @Test
     void deletesOrphansDaily() {
         define(everyMinute(false));
-        assertEquals(1, provider.collections);
+        assertEquals(1, backend.collections);
         for (long passed = 0; passed < TimeUnit.DAYS.toNanos(1); passed += TimeUnit.HOURS.toNanos(1)) {
-            assertEquals(1, provider.collections);
+            assertEquals(1, backend.collections);
             write();
             advance(TimeUnit.HOURS.toNanos(1));
         }
-        assertEquals(2, provider.collections);
-        assertEquals(25, provider.policies.size());
+        assertEquals(2, backend.collections);
+        assertEquals(25, backend.policies.size());
     }
 
     /** Manifest rows must not be deleted while a run could still claim a version. */
     @Test
     void dropUnregistersAfterActiveRunEnds() {
         Signal gate = new Signal();
-        provider.gate = gate;
+        backend.gate = gate;
         define(everyMinute(false));
         drop();
-        assertTrue(provider.unregistered.isEmpty());
+        assertTrue(backend.unregistered.isEmpty());
         gate.set();
         scheduler.runUntilIdle();
-        assertTrue(provider.published.isEmpty(), "canceled");
-        assertEquals(1, provider.unregistered.size());
+        assertTrue(backend.published.isEmpty(), "canceled");
+        assertEquals(1, backend.unregistered.size());
         assertTrue(publications.statuses().isEmpty());
     }
 
@@ -439,8 +427,8 @@ class PublicationSchedulerTest {
     @ValueSource(booleans = {false, true})
     void reportsDroppingWhileRunEnds(boolean isPaused) {
         Signal gate = new Signal();
-        provider.gate = gate;
-        provider.failure = new TarnException(ErrorCode.MANIFEST_STORE_FAILED, "no response");
+        backend.gate = gate;
+        backend.failure = new TarnException(ErrorCode.MANIFEST_STORE_FAILED, "no response");
         define(everyMinute(false));
         assertEquals(PublicationStatus.State.PUBLISHING, status().state());
         if (isPaused) {
@@ -457,28 +445,28 @@ class PublicationSchedulerTest {
     @Test
     void dropRetriesUntilStoreRecovers() {
         define(everyMinute(false));
-        provider.failure = new TarnException(ErrorCode.MANIFEST_STORE_FAILED, "no response");
+        backend.failure = new TarnException(ErrorCode.MANIFEST_STORE_FAILED, "no response");
         drop();
         assertEquals(PublicationStatus.State.DROPPING, status().state());
         assertEquals(1, status().failures());
         assertNotNull(status().due());
         advance(Backoff.FIRST_NANOS);
         assertEquals(2, status().failures());
-        provider.failure = null;
+        backend.failure = null;
         advance(Backoff.MAX_NANOS);
         assertTrue(publications.statuses().isEmpty());
-        assertEquals(1, provider.unregistered.size());
+        assertEquals(1, backend.unregistered.size());
     }
 
     @Test
     void closeStopsPendingDrop() {
         define(everyMinute(false));
-        provider.failure = new TarnException(ErrorCode.MANIFEST_STORE_FAILED, "no response");
+        backend.failure = new TarnException(ErrorCode.MANIFEST_STORE_FAILED, "no response");
         drop();
         publications.close();
-        provider.failure = null;
+        backend.failure = null;
         advance(10 * MINUTE);
-        assertTrue(provider.unregistered.isEmpty());
+        assertTrue(backend.unregistered.isEmpty());
         assertTrue(publications.statuses().isEmpty());
     }
 
@@ -486,9 +474,9 @@ class PublicationSchedulerTest {
     void unregistersPublicationDroppedBeforeWorkerStarts() {
         DatabaseVersion defined = version.withCatalog(version.catalog().withPublication(everyMinute(false)))
                 .withCsn(1);
-        publications.confirmed(defined);
+        publications.onConfirmed(defined);
         confirm(defined.withCatalog(defined.catalog().withoutPublication("p")));
-        assertEquals(List.of("file:///t t"), provider.unregistered);
+        assertEquals(List.of("file:///t t"), backend.unregistered);
         assertTrue(publications.statuses().isEmpty());
     }
 
@@ -498,18 +486,63 @@ class PublicationSchedulerTest {
         define(everyMinute(false));
         confirm(version.withCatalog(version.catalog().withoutPublication("p").withoutTable(1))
                 .withoutTable(1));
-        assertEquals(List.of("file:///t t"), provider.unregistered);
+        assertEquals(List.of("file:///t t"), backend.unregistered);
     }
 
     @Test
     void closeDoesNotWaitForStore() {
         Signal gate = new Signal();
-        provider.gate = gate;
+        backend.gate = gate;
         define(everyMinute(false));
         publications.close();
         assertFalse(gate.isSet(), "the store has not answered, and close has returned");
         gate.set();
         scheduler.runUntilIdle();
-        assertTrue(provider.published.isEmpty());
+        assertTrue(backend.published.isEmpty());
+    }
+
+    @Test
+    void statementRetriesWithNewerVersionAsOneRun() {
+        backend.onPublish = () -> {
+            if (backend.attempts <= 3) {
+                write();
+                throw outdated();
+            }
+        };
+        publishByStatement();
+        assertEquals(List.of(version.csn()), backend.published);
+        assertEquals(4, backend.attempts);
+        assertEquals(List.of(PublishPhase.DONE), phases());
+    }
+
+    @Test
+    void statementRetriesAreBoundedAndRequireNewerVersion() {
+        backend.failure = outdated();
+        assertEquals(
+                "40001",
+                assertThrows(TarnException.class, this::publishByStatement)
+                        .code()
+                        .sqlState());
+        assertEquals(1, backend.attempts, "must not retry without a newer version");
+        backend.onPublish = this::write;
+        assertEquals(backend.failure, assertThrows(TarnException.class, this::publishByStatement));
+        assertEquals(21, backend.attempts, "retries must be bounded");
+        assertEquals(List.of(PublishPhase.FAILED, PublishPhase.FAILED), phases());
+        assertEquals(backend.failure, run().failure());
+    }
+
+    private void publishByStatement() {
+        publications.publish(
+                catalog -> List.of(TABLE),
+                new SnapshotLocation("file:///t", Map.of()),
+                new SnapshotCall(env, warning -> {}, Cancellation.never()));
+    }
+
+    private List<PublishPhase> phases() {
+        return publications.runs().stream().map(RunStatus::phase).toList();
+    }
+
+    private static TarnException outdated() {
+        return new TarnException(ErrorCode.PUBLICATION_OUTDATED, "a newer version is already published");
     }
 }

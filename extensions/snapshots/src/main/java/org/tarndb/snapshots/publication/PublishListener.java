@@ -1,4 +1,4 @@
-package org.tarndb.txn.snapshot;
+package org.tarndb.snapshots.publication;
 
 /**
  * A receiver of progress updates. It is called by one thread at a time, possibly a library thread, and must return

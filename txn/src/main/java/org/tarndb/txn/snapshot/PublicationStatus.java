@@ -1,4 +1,4 @@
-package org.tarndb.txn.publication;
+package org.tarndb.txn.snapshot;
 
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

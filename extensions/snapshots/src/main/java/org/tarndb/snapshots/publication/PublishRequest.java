@@ -1,10 +1,12 @@
-package org.tarndb.txn.snapshot;
+package org.tarndb.snapshots.publication;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.snapshot.SnapshotCall;
+import org.tarndb.txn.snapshot.SnapshotLocation;
 
 /**
  * A request to publish tables from one database version.
@@ -26,7 +28,7 @@ public record PublishRequest(
         SnapshotLocation location,
         PublishListener listener,
         LongSupplier tipCsn,
-        PublishedVersions cache) {
+        PublishedVersionCache cache) {
     public PublishRequest {
         tables = List.copyOf(tables);
     }

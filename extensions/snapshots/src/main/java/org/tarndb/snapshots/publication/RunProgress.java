@@ -1,4 +1,4 @@
-package org.tarndb.txn.publication;
+package org.tarndb.snapshots.publication;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.snapshot.PublishListener;
+import org.tarndb.txn.progress.RateMeter;
 import org.tarndb.txn.snapshot.PublishPhase;
-import org.tarndb.txn.snapshot.PublishProgress;
+import org.tarndb.txn.snapshot.RunStatus;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 
 /** The progress of one run. Updated by one thread at a time and readable by any thread. */
@@ -77,7 +78,7 @@ final class RunProgress implements PublishListener {
                 progress.bytesWritten(),
                 table.restarts(),
                 started,
-                end != null || speed == 0 || progress.rowsTotal() == PublishProgress.UNKNOWN
+                end != null || speed == 0 || progress.rowsTotal() == RunStatus.UNKNOWN
                         ? null
                         : clock.now()
                                 .plusMillis(Math.max(0, progress.rowsTotal() - progress.rowsDone()) * 1000 / speed),
@@ -88,5 +89,49 @@ final class RunProgress implements PublishListener {
     private long averageRate(long rows, Instant end) {
         long millis = Duration.between(started, end).toMillis();
         return millis <= 0 ? 0 : Math.round(rows * 1000.0 / millis);
+    }
+
+    /** The progress of one table within a run. */
+    private static final class TableRun {
+        private final TableName table;
+        private final RateMeter meter = new RateMeter();
+        private volatile PublishProgress last;
+        private volatile long rowsPerSecond;
+        private volatile int restarts;
+
+        TableRun(long tableId, TableName table) {
+            this.table = table;
+            this.last = new PublishProgress(tableId, PublishPhase.WAITING, 0, RunStatus.UNKNOWN, 0);
+        }
+
+        TableName table() {
+            return table;
+        }
+
+        PublishProgress last() {
+            return last;
+        }
+
+        /** Returns the recent rate, or 0 if unknown. */
+        long rowsPerSecond() {
+            return rowsPerSecond;
+        }
+
+        int restarts() {
+            return restarts;
+        }
+
+        @SuppressWarnings("NonAtomicVolatileUpdate") // there is only one writer at a time
+        void update(PublishProgress progress, long nowNanos) {
+            PublishPhase before = last.phase();
+            if (progress.phase() != before) {
+                meter.reset();
+                if (before == PublishPhase.COMMITTING) {
+                    restarts++;
+                }
+            }
+            rowsPerSecond = meter.update(progress.rowsDone(), nowNanos);
+            last = progress;
+        }
     }
 }

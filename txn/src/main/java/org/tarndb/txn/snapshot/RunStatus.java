@@ -1,10 +1,9 @@
-package org.tarndb.txn.publication;
+package org.tarndb.txn.snapshot;
 
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.snapshot.PublishPhase;
 
 /**
  * The progress of one table in one run: a row of {@code information_schema.tarn_publication_runs}.
@@ -34,4 +33,7 @@ public record RunStatus(
         Instant started,
         @Nullable Instant estimatedEnd,
         @Nullable Instant ended,
-        @Nullable TarnException failure) {}
+        @Nullable TarnException failure) {
+    /** The value of {@code rowsTotal} when the total is not known. */
+    public static final long UNKNOWN = -1;
+}

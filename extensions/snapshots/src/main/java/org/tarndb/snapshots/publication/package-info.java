@@ -4,6 +4,6 @@
  * unresponsive store delays only its own publication.
  */
 @NullMarked
-package org.tarndb.txn.publication;
+package org.tarndb.snapshots.publication;
 
 import org.jspecify.annotations.NullMarked;

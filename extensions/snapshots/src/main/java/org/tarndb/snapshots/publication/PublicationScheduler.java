@@ -1,4 +1,4 @@
-package org.tarndb.txn.publication;
+package org.tarndb.snapshots.publication;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,13 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.snapshot.SnapshotProvider;
+import org.tarndb.txn.snapshot.PublicationService;
+import org.tarndb.txn.snapshot.PublicationService.Source;
+import org.tarndb.txn.snapshot.PublicationStatus;
+import org.tarndb.txn.snapshot.PublishedTable;
+import org.tarndb.txn.snapshot.RunStatus;
+import org.tarndb.txn.snapshot.SnapshotCall;
+import org.tarndb.txn.snapshot.SnapshotLocation;
 
 /**
  * The scheduler of a database's publications, with one worker per publication in the confirmed catalog.
@@ -26,11 +33,11 @@ import org.tarndb.txn.snapshot.SnapshotProvider;
  * <p>A supervisor thread, started when the first publication appears, starts, updates and stops workers as the catalog
  * changes. Thread-safe.
  */
-public final class PublicationScheduler implements AutoCloseable {
+public final class PublicationScheduler implements PublicationService {
     private final String database;
     private final Env env;
     private final Supplier<DatabaseVersion> confirmed;
-    private final Supplier<SnapshotProvider> provider;
+    private final PublicationBackend backend;
     private final Publisher publisher;
 
     @GuardedBy("this")
@@ -53,20 +60,16 @@ public final class PublicationScheduler implements AutoCloseable {
     /** Set when a catalog is queued or the scheduler is closed. */
     private volatile Signal changed = new Signal();
 
-    public PublicationScheduler(
-            String database,
-            Env env,
-            Supplier<DatabaseVersion> confirmed,
-            Supplier<SnapshotProvider> provider,
-            RequestMaker requests) {
-        this.database = database;
-        this.env = env;
-        this.confirmed = confirmed;
-        this.provider = provider;
-        this.publisher = new Publisher(env, confirmed, provider, requests);
+    public PublicationScheduler(Source source, PublicationBackend backend) {
+        this.database = source.name();
+        this.env = source.env();
+        this.confirmed = source.confirmed();
+        this.backend = backend;
+        this.publisher = new Publisher(source, backend);
     }
 
-    public void confirmed(DatabaseVersion version) {
+    @Override
+    public void onConfirmed(DatabaseVersion version) {
         Catalog catalog = version.catalog();
         boolean relevant = supervised || !catalog.publications().isEmpty();
         if (relevant && catalog != lastCatalog) {
@@ -77,10 +80,6 @@ public final class PublicationScheduler implements AutoCloseable {
         if (relevant && !supervised) {
             supervise();
         }
-    }
-
-    public void start() {
-        confirmed(confirmed.get());
     }
 
     private void supervise() {
@@ -120,7 +119,7 @@ public final class PublicationScheduler implements AutoCloseable {
             droppedIds.remove(publication.id());
             PublicationWorker worker = workers.get(publication.id());
             if (worker == null) {
-                worker = new PublicationWorker(env, confirmed, provider, publisher, publication, tables);
+                worker = new PublicationWorker(env, confirmed, backend, publisher, publication, tables);
                 workers.put(publication.id(), worker);
                 worker.start(database, this::onWorkerExit);
             } else {
@@ -140,6 +139,7 @@ public final class PublicationScheduler implements AutoCloseable {
         dropping.remove(worker);
     }
 
+    @Override
     public synchronized List<PublicationStatus> statuses() {
         return Stream.concat(workers.values().stream(), dropping.stream())
                 .map(PublicationWorker::status)
@@ -147,8 +147,15 @@ public final class PublicationScheduler implements AutoCloseable {
                 .toList();
     }
 
-    public Publisher publisher() {
-        return publisher;
+    @Override
+    public List<PublishedTable> publish(
+            Function<Catalog, List<TableDef>> tables, SnapshotLocation location, SnapshotCall call) {
+        return publisher.publishLatest(null, tables, location, call).tables();
+    }
+
+    @Override
+    public List<RunStatus> runs() {
+        return publisher.runs();
     }
 
     @Override

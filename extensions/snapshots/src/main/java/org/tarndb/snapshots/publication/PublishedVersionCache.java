@@ -1,4 +1,4 @@
-package org.tarndb.txn.publication;
+package org.tarndb.snapshots.publication;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.System.Logger;
@@ -7,12 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.snapshots.publication.PublicationStateFile.Entry;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.memory.Evictable;
-import org.tarndb.txn.publication.PublicationStateFile.Entry;
-import org.tarndb.txn.snapshot.PublishedVersions;
 
 /**
  * A cache of the table snapshot that this database last published to each location.
@@ -21,7 +20,7 @@ import org.tarndb.txn.snapshot.PublishedVersions;
  * evicted under memory pressure. The CSN and the snapshot ID are also saved to a file, so an unchanged table is
  * recognized after an eviction or a restart. Thread-safe.
  */
-public final class PublishedVersionCache implements PublishedVersions, Evictable {
+public final class PublishedVersionCache implements Evictable {
     /** The maximum number of entries. The least recently published location is evicted first. */
     static final int MAX_ENTRIES = 1000;
 
@@ -49,7 +48,7 @@ public final class PublishedVersionCache implements PublishedVersions, Evictable
      *
      * @param csn the highest recovered CSN
      */
-    public static PublishedVersionCache open(PublicationStateFile file, long csn) {
+    static PublishedVersionCache open(PublicationStateFile file, long csn) {
         PublishedVersionCache cache = new PublishedVersionCache(file);
         List<Entry> saved = file.readUpTo(csn);
         synchronized (cache) {
@@ -59,14 +58,12 @@ public final class PublishedVersionCache implements PublishedVersions, Evictable
     }
 
     /** Returns the rows that were published as the snapshot, or null if they are not cached. */
-    @Override
     public synchronized @Nullable TableVersion cachedRows(String location, long snapshotId) {
         Entry entry = entries.get(location);
         return entry != null && entry.snapshotId() == snapshotId ? publishedRows.get(location) : null;
     }
 
     /** Returns whether the snapshot is known to contain exactly the table's rows in {@code version}. */
-    @Override
     public synchronized boolean isUnchanged(String location, long snapshotId, long tableId, DatabaseVersion version) {
         Entry entry = entries.get(location);
         return entry != null
@@ -77,7 +74,6 @@ public final class PublishedVersionCache implements PublishedVersions, Evictable
     }
 
     /** Records that the snapshot contains the table's rows in {@code version}. */
-    @Override
     public synchronized void put(String location, long snapshotId, long tableId, DatabaseVersion version) {
         TableVersion rows = version.table(tableId);
         if (rows != null) {

@@ -1,0 +1,151 @@
+package org.tarndb.snapshots.publication;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.snapshot.PublicationService.Source;
+import org.tarndb.txn.snapshot.PublishedTable;
+import org.tarndb.txn.snapshot.RunStatus;
+import org.tarndb.txn.snapshot.SnapshotCall;
+import org.tarndb.txn.snapshot.SnapshotLocation;
+
+/** The executor of single runs, for both publications and PUBLISH statements. Tracks their progress. Thread-safe. */
+final class Publisher {
+    /** Limits the retries when concurrent runs keep publishing newer database versions. */
+    private static final int MAX_ATTEMPTS = 20;
+
+    private final Source source;
+    private final PublicationBackend backend;
+    private final PublishedVersionCache cache;
+    private final RunHistory runs;
+
+    Publisher(Source source, PublicationBackend backend) {
+        this.source = source;
+        this.backend = backend;
+        this.runs = new RunHistory(source.env().clock());
+        Path stateFile = source.stateFile();
+        this.cache = stateFile == null
+                ? PublishedVersionCache.inMemory()
+                : PublishedVersionCache.open(
+                        new PublicationStateFile(source.env().files(), stateFile), source.recoveredCsn());
+        source.memory().setCache(cache);
+    }
+
+    /** The published database version and the result for each table. */
+    record Published(DatabaseVersion version, List<PublishedTable> tables) {}
+
+    /**
+     * Publishes the latest confirmed version in the calling thread. Retries, as part of the same run, if a concurrent
+     * run publishes a newer version first. The snapshots are durable on return.
+     *
+     * @param publication the publication name, or null for a PUBLISH statement
+     * @param tables resolves the tables in the catalog of the version being published
+     */
+    Published publishLatest(
+            @Nullable String publication,
+            Function<Catalog, List<TableDef>> tables,
+            SnapshotLocation location,
+            SnapshotCall call) {
+
+        DatabaseVersion first = source.confirmed().get();
+        RunProgress run = runs.begin(publication, location, tables.apply(first.catalog()));
+        return track(run, call, () -> {
+            DatabaseVersion version = first;
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    List<TableDef> current = tables.apply(version.catalog());
+                    PublishRequest request = new PublishRequest(
+                            call,
+                            source.id().toString(),
+                            source.temporaryDirectory(),
+                            version,
+                            current,
+                            location,
+                            run,
+                            source.tipCsn(),
+                            cache);
+                    return new Published(version, backend.publish(request));
+                } catch (TarnException e) {
+                    DatabaseVersion newer = source.confirmed().get();
+                    boolean hasNewer = newer.csn() > version.csn();
+                    if (e.code() != ErrorCode.PUBLICATION_OUTDATED || !hasNewer || attempt == MAX_ATTEMPTS) {
+                        throw e;
+                    }
+                    version = newer;
+                }
+            }
+        });
+    }
+
+    private Published track(RunProgress run, SnapshotCall call, Supplier<Published> work) {
+        try {
+            Published published = work.get();
+            run.complete();
+            return published;
+        } catch (TarnException e) {
+            run.fail(e, call.cancellation().isCancelled());
+            throw e;
+        } catch (RuntimeException | Error e) {
+            run.fail(new TarnException(ErrorCode.INTERNAL_ERROR, "publishing failed: " + e, e), false);
+            throw e;
+        } finally {
+            runs.trim();
+        }
+    }
+
+    /** Returns one status per table for the active and recently finished runs, ordered by start time. */
+    List<RunStatus> runs() {
+        return runs.statuses();
+    }
+
+    /** The active and recently finished publication runs. Thread-safe. */
+    static final class RunHistory {
+        static final int MAX_FINISHED_RUNS = 100;
+
+        private final Clock clock;
+
+        /** Ordered by start time. */
+        @GuardedBy("this")
+        private final List<RunProgress> runs = new ArrayList<>();
+
+        @GuardedBy("this")
+        private long lastId;
+
+        RunHistory(Clock clock) {
+            this.clock = clock;
+        }
+
+        /** Registers a run. {@code publication} is null for a PUBLISH statement. */
+        synchronized RunProgress begin(@Nullable String publication, SnapshotLocation to, List<TableDef> tables) {
+            RunProgress run = new RunProgress(++lastId, publication, to, tables, clock);
+            runs.add(run);
+            return run;
+        }
+
+        /** Removes the oldest finished runs beyond the history limit. */
+        synchronized void trim() {
+            long surplus = runs.stream().filter(RunProgress::isEnded).count() - MAX_FINISHED_RUNS;
+            for (Iterator<RunProgress> iterator = runs.iterator(); surplus > 0; ) {
+                if (iterator.next().isEnded()) {
+                    iterator.remove();
+                    surplus--;
+                }
+            }
+        }
+
+        synchronized List<RunStatus> statuses() {
+            return runs.stream().flatMap(run -> run.statuses().stream()).toList();
+        }
+    }
+}
