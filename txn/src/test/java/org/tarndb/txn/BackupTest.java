@@ -119,7 +119,7 @@ class BackupTest {
             Database.open(TARGET, files.env(9), DatabaseOptions.defaults()).close();
         } catch (TarnException e) {
             assertEquals(ErrorCode.CANNOT_CONNECT, e.code(), context + ": " + e);
-            assertTrue(e.toString().contains("backup that was not finished"), e::toString);
+            assertTrue(e.toString().contains("backup is incomplete"), e::toString);
             assertTrue(!reported, context);
             return;
         }

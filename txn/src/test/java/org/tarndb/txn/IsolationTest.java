@@ -272,7 +272,7 @@ class IsolationTest {
         rejectLast();
         assertFails(ErrorCode.COMMIT_ROLLED_BACK, pendingCommit);
         TarnException e = assertFails(ErrorCode.DEPENDENCY_ROLLED_BACK, second::commit);
-        assertTrue(message(e).contains("run it again"), e::toString);
+        assertTrue(message(e).contains("Retry the transaction"), e::toString);
     }
 
     // Dependencies on prepared commits

@@ -356,7 +356,7 @@ class RecoveryTest {
         assertEquals(ErrorCode.DATABASE_READ_ONLY, e.code());
         String message = e.getMessage();
         assertNotNull(message);
-        assertTrue(message.contains("journal") && message.contains("open it again"), message);
+        assertTrue(message.contains("journal") && message.contains("reopen it"), message);
         assertEquals(Map.of(1L, 10L), db.rows());
         assertEquals(1, db.database.confirmed().table(db.table()).count(), "reads still work");
         files.clearFaults();

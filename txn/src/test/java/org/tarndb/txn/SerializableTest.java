@@ -412,7 +412,7 @@ class SerializableTest {
             scope.schema().dropTable(other);
             return 0;
         });
-        assertTrue(assertFails(t).contains("table \"U\""));
+        assertTrue(assertFails(t).contains("Table \"U\""));
     }
 
     // Duplicate keys

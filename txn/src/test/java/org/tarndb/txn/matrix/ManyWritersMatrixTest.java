@@ -1,6 +1,7 @@
 package org.tarndb.txn.matrix;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManyWritersMatrixTest {
     private static final int PARTS = 8;
     private static final int SEEDS = 20 * ScheduleRunner.BUDGET;
-    private static final List<@Nullable Long> KEYS = java.util.Arrays.asList(20L, 40L, 60L, 80L, 100L, 200L, null);
+    private static final List<@Nullable Long> KEYS = Arrays.asList(20L, 40L, 60L, 80L, 100L, 200L, null);
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
