@@ -53,6 +53,16 @@ class IdentifierFoldingTest {
     }
 
     @Test
+    void resolvesGeneratedColumnNames() throws SQLException {
+        assertEquals(List.of("2", "1"), values("SELECT EXPR$1, v.expr$0 FROM (VALUES (1, 2)) v WHERE expr$0 = 1"));
+        assertEquals(
+                List.of("expr$0"),
+                labels("SELECT expr$0 FROM (SELECT id + 1 FROM orders) GROUP BY expr$0 ORDER BY expr$0"));
+        statement.execute("CREATE TABLE copy AS VALUES (3)");
+        assertEquals(List.of("3"), values("SELECT expr$0 FROM copy ORDER BY 1"));
+    }
+
+    @Test
     void generatesLowerCaseConstraintNames() throws SQLException {
         assertEquals(
                 List.of("orders_pkey", "orders_note_key", "orders_check"),

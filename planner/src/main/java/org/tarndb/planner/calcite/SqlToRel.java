@@ -39,7 +39,7 @@ final class SqlToRel {
 
     SqlToRel(CatalogSchema schema, String defaultSchema, ParameterInference parameters) {
         RelDataTypeFactory factory = new SqlTypeFactoryImpl(new TarnTypeSystem());
-        CalciteCatalogReader catalog = new CalciteCatalogReader(schema.root(), List.of(defaultSchema), factory, CONFIG);
+        CalciteCatalogReader catalog = new TarnCatalogReader(schema.root(), List.of(defaultSchema), factory, CONFIG);
         this.validator = new TarnValidator(catalog, factory, parameters);
         this.converter = new SqlToRelConverter(
                 (type, sql, schemaPath, viewPath) -> {

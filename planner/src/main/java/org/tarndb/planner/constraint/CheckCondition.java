@@ -26,11 +26,11 @@ public record CheckCondition(CompiledRowExpression expression) {
     public static CheckCondition compile(Expression node, TableDef table) {
         RowExpressionBinder binder = new RowExpressionBinder(table, "check constraint");
         BoundRowExpression simple = binder.bindSimpleCondition(node);
-        BoundRowExpression holds = simple != null
+        BoundRowExpression notFalse = simple != null
                 ? new BoundRowExpression(
                         Call.of(Function.IS_NOT_FALSE, SqlType.BOOLEAN, simple.expr()), simple.columns())
                 : binder.bindWithCalcite(new IsTruth(node, TruthValue.FALSE, true, node.position()));
-        return new CheckCondition(holds.compile());
+        return new CheckCondition(notFalse.compile());
     }
 
     /** Returns the ordinals of the referenced columns. */

@@ -57,16 +57,18 @@ final class SimpleInsertPlanner {
         if (targets == null || rows == null) {
             return null;
         }
-        List<ValueSource[]> cells = new ArrayList<>();
+        List<ValueSource[]> sources = new ArrayList<>();
         for (RowConstructor row : rows) {
             ValueSource[] bound = row(row.values(), targets);
             if (bound == null) {
                 return null;
             }
-            cells.add(bound);
+            sources.add(bound);
         }
         TableDefaults defaults = defaults(targets);
-        return defaults == null ? null : new InsertValuesPlan(assembler, cells, targets, defaults, parameters.toList());
+        return defaults == null
+                ? null
+                : new InsertValuesPlan(assembler, sources, targets, defaults, parameters.toList());
     }
 
     /** Returns the rows to insert. DEFAULT VALUES is treated as one row without columns. */
@@ -98,8 +100,8 @@ final class SimpleInsertPlanner {
         if (values.size() != targets.length) {
             return null;
         }
-        ValueSource[] cells = new ValueSource[targets.length];
-        for (int i = 0; i < cells.length; i++) {
+        ValueSource[] sources = new ValueSource[targets.length];
+        for (int i = 0; i < sources.length; i++) {
             ColumnDef column = table.columns().get(targets[i]);
             Expr value = values.get(i) instanceof DefaultValue
                     ? DefaultBinder.bind(column)
@@ -107,9 +109,9 @@ final class SimpleInsertPlanner {
             if (value == null || !StoreAssignment.isAllowed(value, column.type())) {
                 return null;
             }
-            cells[i] = ValueSource.of(value, targets[i], assembler);
+            sources[i] = ValueSource.of(value, targets[i], assembler);
         }
-        return cells;
+        return sources;
     }
 
     private @Nullable TableDefaults defaults(int[] targets) {

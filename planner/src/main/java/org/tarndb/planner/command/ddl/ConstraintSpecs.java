@@ -72,7 +72,7 @@ final class ConstraintSpecs {
                 node.deferrability() == Deferrability.INITIALLY_DEFERRED);
     }
 
-    private static ReferentialAction action(org.tarndb.parser.ast.statement.TableConstraint.ReferentialAction action) {
+    private static ReferentialAction action(TableConstraint.ReferentialAction action) {
         return switch (action) {
             case UNSPECIFIED, NO_ACTION -> ReferentialAction.NO_ACTION;
             case RESTRICT -> ReferentialAction.RESTRICT;

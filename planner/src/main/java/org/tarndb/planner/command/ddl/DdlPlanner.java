@@ -245,7 +245,7 @@ public final class DdlPlanner {
         });
     }
 
-    /** Drops an index and cancels any build or rebuild of it. Inside a transaction, the build is canceled at commit. */
+    /** Drops an index and cancels its running build, if any. Inside a transaction, the build is canceled at commit. */
     private static CommandPlan dropIndex(DropIndex node, String schema) {
         return Command.of("DROP INDEX", session -> {
             TableName name = ObjectNames.resolve(node.name(), schema);

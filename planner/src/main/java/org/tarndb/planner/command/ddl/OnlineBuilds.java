@@ -29,7 +29,7 @@ final class OnlineBuilds {
 
     /**
      * Checks that the session may run an online build. A build commits on its own, so it cannot be part of a
-     * transaction.
+     * transaction. It can also wait for open transactions, so a transaction that waited for the build could deadlock.
      *
      * @throws TarnException ACTIVE_TRANSACTION inside a transaction; READ_ONLY_TRANSACTION in a read-only session
      */

@@ -111,12 +111,12 @@ final class StoredExpressions {
                 TableDef.builder(table.id(), table.name()).columns(columns).build();
         for (IndexEntries index : table.entries()) {
             if (index.usesInExpression(ordinal)) {
-                validateIndexes(changed, index.index(), columns.get(ordinal));
+                validateIndex(changed, index.index(), columns.get(ordinal));
             }
         }
     }
 
-    private static void validateIndexes(TableDef changed, IndexDef index, ColumnDef column) {
+    private static void validateIndex(TableDef changed, IndexDef index, ColumnDef column) {
         try {
             for (IndexColumn part : index.columns()) {
                 if (part.expression() != null) {
