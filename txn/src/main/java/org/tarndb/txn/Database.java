@@ -105,7 +105,7 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Returns the status of a transaction. Outcomes survive restarts: the last 131,072 transactions of transaction of the last
+     * Returns the status of a transaction. Outcomes survive restarts: the last 131,072 transactions of each of the last
      * 64 {@linkplain TransactionId epochs} are tracked.
      */
     public TransactionStatus status(TransactionId id) {
@@ -124,9 +124,8 @@ public final class Database implements AutoCloseable {
         return infos;
     }
 
-    /** Returns the held and requested locks. Briefly latches transaction stripe of the lock table. */
+    /** Returns the held and requested locks. Briefly latches each stripe of the lock table. */
     public List<LockStatus> lockStatuses() {
-
         return runtime.context.locks.snapshot().stream()
                 .map(lock -> new LockStatus(
                         CatalogLocks.describe(runtime.pipeline.tip().catalog(), lock.key()),

@@ -1,7 +1,7 @@
 package org.tarndb.txn;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
@@ -118,8 +118,9 @@ class ArchitectureTest extends ArchitectureSuite {
                 .that()
                 .doNotBelongToAnyOf(DatabaseRuntime.class, CommitPipeline.class)
                 .should()
-                .callConstructorWhere(
-                        target(owner(belongToAnyOf(CommitPipeline.class, Checkpointer.class, LockTable.class))))
+                .callConstructorWhere(target(owner(equivalentTo(CommitPipeline.class)
+                        .or(equivalentTo(Checkpointer.class))
+                        .or(equivalentTo(LockTable.class)))))
                 .check(classes);
     }
 }

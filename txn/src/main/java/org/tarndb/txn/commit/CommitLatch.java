@@ -8,8 +8,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * The reentrant, eventually fair lock that serializes commits.
  *
  * <p>Arriving threads may overtake waiting ones, because waking a parked thread costs more than a typical critical
- * section. To prevent starvation, once a thread has waited for {@link #FAIRNESS_THRESHOLD_NANOS}, all arriving threads queue
- * behind it. The idea comes from WebKit's {@code ParkingLot} (F. Pizlo, "Locking in WebKit", 2016).
+ * section. To prevent starvation, once a thread has waited for {@link #FAIRNESS_THRESHOLD_NANOS}, all arriving threads
+ * queue behind it. The idea comes from WebKit's {@code ParkingLot} (F. Pizlo, "Locking in WebKit", 2016).
  *
  * <p>Waiting is uninterruptible and preserves the interrupt status.
  */

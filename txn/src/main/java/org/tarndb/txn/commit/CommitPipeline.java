@@ -176,8 +176,8 @@ public final class CommitPipeline implements Journal.Listener {
     /**
      * Prepares changes that were checked against the foreign keys of {@code checkedCatalog}.
      *
-     * @throws LateForeignKeys.AddedException if the tip enforces additional foreign keys on the changed tables; nothing is
-     *     prepared
+     * @throws LateForeignKeys.AddedException if the tip enforces additional foreign keys on the changed tables; nothing
+     *     is prepared
      */
     public PendingCommit prepare(
             Changes changes,

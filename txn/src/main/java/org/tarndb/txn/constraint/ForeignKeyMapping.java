@@ -160,7 +160,6 @@ final class ForeignKeyMapping {
     }
 
     TarnException missingKeyError(byte[] referencedKey, FoundRow row) {
-
         return new TarnException(
                         ErrorCode.FOREIGN_KEY_VIOLATION,
                         "insert or update on table \"" + referencing.name() + "\" violates foreign key constraint \""
@@ -171,7 +170,6 @@ final class ForeignKeyMapping {
     }
 
     TarnException stillReferencedError(byte[] referencedKey, FoundRow row) {
-
         return new TarnException(
                         ErrorCode.FOREIGN_KEY_VIOLATION,
                         "update or delete on table \"" + referenced.name()
@@ -193,7 +191,6 @@ final class ForeignKeyMapping {
     }
 
     TarnException notNullError(ColumnDef column, byte[] rowKey) {
-
         return new TarnException(
                         ErrorCode.NOT_NULL_VIOLATION,
                         "null value in column \"" + column.name() + "\" of table \"" + referencing.name()

@@ -72,7 +72,8 @@ public final class IndexLoader implements AutoCloseable {
      * @param maxRows the maximum number of rows to read
      * @param sortBytes the memory budget of the sort
      * @param gate paces the scan, may stop it early, and is notified of spills
-     * @param cancellationCheck called about every {@link RowGate#CHECK_ROWS} entries while sorting and loading; throws to cancel
+     * @param cancellationCheck called about every {@link RowGate#CHECK_ROWS} entries while sorting and loading; throws
+     *     to cancel
      * @throws UncomputableKeyException if an index expression fails for a row
      * @throws TarnException DISK_FULL, IO_ERROR, or an error from a callback
      */

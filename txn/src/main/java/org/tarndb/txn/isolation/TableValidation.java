@@ -19,8 +19,9 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.isolation.TableReads.IndexReads;
 
 /**
- * The validation of one table's reads between two versions. The two strategies are equivalent: {@link #checkChangedRows} looks
- * up each changed row in the read set, and {@link #checkReadRanges} searches each read range for changes.
+ * The validation of one table's reads between two versions. The two strategies are equivalent:
+ * {@link #checkChangedRows} looks up each changed row in the read set, and {@link #checkReadRanges} searches each read
+ * range for changes.
  */
 final class TableValidation {
     private final TableDef table;

@@ -5,7 +5,7 @@
  * statement keeps them. Plain reads take no locks. Requests for a key are served in arrival order, except that upgrades
  * go first.
  *
- * <p>A request waits for incompatible holders and for incompatible requests ahead of it. These are the edges of the
+ * <p>A request waits for incompatible holders and for earlier incompatible requests. These are the edges of the
  * wait-for graph, which is searched whenever a wait begins. The owner that closes a cycle is the victim.
  *
  * <p>Invariants:

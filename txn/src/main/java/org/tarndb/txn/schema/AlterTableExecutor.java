@@ -39,9 +39,7 @@ final class AlterTableExecutor {
     private final SchemaEditor schema;
 
     AlterTableExecutor(RunningStatement statement, SchemaEditor schema) {
-
         this.transaction = statement.transaction();
-
         this.statement = statement;
         this.schema = schema;
     }

@@ -26,7 +26,6 @@ final class ColumnDependents {
     ColumnDependents(RunningStatement statement, SchemaEditor schema, TableDef table, int ordinal) {
         this.statement = statement;
         this.schema = schema;
-
         this.table = table;
         this.ordinal = ordinal;
     }

@@ -22,7 +22,6 @@ import org.tarndb.txn.view.WriteSetIndexes;
  * thread-safe, but monitoring may read stale values from other threads.
  */
 public final class TransactionState extends ActiveTransaction {
-
     /** The estimated heap size of a lock, including its key and its pending constraint check. */
     private static final long LOCK_BYTES = 256;
 

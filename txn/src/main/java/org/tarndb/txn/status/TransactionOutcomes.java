@@ -9,9 +9,9 @@ import org.tarndb.storage.codec.ByteReader;
 import org.tarndb.storage.codec.ByteWriter;
 
 /**
- * The outcomes of the last {@value EpochOutcomes#WINDOW} transactions in each of the last {@value #MAX_EPOCHS} {@linkplain
- * TransactionId epochs}. Stored in checkpoints and brought up to date from the journal during recovery. Guarded by the
- * commit latch.
+ * The outcomes of the last {@value EpochOutcomes#WINDOW} transactions in each of the last {@value #MAX_EPOCHS}
+ * {@linkplain TransactionId epochs}. Stored in checkpoints and brought up to date from the journal during recovery.
+ * Guarded by the commit latch.
  */
 public final class TransactionOutcomes {
     static final int MAX_EPOCHS = 64;
@@ -20,7 +20,7 @@ public final class TransactionOutcomes {
     private final TreeMap<Long, EpochOutcomes> epochs;
 
     /** The transactions of the current epoch whose outcome only recovery can determine. */
-    private final Set<Long> markUnknown = new HashSet<>();
+    private final Set<Long> unknown = new HashSet<>();
 
     public TransactionOutcomes() {
         this(new TreeMap<>());
@@ -49,7 +49,7 @@ public final class TransactionOutcomes {
 
     /** Records that a transaction's outcome is unknown until the database is reopened. */
     public void markUnknown(TransactionId id) {
-        markUnknown.add(id.number());
+        unknown.add(id.number());
     }
 
     /**
@@ -59,7 +59,7 @@ public final class TransactionOutcomes {
      */
     public TransactionStatus statusOf(TransactionId id, long currentEpoch, long lastNumber) {
         boolean current = id.epoch() == currentEpoch;
-        if (id.epoch() > currentEpoch || (current && (id.number() > lastNumber || markUnknown.contains(id.number())))) {
+        if (id.epoch() > currentEpoch || (current && (id.number() > lastNumber || unknown.contains(id.number())))) {
             return TransactionStatus.UNKNOWN;
         }
         EpochOutcomes epoch = epochs.get(id.epoch());

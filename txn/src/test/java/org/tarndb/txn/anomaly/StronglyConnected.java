@@ -6,7 +6,9 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 
-/** Tarjan's strongly connected components ("Depth-first search and linear graph algorithms", 1972), without recursion. */
+/**
+ * Tarjan's strongly connected components ("Depth-first search and linear graph algorithms", 1972), without recursion.
+ */
 final class StronglyConnected {
     private static final int UNSEEN = -1;
 

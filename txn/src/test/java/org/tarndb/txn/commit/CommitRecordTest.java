@@ -183,6 +183,8 @@ class CommitRecordTest {
         TarnException e = assertThrows(
                 TarnException.class, () -> CommitRecord.decode(JournalRecord.of(record), "the test's record"));
         assertEquals(ErrorCode.FILE_FORMAT_UNKNOWN, e.code());
-        assertTrue(String.valueOf(e.getMessage()).contains("the test's record has format version 1"), e::toString);
+        assertTrue(
+                String.valueOf(e.getMessage()).contains("the test's record has unsupported format version 1"),
+                e::toString);
     }
 }

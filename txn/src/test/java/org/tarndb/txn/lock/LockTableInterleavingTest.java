@@ -38,7 +38,9 @@ class LockTableInterleavingTest {
             locks.acquire(owner, key, mode, Waits.NO_DEADLINE, Cancellation.never());
         }
 
-        /** Locks the last key in mode {@code lastMode} and the others exclusively. Counts a deadlock instead of failing. */
+        /**
+         * Locks the last key in mode {@code lastMode} and the others exclusively. Counts a deadlock instead of failing.
+         */
         void runTransaction(long id, LockMode lastMode, LockKey... keys) {
             TestOwner owner = new TestOwner(id);
             try {
