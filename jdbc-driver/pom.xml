@@ -10,6 +10,10 @@
   <artifactId>tarn-jdbc</artifactId>
   <name>Tarn JDBC driver</name>
   <description>JDBC driver for the Tarn embedded database</description>
+
+  <properties>
+    <module.name>org.tarndb.jdbc</module.name>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.tarndb</groupId>

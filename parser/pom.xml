@@ -10,6 +10,10 @@
   <artifactId>tarn-parser</artifactId>
   <name>Tarn parser</name>
   <description>SQL text to syntax tree</description>
+
+  <properties>
+    <module.name>org.tarndb.parser</module.name>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.antlr</groupId>

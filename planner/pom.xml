@@ -10,6 +10,10 @@
   <artifactId>tarn-planner</artifactId>
   <name>Tarn planner</name>
   <description>SQL sessions, query planning and execution</description>
+
+  <properties>
+    <module.name>org.tarndb.planner</module.name>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.tarndb</groupId>

@@ -10,6 +10,10 @@
   <artifactId>tarn-storage</artifactId>
   <name>Tarn storage</name>
   <description>B+trees, row and key encodings, the catalog, the journal and checkpoints</description>
+
+  <properties>
+    <module.name>org.tarndb.storage</module.name>
+  </properties>
   <build>
     <plugins>
       <plugin>

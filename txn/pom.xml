@@ -10,6 +10,10 @@
   <artifactId>tarn-txn</artifactId>
   <name>Tarn transactions</name>
   <description>Transactions, locking, recovery and online index builds</description>
+
+  <properties>
+    <module.name>org.tarndb.txn</module.name>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.tarndb</groupId>

@@ -11,6 +11,10 @@
   <artifactId>tarn-snapshots-dynamodb</artifactId>
   <name>Tarn DynamoDB manifest store</name>
   <description>Commits table snapshots through Amazon DynamoDB</description>
+
+  <properties>
+    <module.name>org.tarndb.snapshots.dynamodb</module.name>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.tarndb</groupId>

@@ -12,6 +12,7 @@
   <name>Tarn Lance format</name>
   <description>Publishes tables as Lance datasets; built only with -Plance</description>
   <properties>
+    <module.name>org.tarndb.snapshots.lance</module.name>
     <arrow.version>18.3.0</arrow.version>
     <lance.version>7.0.0</lance.version>
     <!-- Arrow reads addresses of direct buffers. -->

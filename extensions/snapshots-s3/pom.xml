@@ -11,6 +11,10 @@
   <artifactId>tarn-snapshots-s3</artifactId>
   <name>Tarn S3 object store</name>
   <description>Stores table snapshots in Amazon S3 and compatible services</description>
+
+  <properties>
+    <module.name>org.tarndb.snapshots.s3</module.name>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.tarndb</groupId>

@@ -11,6 +11,10 @@
   <artifactId>tarn-snapshots</artifactId>
   <name>Tarn snapshots</name>
   <description>Publishes tables to object stores as Apache Iceberg snapshots</description>
+
+  <properties>
+    <module.name>org.tarndb.snapshots</module.name>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.tarndb</groupId>

@@ -13,6 +13,7 @@
   <description>Runs the interleaving tests under Fray's scheduler; built only with -Pfray</description>
 
   <properties>
+    <module.name>org.tarndb.fray</module.name>
     <fray.version>0.9.2</fray.version>
     <!-- The JDK 25 from which Fray builds an instrumented runtime image. -->
     <fray.jdk>${java.home}</fray.jdk>

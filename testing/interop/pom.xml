@@ -12,6 +12,7 @@
   <name>Tarn interoperability tests</name>
   <description>Reads published tables with other Iceberg and Parquet implementations</description>
   <properties>
+    <module.name>org.tarndb.interop</module.name>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

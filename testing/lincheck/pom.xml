@@ -13,6 +13,7 @@
   <description>Linearizability tests of concurrent data structures; built with -Plincheck or -Pnightly</description>
 
   <properties>
+    <module.name>org.tarndb.lincheck</module.name>
     <lincheck.version>3.7</lincheck.version>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

@@ -156,7 +156,7 @@ final class SortBuffer {
             long entryBytes = Math.max(1, slabBytes / count) + BYTES_PER_ENTRY;
             capacity = Math.max(capacity, budgetBytes / entryBytes + budgetBytes / entryBytes / 16);
         }
-        capacity = Math.min(capacity, Math.max(expectedEntries, count + 1L));
+        capacity = Math.min(capacity, count < expectedEntries ? expectedEntries : 2L * count + 1);
         capacity = Math.min(capacity, Integer.MAX_VALUE - 16);
         long maxCapacity = (budgetBytes - slabBytes - extraSlabBytes) / BYTES_PER_ENTRY;
         capacity = Math.min(capacity, maxCapacity);
