@@ -240,7 +240,7 @@ public final class IndexBuild {
     /**
      * Waits like {@link #await(Cancellation)} and reports progress.
      *
-     * @param listener called on the calling thread at the start, at the end, and when the phase, wait reason or percentage
+     * @param listener called on this thread at the start, at the end, and when the phase, wait reason or percentage
      *     changes; an exception from it ends the wait but not the build
      */
     public void await(Cancellation waitCancellation, Consumer<BuildStatus> listener) {

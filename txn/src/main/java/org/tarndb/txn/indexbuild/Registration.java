@@ -140,7 +140,7 @@ abstract class Registration {
     }
 
     /**
-     * The registration for {@code ADD FOREIGN KEY ... ONLINE}. The key is enforced immediately if an existing index starts
+     * The registration for {@code ADD FOREIGN KEY ... ONLINE}. The key is enforced at once if an existing index starts
      * with the referencing columns; otherwise a supporting index is built first.
      */
     static final class OfForeignKey extends Registration {

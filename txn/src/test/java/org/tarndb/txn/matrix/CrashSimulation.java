@@ -186,7 +186,7 @@ final class CrashSimulation implements AutoCloseable {
     }
 
     /**
-     * Crashes and reopens the database. If {@code useStepImage} is set, uses the crash image taken during a step, if any.
+     * Crashes and reopens the database. If {@code useStepImage} is set, uses any crash image taken during a step.
      */
     void crashAndOpen(boolean useStepImage) {
         SimulatedFileSystem inStep = crashedInStep;

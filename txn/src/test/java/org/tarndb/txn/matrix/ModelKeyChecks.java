@@ -30,7 +30,7 @@ final class ModelKeyChecks {
         commitWait.clear();
     }
 
-    /** Runs the remaining checks. {@code indexVersion} is the version from which the statement last read the index state. */
+    /** Runs the remaining checks. {@code indexVersion} is where the statement last read the index state. */
     void run(@Nullable ModelVersion indexVersion) {
         for (; checked < claims.size(); checked++) {
             check(claims.get(checked), writer.wasBuilding(indexVersion));

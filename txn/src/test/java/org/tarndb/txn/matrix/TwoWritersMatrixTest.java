@@ -10,8 +10,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.txn.indexbuild.BuildPhase;
 
 /**
- * Runs pairwise combinations of two writers and a build. Each {@link TwoWriterScenario} runs in its specified order and in seeded
- * random orders.
+ * Runs pairwise combinations of two writers and a build. Each {@link TwoWriterScenario} runs in its specified order
+ * and in seeded random orders.
  */
 class TwoWritersMatrixTest {
     private static final int PARTS = 8;
