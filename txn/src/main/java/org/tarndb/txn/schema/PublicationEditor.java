@@ -39,7 +39,7 @@ final class PublicationEditor {
         }
         for (TableDef table : spec.tables()) {
             statement.lock(CatalogLocks.ofTable(table.name()), LockMode.SHARED);
-            statement.currentTable(table);
+            statement.currentTable(table); // Fails if the table was dropped during the wait.
         }
         statement.changeCatalog(new CatalogChange.SetPublication(new PublicationDef(
                 transaction.context().nextObjectId(),

@@ -198,7 +198,7 @@ public final class SchemaEditor {
     private void lockToDrop(TableDef table) {
         statement.lock(CatalogLocks.ofTable(table.name()), LockMode.EXCLUSIVE);
         statement.lock(LockKey.table(table.id()), LockMode.EXCLUSIVE);
-        statement.currentTable(table);
+        statement.currentTable(table); // Fails if the table was dropped during the wait.
     }
 
     /**
@@ -420,7 +420,7 @@ public final class SchemaEditor {
         ReferencedKey referenced = ReferencedKey.find(statement.catalog(), table, spec);
         if (referenced.table().id() != table.id()) {
             lockExclusively(referenced.table());
-            statement.currentTable(referenced.table());
+            statement.currentTable(referenced.table()); // Fails if the table was dropped during the wait.
             referenced = ReferencedKey.find(statement.catalog(), table, spec);
         }
         long supportingIndex = supportingIndex(table, spec.name(), referenced.columns());
@@ -513,6 +513,7 @@ public final class SchemaEditor {
             }
         }
         TableName qualified = new TableName(table.name().schema(), name);
+        // If the constraint was dropped concurrently, this waits for that commit and may restart the statement.
         statement.catalog(candidate -> candidate.tableOfConstraint(qualified) != null);
         throw new TarnException(
                 ErrorCode.UNDEFINED_OBJECT,
