@@ -94,7 +94,7 @@ class DynamoDbSqlTest {
         }
         SQLException error = assertThrows(SQLException.class, () -> publish(String.join(", ", names)));
         assertEquals("54000", error.getSQLState());
-        assertTrue(String.valueOf(error.getMessage()).contains("33 at a time"), error::toString);
+        assertTrue(String.valueOf(error.getMessage()).contains("at most 33"), error::toString);
         try (Stream<Path> written = Files.walk(directory)) {
             assertEquals(List.of(), written.filter(Files::isRegularFile).toList());
         }

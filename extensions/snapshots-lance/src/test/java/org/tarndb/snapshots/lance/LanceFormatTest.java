@@ -136,17 +136,17 @@ class LanceFormatTest {
     private static TableDef table(long id, String name) {
         return new TableDef(
                 id,
-                new TableName("PUBLIC", name),
+                new TableName("public", name),
                 List.of(
-                        new ColumnDef("ID", SqlType.BIGINT, false, null),
-                        new ColumnDef("NAME", SqlType.VARCHAR, true, null)),
+                        new ColumnDef("id", SqlType.BIGINT, false, null),
+                        new ColumnDef("name", SqlType.VARCHAR, true, null)),
                 List.of(0),
-                name + "_PKEY",
+                name + "_pkey",
                 List.of());
     }
 
     private void define(int rows) {
-        database.define(table(1, "T"));
+        database.define(table(1, "t"));
         for (long id = 0; id < rows; id++) {
             database.put(1, id, "value " + id);
         }
@@ -185,7 +185,7 @@ class LanceFormatTest {
     void publishesEmptyKeylessTableAndAllNullRow() throws IOException {
         TableDef keyed = SampleTables.ofAllTypes();
         TableDef table =
-                new TableDef(2, new TableName("PUBLIC", "U"), keyed.columns().subList(1, 6), List.of(), "", List.of());
+                new TableDef(2, new TableName("public", "u"), keyed.columns().subList(1, 6), List.of(), "", List.of());
         database.define(table);
         assertEquals(0, publish(2).files());
         assertEquals(List.of(), rows(2));
@@ -224,7 +224,7 @@ class LanceFormatTest {
         define(10);
         publish(1);
         TableDef wider = TableAlterations.withColumn(
-                database.table(1), new ColumnDef("PRICE", SqlType.decimal(10, 2), true, null), null);
+                database.table(1), new ColumnDef("price", SqlType.decimal(10, 2), true, null), null);
         database.define(TableAlterations.withoutColumn(wider, 1));
         database.put(1, 100L, new java.math.BigDecimal("1.50"));
         publish(1);
@@ -238,11 +238,11 @@ class LanceFormatTest {
         try (Dataset dataset = Dataset.open(path().toString(), allocator)) {
             Map<String, String> metadata = dataset.getSchema().getCustomMetadata();
             assertEquals(String.valueOf(database.version().csn()), metadata.get("tarn.csn"));
-            assertEquals("T", metadata.get("tarn.table-name"));
-            assertEquals("ID", metadata.get("tarn.row-key"));
+            assertEquals("t", metadata.get("tarn.table-name"));
+            assertEquals("id", metadata.get("tarn.row-key"));
             assertEquals(
                     "CHARACTER VARYING",
-                    dataset.getSchema().findField("NAME").getMetadata().get("tarn.sql-type"));
+                    dataset.getSchema().findField("name").getMetadata().get("tarn.sql-type"));
         }
     }
 
@@ -275,7 +275,7 @@ class LanceFormatTest {
     void rejectsDifferentTableAndOlderVersion() throws IOException {
         define(5);
         DatabaseVersion older = database.version();
-        database.define(table(2, "U"));
+        database.define(table(2, "u"));
         publish(1);
         assertEquals(ErrorCode.OBJECT_NOT_IN_STATE, code(() -> publish(2)));
         assertEquals(ErrorCode.PUBLICATION_OUTDATED, code(() -> publish(older, database.table(1))));

@@ -79,7 +79,7 @@ class LancePublishSqlTest {
             sql.run("UPDATE t SET name = 'of version " + version + "' WHERE id = 1");
             String published =
                     sql.query("PUBLISH TABLE t" + to("t.lance") + options).get(0);
-            assertTrue(published.matches("T\\|.*/t\\.lance/?\\|" + version + "\\|1\\|3\\|[0-9]+"), published);
+            assertTrue(published.matches("t\\|.*/t\\.lance/?\\|" + version + "\\|1\\|3\\|[0-9]+"), published);
             assertEquals(sql.query("SELECT * FROM t ORDER BY id"), rows("t.lance"));
         }
     }

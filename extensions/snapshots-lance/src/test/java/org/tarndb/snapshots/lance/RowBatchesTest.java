@@ -28,12 +28,12 @@ class RowBatchesTest {
         SampleDatabase database = new SampleDatabase();
         database.define(new TableDef(
                 1,
-                new TableName("PUBLIC", "T"),
+                new TableName("public", "t"),
                 List.of(
-                        new ColumnDef("ID", SqlType.BIGINT, false, null),
-                        new ColumnDef("TEXT", SqlType.VARCHAR, true, null)),
+                        new ColumnDef("id", SqlType.BIGINT, false, null),
+                        new ColumnDef("text", SqlType.VARCHAR, true, null)),
                 List.of(0),
-                "T_PKEY",
+                "t_pkey",
                 List.of()));
         for (long id = 0; id < ROWS; id++) {
             database.put(1, id, "x".repeat(10_000));

@@ -45,12 +45,12 @@ class S3SqlTest {
             fill(sql);
             String publish = "PUBLISH TABLE t TO '" + sql.uri("t") + "'" + sql.with();
             List<String> first = sql.query(ROWS + "t ORDER BY id");
-            assertEquals(List.of("T|" + sql.uri("t") + "|1|1|10"), withoutBytes(sql.query(publish)));
+            assertEquals(List.of("t|" + sql.uri("t") + "|1|1|10"), withoutBytes(sql.query(publish)));
             sql.run("UPDATE t SET name = 'changed' WHERE id = 2", "DELETE FROM t WHERE id = 3");
             List<String> second = sql.query(ROWS + "t ORDER BY id");
             // One data file for the new row, and one position delete file for the two old rows.
-            assertEquals(List.of("T|" + sql.uri("t") + "|2|2|9"), withoutBytes(sql.query(publish)));
-            assertEquals(List.of("T|" + sql.uri("t") + "|2|0|9"), withoutBytes(sql.query(publish)));
+            assertEquals(List.of("t|" + sql.uri("t") + "|2|2|9"), withoutBytes(sql.query(publish)));
+            assertEquals(List.of("t|" + sql.uri("t") + "|2|0|9"), withoutBytes(sql.query(publish)));
             assertEquals(second, sql.query(ROWS + sql.snapshot("t", "") + " ORDER BY id"));
             assertEquals(first, sql.query(ROWS + sql.snapshot("t", ", 1") + " ORDER BY id"));
             assertEquals(List.of("4|four"), sql.query(ROWS + sql.snapshot("t", "") + " WHERE id BETWEEN 3 AND 4"));

@@ -117,7 +117,7 @@ class DuckDbTest {
                 Statement statement = connection.createStatement()) {
             assertEquals(columns.stream().map(DuckDbTest::typeName).toList(), types(statement, files));
             String values = columns.stream().map(DuckDbTest::exact).collect(Collectors.joining(", "));
-            ResultSet result = statement.executeQuery("SELECT " + values + " FROM " + files + " ORDER BY \"ID\"");
+            ResultSet result = statement.executeQuery("SELECT " + values + " FROM " + files + " ORDER BY \"id\"");
             Cursor<byte[]> cursor = published.database.rows(1).cursor(KeyRange.all());
             while (cursor.next()) {
                 assertTrue(result.next());
@@ -174,8 +174,8 @@ class DuckDbTest {
         try (Connection connection = connect();
                 Statement statement = connection.createStatement()) {
             assertEquals(500, count(statement, "SELECT count(*) FROM " + files));
-            String truncated = "(\"C2\" - ((\"C2\"::INTEGER % 64) + 64) % 64)";
-            String partition = "coalesce(\"C1\"::VARCHAR, '-') || coalesce(" + truncated + "::VARCHAR, '-')";
+            String truncated = "(\"c2\" - ((\"c2\"::INTEGER % 64) + 64) % 64)";
+            String partition = "coalesce(\"c1\"::VARCHAR, '-') || coalesce(" + truncated + "::VARCHAR, '-')";
             assertEquals(
                     0,
                     count(
@@ -183,12 +183,12 @@ class DuckDbTest {
                             "SELECT count(*) FROM (SELECT filename FROM " + files
                                     + " GROUP BY filename HAVING count(DISTINCT " + partition + ") > 1)"));
             assertTrue(count(statement, "SELECT count(DISTINCT filename) FROM " + files) >= 15);
-            String next = "lead(\"C5\") OVER (PARTITION BY filename ORDER BY file_row_number)";
+            String next = "lead(\"c5\") OVER (PARTITION BY filename ORDER BY file_row_number)";
             assertEquals(
                     0,
                     count(
                             statement,
-                            "SELECT count(*) FROM (SELECT \"C5\" a, " + next + " b FROM " + files
+                            "SELECT count(*) FROM (SELECT \"c5\" a, " + next + " b FROM " + files
                                     + ") WHERE b > a OR (a IS NULL AND b IS NOT NULL)"));
         }
     }

@@ -155,7 +155,7 @@ class IcebergLayoutsTest {
                 .count();
         assertEquals(
                 expected,
-                IcebergRows.of(IcebergGenerics.read(table).where(Expressions.equal("C1", true)))
+                IcebergRows.of(IcebergGenerics.read(table).where(Expressions.equal("c1", true)))
                         .size());
     }
 
@@ -166,7 +166,7 @@ class IcebergLayoutsTest {
         List<String> first = IcebergRows.expected(published.database);
         TableDef table = TableAlterations.withoutColumn(published.database.table(1), 17);
         table = TableAlterations.withoutColumn(table, 3);
-        table = TableAlterations.withChangedColumn(table, 2, new ColumnDef("RENAMED", SqlType.TINYINT, true, null));
+        table = TableAlterations.withChangedColumn(table, 2, new ColumnDef("renamed", SqlType.TINYINT, true, null));
         published.database.define(table);
         published.publish(new LayoutOptions("renamed", null));
         assertReadExactly("after dropping a partition column");

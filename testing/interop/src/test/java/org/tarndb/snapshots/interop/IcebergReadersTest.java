@@ -133,24 +133,24 @@ class IcebergReadersTest {
     void readsEvolvedSchema() throws IOException {
         published.database.define(new TableDef(
                 1,
-                new TableName("PUBLIC", "T"),
+                new TableName("public", "t"),
                 List.of(
-                        new ColumnDef("ID", SqlType.BIGINT, false, null),
-                        new ColumnDef("A", SqlType.INTEGER, true, null),
-                        new ColumnDef("B", SqlType.REAL, true, null),
-                        new ColumnDef("C", SqlType.decimal(9, 2), true, null)),
+                        new ColumnDef("id", SqlType.BIGINT, false, null),
+                        new ColumnDef("a", SqlType.INTEGER, true, null),
+                        new ColumnDef("b", SqlType.REAL, true, null),
+                        new ColumnDef("c", SqlType.decimal(9, 2), true, null)),
                 List.of(0),
-                "T_PKEY",
+                "t_pkey",
                 List.of()));
         for (long id = 0; id < 400; id++) {
             published.database.put(1, id, id, (double) (float) (id / 3.0), BigDecimal.valueOf(id, 2));
         }
         published.publish();
         TableDef table = published.database.table(1);
-        table = TableAlterations.withChangedColumn(table, 1, new ColumnDef("A2", SqlType.BIGINT, true, null));
-        table = TableAlterations.withChangedColumn(table, 2, new ColumnDef("B", SqlType.DOUBLE, true, null));
-        table = TableAlterations.withChangedColumn(table, 3, new ColumnDef("C", SqlType.decimal(19, 2), true, null));
-        table = TableAlterations.withColumn(table, new ColumnDef("A", SqlType.VARCHAR, true, null), null);
+        table = TableAlterations.withChangedColumn(table, 1, new ColumnDef("a2", SqlType.BIGINT, true, null));
+        table = TableAlterations.withChangedColumn(table, 2, new ColumnDef("b", SqlType.DOUBLE, true, null));
+        table = TableAlterations.withChangedColumn(table, 3, new ColumnDef("c", SqlType.decimal(19, 2), true, null));
+        table = TableAlterations.withColumn(table, new ColumnDef("a", SqlType.VARCHAR, true, null), null);
         published.database.define(table);
         published.database.put(1, 5L, 1L << 40, 0.1, new BigDecimal("1234567890123.45"), "new");
         published.publish();
@@ -166,10 +166,10 @@ class IcebergReadersTest {
         published.publish();
         Table table = load();
         List<FileScanTask> all = tasks(table, Expressions.alwaysTrue());
-        List<FileScanTask> pruned = tasks(table, Expressions.lessThan("ID", 20L));
+        List<FileScanTask> pruned = tasks(table, Expressions.lessThan("id", 20L));
         assertTrue(pruned.size() < all.size() / 2, pruned.size() + " of " + all.size());
         Expression range =
-                Expressions.and(Expressions.greaterThanOrEqual("ID", 100L), Expressions.lessThan("ID", 150L));
+                Expressions.and(Expressions.greaterThanOrEqual("id", 100L), Expressions.lessThan("id", 150L));
         assertEquals(
                 50, IcebergRows.of(IcebergGenerics.read(table).where(range)).size());
         for (FileScanTask task : all) {

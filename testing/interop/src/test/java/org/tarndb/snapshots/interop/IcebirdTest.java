@@ -82,7 +82,7 @@ class IcebirdTest {
             rows.add(JSON.readTree(line));
         }
         rows.sort(Comparator.comparing(
-                row -> Long.parseLong(row.path("ID").textValue().substring("bigint ".length()))));
+                row -> Long.parseLong(row.path("id").textValue().substring("bigint ".length()))));
         return rows;
     }
 
